@@ -1,6 +1,7 @@
-"""Makes an incident, or a piece of planned work, of each group of troubles and outages."""
+"""Turns each group of troubles and outages into an incident or into planned work."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -22,7 +23,7 @@ from ha_report.incidents.before_the_logs import is_outside_logs
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.group_requests import began_unseen, cause_first, is_intended, request_of
 from ha_report.incidents.grouping import groups_of
-from ha_report.incidents.model import Incident, ServiceOutage, is_deletion, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, facts_of_outages, is_deletion, likely_length_us
 from ha_report.incidents.outage_phases import phases_of
 from ha_report.incidents.planned_work import (
     first_shutdowns,
@@ -34,40 +35,51 @@ from ha_report.incidents.recorded_reasons import (
     decision_to_strand,
     lost_prerequisite,
 )
-from ha_report.incidents.trouble_pieces import TroublePiece
+from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 @per_window
 def incidents_of(data: ClusterData) -> list[Incident]:
     """Return the incidents in order of time, those without a time last."""
+    incidents: list[Incident] = []
     if data.whole:
-        shown = (each for each in incidents_of(data.whole) if is_in_window(data, each))
-        return [each._replace(number=number) for number, each in enumerate(shown, 1)]
-    unplanned = (group for group in groups_of(data) if not (_is_planned(data, group) or is_outside_logs(data, group)))
-    return [_incident(data, group, number, request_of(data, group)) for number, group in enumerate(unplanned, 1)]
+        for incident in incidents_of(data.whole):
+            if is_in_window(data, incident):
+                number = len(incidents) + 1
+                incidents.append(incident._replace(number=number))
+        return incidents
+    for group in groups_of(data):
+        if _is_planned(data, group) or is_outside_logs(data, group):
+            continue
+        number = len(incidents) + 1
+        incidents.append(_incident(data, group, number, request_of(data, group)))
+    return incidents
 
 
 def planned_work_of(data: ClusterData) -> list[Incident]:
-    """Return the planned work in order of time.  All that one request moved is one piece of work."""
+    """Return the planned work in order of time.  Everything that one request moved counts as one entry."""
     by_request: dict[Fact, list[TroublePiece]] = {}
     firsts = first_shutdowns(data)
     for period in planned_periods(data):
-        piece = TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)
-        by_request.setdefault(firsts.get(period, period), []).append(piece)
+        by_request.setdefault(firsts.get(period, period), []).append(_period_piece(period))
     for holds in unmanaged_periods(data):
-        by_request[holds[0]] = [
-            TroublePiece(order_of(hold), hold.span[1], frozenset(), [hold], lasts=hold.lasts) for hold in holds
-        ]
+        by_request[holds[0]] = list(map(_period_piece, holds))
     work = []
     for group in groups_of(data):
         if not _is_planned(data, group) or is_outside_logs(data, group):
             continue
-        if request := request_of(data, group):
+        request = request_of(data, group)
+        if request:
             by_request.setdefault(firsts.get(request, request), []).extend(group)
         else:
             work.append(_incident(data, group, None, None))
     work += [_incident(data, group, None, request) for request, group in by_request.items()]
-    return sorted((each for each in work if is_in_window(data, each)), key=lambda incident: incident.span)
+    shown = [each for each in work if is_in_window(data, each)]
+    return sorted(shown, key=attrgetter("span"))
+
+
+def _period_piece(period: Fact) -> TroublePiece:
+    return TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)
 
 
 def is_in_window(data: ClusterData, incident: Incident) -> bool:
@@ -89,8 +101,11 @@ def are_of_one_incident(data: ClusterData, first: Failure, second: Failure) -> b
 
 @per_cluster
 def _positions_by_trouble(data: ClusterData) -> dict[str, int]:
-    groups = enumerate(groups_of(data))
-    return {piece.trouble.id: position for position, group in groups for piece in group if piece.trouble}
+    positions = {}
+    for position, group in enumerate(groups_of(data)):
+        for trouble in troubles_in(group):
+            positions[trouble.id] = position
+    return positions
 
 
 def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
@@ -111,13 +126,15 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 def _was_stranded(data: ClusterData, work: Incident) -> bool:
     """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
-    return any(
-        not is_meant_to_stop(data, outage, work.request, (begin_us + end_us) // 2)
-        for outage in work.outages
-        if likely_length_us(outage.length) >= QUICK_RECOVERY
-        for begin_us, end_us in _waits_for_node(data, work, outage)
-        if end_us - begin_us >= QUICK_RECOVERY
-    )
+    for outage in work.outages:
+        if likely_length_us(outage.length) < QUICK_RECOVERY:
+            continue
+        for begin_us, end_us in _waits_for_node(data, work, outage):
+            is_long = end_us - begin_us >= QUICK_RECOVERY
+            middle_us = (begin_us + end_us) // 2
+            if is_long and not is_meant_to_stop(data, outage, work.request, middle_us):
+                return True
+    return False
 
 
 def _waits_for_node(data: ClusterData, work: Incident, outage: ServiceOutage) -> Iterator[tuple[int, int]]:
@@ -147,27 +164,49 @@ def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact)
 
 
 def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:
-    troubles = sorted((piece.trouble for piece in group if piece.trouble), key=cause_first)
-    outages = tuple(piece.outage for piece in group if piece.outage and not is_deletion(piece.shared[0]))
-    facts = {fact.id: fact for piece in group for fact in piece.shared}
+    troubles = sorted(troubles_in(group), key=cause_first)
+    outages = []
+    facts: dict[str, Fact] = {}
+    for piece in group:
+        if piece.outage and not is_deletion(piece.shared[0]):
+            outages.append(piece.outage)
+        for fact in piece.shared:
+            facts[fact.id] = fact
     if number and not troubles:  # orderly shutdowns may have cost the remaining nodes their quorum
-        losses = dict.fromkeys(fact.follows for fact in facts.values() if fact.stop_cause is StopCause.NO_QUORUM)
-        troubles = [fact_with_id(data, loss) for loss in losses if loss]
-    for outage in outages:
-        facts |= {move.id: move for fact in outage.facts for move in facts_following(data, fact, *TRANSFERS)}
+        troubles = _quorum_losses(data, facts.values())
+    for fact in facts_of_outages(outages):
+        for move in facts_following(data, fact, *TRANSFERS):
+            facts[move.id] = move
+    other_troubles = [fact for fact in troubles if fact.id not in facts]
     lasts = any(piece.lasts for piece in group)
-    ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
-    ends += [outage.span[1] for outage in outages if outage.seen_until_us and outage.span[1] != END_OF_TIME]
     return Incident(
         number=number,
         begin=_begin(group),
-        end_us=None if lasts else max(ends, default=None),
+        end_us=None if lasts else _last_known_end_us(group, outages),
         lasts=lasts,
         troubles=tuple(troubles),
-        outages=outages,
-        facts=tuple(sorted([*(fact for fact in troubles if fact.id not in facts), *facts.values()], key=order_of)),
+        outages=tuple(outages),
+        facts=tuple(sorted([*other_troubles, *facts.values()], key=order_of)),
         request=request,
     )
+
+
+def _quorum_losses(data: ClusterData, stops: Iterable[Fact]) -> list[Fact]:
+    """Return the losses of quorum that caused some of the stops."""
+    losses = {}
+    for stop in stops:
+        if stop.stop_cause is StopCause.NO_QUORUM and stop.follows:
+            losses[stop.follows] = fact_with_id(data, stop.follows)
+    return list(losses.values())
+
+
+def _last_known_end_us(group: Sequence[TroublePiece], outages: Sequence[ServiceOutage]) -> int | None:
+    ends_us = {piece.end_us for piece in group}
+    for outage in outages:
+        if outage.seen_until_us:
+            ends_us.add(outage.span[1])
+    ends_us.discard(END_OF_TIME)
+    return max(ends_us, default=None)
 
 
 def _begin(group: Iterable[TroublePiece]) -> Bounds:

@@ -11,7 +11,8 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.coverage.collected_period import collected_since_us, cut_off_at_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.absences import Onset
-from ha_report.incidents.trouble_pieces import TroublePiece
+from ha_report.incidents.model import of_kind
+from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 _CRASHES = (Onset.ABRUPT, Onset.LOST, Onset.PANIC, Onset.WATCHDOG)
 
@@ -31,7 +32,7 @@ def _is_after_cut(data: ClusterData, time_us: int | None) -> bool:
 
 
 def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
-    """Say whether troubles are from outside the logs of a bundle, and nothing that came of them is in these or lasts."""
+    """Say whether troubles lie outside the logs of a bundle, and none of their effects is in the logs or still lasts."""
     if troubles and all(_is_after_cut(data, trouble.time_us) for trouble in troubles):
         return not any(fact.lasts for fact in with_effects(data, troubles))
     if not troubles or not all(is_before_logs(data, trouble.time_us) for trouble in troubles):
@@ -45,9 +46,12 @@ def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
     In any other gap, a CIB's stops and starts make no incident, but a recorded failure or fencing does.
     """
+    troubles = troubles_in(group)
     if _is_after_cut(data, group[0].begin_us):
-        return not any(fact.lasts for piece in group for fact in (piece.trouble, *piece.shared) if fact)
-    troubles = [piece.trouble for piece in group if piece.trouble]
+        facts = list(troubles)
+        for piece in group:
+            facts += piece.shared
+        return not any(fact.lasts for fact in facts)
     if not troubles:
         return coverage_of(data).is_in_gap(group[0].begin_us, max(piece.end_us for piece in group))
     return is_bygone(data, troubles) and all(is_before_logs(data, piece.end_us) for piece in group if piece.outage)
@@ -55,28 +59,47 @@ def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
     """Separate failures from before the logs from a crash in the logs, with which they only share an outage."""
-    troubles = [piece.trouble for piece in group if piece.trouble]
-    old = [fact for fact in troubles if fact.kind is FactKind.FAILED and is_before_logs(data, fact.time_us)]
-    crash = min((fact for fact in troubles if fact not in old), key=order_of, default=None) if old else None
+    troubles = troubles_in(group)
+    old = [fact for fact in of_kind(troubles, FactKind.FAILED) if is_before_logs(data, fact.time_us)]
+    if not old:
+        return [group]
+    recent = [fact for fact in troubles if fact not in old]
+    crash = min(recent, key=order_of, default=None)
     if crash is None or not _is_crash(crash):
         return [group]
     if crash in with_effects(data, old):  # such as the fencing after a failed stop
         return [group]
-    crash_us = order_of(crash)
     earlier: list[TroublePiece] = []
     later: list[TroublePiece] = []
     for piece in group:
         ended_before_crash = piece.outage is not None and piece.end_us < crash.span[0]
         if piece.trouble in old or ended_before_crash:
             earlier.append(piece)
+        elif piece.outage:
+            later.append(piece._replace(begin_us=max(piece.begin_us, order_of(crash))))
         else:
-            later.append(piece._replace(begin_us=max(piece.begin_us, crash_us)) if piece.outage else piece)
-    taken = {fact for piece in later for fact in piece.shared}
-    earlier = [
-        piece._replace(shared=[fact for fact in piece.shared if fact not in taken]) if piece.trouble else piece
-        for piece in earlier
-    ]
-    return [earlier, sorted(later, key=lambda piece: (piece.begin_us, piece.trouble is None))]
+            later.append(piece)
+    return [_without_facts_of(earlier, later), sorted(later, key=_by_time_with_troubles_first)]
+
+
+def _without_facts_of(pieces: Sequence[TroublePiece], others: Sequence[TroublePiece]) -> list[TroublePiece]:
+    """Return the pieces, with their troubles no longer sharing any fact with the other pieces."""
+    taken: set[Fact] = set()
+    for other in others:
+        taken.update(other.shared)
+    separated = []
+    for piece in pieces:
+        if piece.trouble:
+            own = [fact for fact in piece.shared if fact not in taken]
+            separated.append(piece._replace(shared=own))
+        else:
+            separated.append(piece)
+    return separated
+
+
+def _by_time_with_troubles_first(piece: TroublePiece) -> tuple[int, bool]:
+    is_outage = piece.trouble is None
+    return piece.begin_us, is_outage
 
 
 def _is_crash(trouble: Fact) -> bool:
@@ -85,8 +108,9 @@ def _is_crash(trouble: Fact) -> bool:
 
 
 def _reaches_logs(data: ClusterData, fact: Fact) -> bool:
-    last_known_us = END_OF_TIME if fact.end is None else fact.end.earliest_us or order_of(fact)
-    return not is_before_logs(data, last_known_us)
+    if fact.end is None:
+        return True
+    return not is_before_logs(data, fact.end.earliest_us or order_of(fact))
 
 
 def _led_to_logged_boot(data: ClusterData, fact: Fact) -> bool:

@@ -1,7 +1,7 @@
-"""The objects that a known cause is about.  A first screen shows only the clues and changes that share one.
+"""Decides which clues and changes concern the objects of a known cause.  The first screen shows only those.
 
-An action on what holds an object shares it: its directory, its file system, its package, its network, or the
-configuration of its service.
+An action also concerns an object if it touches what contains it: its directory, its file system, its package, its
+network, or the configuration of its service.
 """
 
 import posixpath
@@ -49,14 +49,15 @@ _SHORTEST_WORD = 2
 
 
 class CauseObjects:
-    """What the cause of one finding names, and what holds those things."""
+    """The objects that the cause of one finding names, and what contains them."""
 
     def __init__(self, data: ClusterData, finding: Finding, trouble: Trouble) -> None:
-        self._data, self._finding, self._trouble = data, finding, trouble
+        self._data = data
+        self._finding = finding
+        self._trouble = trouble
         self._culprit = finding.claim.reasoning.faulty_object or ""
         self._values = without_wording(*finding.claim.chosen_clauses)
-        quotation = finding.gist.quotation or next((part for part in finding.parts if part.words), None)
-        self._message = _with_errors(quotation.words) if quotation and quotation.words else Message("")
+        self._message = _quoted_message(finding)
 
     def shares_clue(self, part: str, clue: Clue) -> bool:
         """Say whether a clue from one part of the evidence is about an object of the cause, or about what holds one."""
@@ -94,17 +95,18 @@ class CauseObjects:
         names = _FILE_NAME.findall(self._values)
         if self._finding.claim.reasoning.defect is Error.SYNTAX:  # then the message says which file it is
             names += _FILE_NAME.findall(" ".join(map(posixpath.basename, self._message.paths)))
-        paths = {
-            *Message(self._values).paths,
-            *(path for path in self._message.paths if posixpath.basename(path) in names),
-        }
+        paths = set(Message(self._values).paths)
+        for path in self._message.paths:
+            if posixpath.basename(path) in names:
+                paths.add(path)
         return paths.pop() if len(paths) == 1 else None
 
     def _is_graver_than_cause(self, clue: Clue) -> bool:
         """Say whether a message is fatal, while the cause rests only on a milder one that the service may have survived."""
         quotation = self._finding.gist.quotation
-        stating_lines = quotation.proof if quotation and self._finding.basis is Basis.STATED else ()
-        is_milder = any(level_of(line.text) < LogLevel.FATAL for line in stating_lines[:1])
+        if quotation is None or self._finding.basis is not Basis.STATED:
+            return False
+        is_milder = bool(quotation.proof) and level_of(quotation.proof[0].text) < LogLevel.FATAL
         return is_milder and level_of(clue.proof[0].text) is LogLevel.FATAL
 
     def _shares_outsiders_line(self, clue: Clue) -> bool:
@@ -149,7 +151,7 @@ class CauseObjects:
         return may_have_harmed and self._is_in_own_settings(clue.text)
 
     def _shares_setting(self, change: Change) -> bool:
-        """A resource holds its parameters, and its place among the others decides what its start finds."""
+        """Say whether an edit can matter to the cause: one to parameters, or to what must run before the resource."""
         name, trouble = change.name_text, self._trouble
         if trouble.failure is None or name.startswith(("params ", "agent")):
             return True
@@ -197,7 +199,8 @@ class CauseObjects:
 
     def _is_in_package(self, package: str) -> bool:
         named = " ".join((self._message.words, *self._paths, *self._words, *self._own_names)).lower()
-        return any(stem in named for stem in {*_STEM_OF_PACKAGE.findall(package.lower())} - _COMMON_STEMS)
+        stems = set(_STEM_OF_PACKAGE.findall(package.lower())) - _COMMON_STEMS
+        return any(stem in named for stem in stems)
 
     def _is_in_own_settings(self, text: str) -> bool:
         """Say whether a text names a file or a program of the service, and the cause is not known to lie in another."""
@@ -220,14 +223,17 @@ class CauseObjects:
 
     @cached_property
     def _own_names(self) -> frozenset[str]:
-        voice = voice_of(self._data, self._trouble)
-        return frozenset(name.lower() for name in (voice.resource, voice.unit, *voice.names) if name)
+        log_names = voice_of(self._data, self._trouble)
+        return frozenset(name.lower() for name in (log_names.resource, log_names.unit, *log_names.names) if name)
 
     @cached_property
     def _paths(self) -> frozenset[str]:
-        texts = self._culprit, self._values, self._message.words, *self._finding.claim.reasoning.paths
-        resolver = _RESOLVER_FILES if Error.UNRESOLVED in self._message.errors or self._is_of_network else ()
-        return frozenset((*(path for text in texts for path in Message(text).paths), *resolver))
+        paths: list[str] = []
+        for text in (self._culprit, self._values, self._message.words, *self._finding.claim.reasoning.paths):
+            paths += Message(text).paths
+        if Error.UNRESOLVED in self._message.errors or self._is_of_network:
+            paths += _RESOLVER_FILES
+        return frozenset(paths)
 
     @cached_property
     def _words(self) -> frozenset[str]:
@@ -236,12 +242,15 @@ class CauseObjects:
         return frozenset(words - self._nodes - {"root", self._trouble.resource.lower()})
 
     def _named_words(self) -> Iterator[str]:
-        clauses = self._finding.claim.chosen_clauses
-        values = [value for clause in clauses for value in values_in(clause) if " " not in value]
-        for value in (*values, *self._culprit.split()[-1:]):
+        values: list[str] = []
+        for clause in self._finding.claim.chosen_clauses:
+            values += [value for value in values_in(clause) if " " not in value]
+        values += self._culprit.split()[-1:]
+        for value in values:
             if value.startswith("/"):
                 continue
-            yield from _WORD.findall(value.partition("=")[0] if "/" not in value else value.partition("/")[0])
+            separator = "/" if "/" in value else "="
+            yield from _WORD.findall(value.partition(separator)[0])
             yield value.removesuffix(".service")
         yield from (posixpath.basename(path) for path in Message(self._values).paths)
         yield from _FILE_NAME.findall(self._values)
@@ -271,11 +280,27 @@ class CauseObjects:
         return bool(Message(self._values).addresses) or not self._message.errors.isdisjoint(_NETWORK_ERRORS)
 
 
+def _quoted_message(finding: Finding) -> Message:
+    """Return the message that a finding quotes; an empty one if it quotes none."""
+    quotation = finding.gist.quotation
+    if quotation:
+        return _with_errors(quotation.words) if quotation.words else Message("")
+    for part in finding.parts:
+        if part.words:
+            return _with_errors(part.words)
+    return Message("")
+
+
 def _with_errors(words: str) -> Message:
     """Return a message with the classes of errors that it states."""
     words = words[:MAX_QUOTE_LENGTH]
-    rows = (row for row in symptoms() if row.error_class and row.has_anchor_in(words))
-    return Message(words, frozenset(Error(row.error_class) for row in rows if row.search(words)))
+    errors = set()
+    for row in symptoms():
+        if not row.error_class:
+            continue
+        if row.has_anchor_in(words) and row.search(words):
+            errors.add(Error(row.error_class))
+    return Message(words, frozenset(errors))
 
 
 def objects_of_cause(data: ClusterData, finding: Finding) -> CauseObjects | None:

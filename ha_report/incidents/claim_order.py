@@ -1,4 +1,4 @@
-"""Compares two claims by their times and their incidents."""
+"""Compares two findings by their times and their incidents."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def quoted_messages(finding: Finding) -> list[str]:
 
 
 def are_of_different_incidents(first: Finding, second: Finding) -> bool:
-    """Say whether both claims belong to incidents, and share none."""
+    """Say whether both findings belong to incidents, and share none."""
     own, other = first.claim.links.incidents, second.claim.links.incidents
     return bool(own and other) and set(own).isdisjoint(other)
 
@@ -34,7 +34,7 @@ def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: flo
 
 
 def seconds_between(first: Finding, second: Finding) -> float:
-    """Return the seconds from the first claim to the second, or minus infinity if either has no time."""
+    """Return the seconds from the first finding to the second, or minus infinity if either has no time."""
     if first.time and second.time:
         return (second.time - first.time).total_seconds()
     return -inf

@@ -1,4 +1,4 @@
-"""Finds the resources and nodes that a claim affects, and the failed operations that it explains."""
+"""Finds the resources and nodes that a finding affects, and the failed operations that it explains."""
 
 from collections.abc import Iterable
 
@@ -20,7 +20,7 @@ from ha_report.results.finding import Finding, Topic
 
 
 def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
-    """Return a claim's resources, the resources lost with its node, and their dependents."""
+    """Return a finding's resources, the resources lost with its node, and their dependents."""
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
         names |= _resources_lost_with(data, finding.node)
@@ -30,32 +30,36 @@ def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
 def with_dependents(data: ClusterData, resources: Iterable[str]) -> frozenset[str]:
     """Return resources together with those that wait for them."""
     names = set(map(base_name, resources))
-    return frozenset(names | {waiting.dependent for name in names for waiting in waiting_for(data, name)})
+    dependents: set[str] = set()
+    for name in names:
+        dependents.update(waiting.dependent for waiting in waiting_for(data, name))
+    return frozenset(names | dependents)
 
 
 def _resources_lost_with(data: ClusterData, node: str) -> set[str]:
-    return {
-        name
-        for name, periods_by_node in history_of(data).periods.items()
-        if any(period.cause == PeriodCause.LOST_NODE for period in periods_by_node.get(node, ())[-1:])
-    }
+    names = set()
+    for name, periods_by_node in history_of(data).periods.items():
+        periods = periods_by_node.get(node)
+        if periods and periods[-1].cause == PeriodCause.LOST_NODE:
+            names.add(name)
+    return names
 
 
 def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
-    """Return the nodes of a claim; a split and a lost quorum concern all nodes."""
+    """Return the nodes of a finding; a split and a lost quorum concern all nodes."""
     if finding.claim.topic == Topic.SPLIT or finding.claim.scope.includes_quorum:
         return frozenset(cluster_nodes(data))
     return frozenset(filter(None, (finding.node, *finding.claim.nodes)))
 
 
 def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
+    """Say whether a finding is about the loss of a node, or a fencing followed from the facts that it explains."""
     claim = finding.claim
     context = () if claim.topic is Topic.MESSAGE else claim.links.placed_by  # a daemon may only complain of the loss
     return _involve_node_loss(data, claim.facts, context)
 
 
-@per_cluster  # a claim on a recurring fault has the facts of all its incidents, and each incident asks
+@per_cluster  # a finding on a recurring fault has the facts of all its incidents, and is checked for each of them
 def _involve_node_loss(data: ClusterData, fact_ids: tuple[str, ...], context: tuple[str, ...]) -> bool:
     if any(_is_node_loss(fact_with_id(data, fact_id)) for fact_id in (*fact_ids, *context)):
         return True
@@ -75,8 +79,10 @@ def explained_failures(data: ClusterData, finding: Finding) -> list[Failure]:
     """Return the failures that a finding carries, in order.  Only an error counts as their explanation."""
     if finding.severity != "error":
         return []
-    positions, all_failures = _positions_of_failures(data), failures(data)
-    return [all_failures[position] for position in sorted(positions[fact_id] for fact_id in finding.claim.failures)]
+    positions = _positions_of_failures(data)
+    own_positions = sorted(positions[fact_id] for fact_id in finding.claim.failures)
+    all_failures = failures(data)
+    return [all_failures[position] for position in own_positions]
 
 
 @per_cluster

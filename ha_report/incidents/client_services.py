@@ -1,6 +1,7 @@
 """Finds the services: the sets of resources that a group or a colocation binds together, and that clients use as one."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -42,10 +43,11 @@ def services_of(data: ClusterData) -> list[ClientService]:
     """Return the services.  Without a configuration, only the groups in a status bind resources together."""
     names = [name for name in _resource_names(data) if _serves_clients(data, name)]
     firsts = representatives((_top(data, name) for name in names), _bindings(data))
-    return [
-        ClientService(_service_name(data, members), tuple(members))
-        for members in grouped(names, lambda name: firsts[_top(data, name)]).values()
-    ]
+    services = []
+    for members in grouped(names, lambda name: firsts[_top(data, name)]).values():
+        name = _service_name(data, members)
+        services.append(ClientService(name, tuple(members)))
+    return services
 
 
 def service_of(data: ClusterData, resource: str) -> ClientService | None:
@@ -73,7 +75,10 @@ def _families(data: ClusterData) -> dict[str, str]:
 
 @per_cluster
 def _services_by_resource(data: ClusterData) -> dict[str, ClientService]:
-    return {name: service for service in services_of(data) for name in service.resources}
+    by_resource: dict[str, ClientService] = {}
+    for service in services_of(data):
+        by_resource.update(dict.fromkeys(service.resources, service))
+    return by_resource
 
 
 def _resource_names(data: ClusterData) -> list[str]:
@@ -94,7 +99,10 @@ def _top(data: ClusterData, name: str) -> str:
     configured = outermost_resource(data, name)
     if configured != name:
         return configured
-    return next((base_name(state.parent) for state in states_of(data, name) if state.parent), name)
+    for state in states_of(data, name):
+        if state.parent:
+            return base_name(state.parent)
+    return name
 
 
 def _ends(data: ClusterData, edge: ConstraintEdge) -> tuple[str, str]:
@@ -111,9 +119,13 @@ def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
         else:
             direct.append((dependent, needed))
     yield from direct
-    firsts = representatives((name for pair in on_clones for name in pair), direct)
-    for pairs in grouped(on_clones, lambda pair: firsts[pair[1]]).values():
-        if len({firsts[dependent] for dependent, _ in pairs}) == 1:
+    firsts = representatives(chain.from_iterable(on_clones), direct)
+    by_clone: dict[str, list[tuple[str, str]]] = {}
+    for dependent, clone in on_clones:
+        by_clone.setdefault(firsts[clone], []).append((dependent, clone))
+    for pairs in by_clone.values():
+        dependent_services = {firsts[dependent] for dependent, _ in pairs}
+        if len(dependent_services) == 1:
             yield from pairs
 
 
@@ -129,12 +141,26 @@ def _is_plain_clone(data: ClusterData, name: str) -> bool:
     return is_cloned and not is_promotable(data, name)
 
 
+class _Prominence(NamedTuple):
+    """How well a part names its service: the highest is the best, and an earlier field counts for more."""
+
+    is_application: bool  # rather than an address or storage
+    primitives: int
+    is_promotable: bool
+    is_not_plain_clone: bool
+
+
 def _service_name(data: ClusterData, members: Sequence[str]) -> str:
     """Return the name of the part that people would call the service by."""
     tops = grouped(members, lambda name: _top(data, name))
 
-    def prominence(top: str) -> tuple[bool, int, bool, bool]:
+    def prominence(top: str) -> _Prominence:
         is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) for name in tops[top])
-        return not is_supporting, len(tops[top]), is_promotable(data, top), not _is_plain_clone(data, top)
+        return _Prominence(
+            is_application=not is_supporting,
+            primitives=len(tops[top]),
+            is_promotable=is_promotable(data, top),
+            is_not_plain_clone=not _is_plain_clone(data, top),
+        )
 
     return max(tops, key=prominence)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import chain
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_of, logged_about
@@ -31,7 +32,7 @@ from ha_report.incidents.fence_races import (
     race_statements,
     watchdog_statement,
 )
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
+from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, of_kind
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
     OutagePhase,
@@ -58,7 +59,7 @@ def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
 
 
 def with_trigger(data: ClusterData, incident: Incident, course: RecoveryCourse, trigger_us: int) -> RecoveryCourse:
-    """Weigh the phases anew if the change that set a failure off came after the last good check."""
+    """Recompute the course if the change that triggered a failure came after the last good check."""
     outage, begin_us = incident.main_outage, course.begin.earliest_us
     if not (outage and begin_us):
         return course
@@ -73,8 +74,12 @@ def other_courses_of(data: ClusterData, incident: Incident) -> tuple[RecoveryCou
     """Return the courses of an incident's other outages, in order of time."""
     main = incident.main_outage
     others = [outage for outage in incident.outages if outage is not main]
-    courses = (_course_of_outage(data, incident, outage) for outage in others[:MAX_OTHER_COURSES])
-    return tuple(course for course in courses if course.phases)
+    courses = []
+    for outage in others[:MAX_OTHER_COURSES]:
+        course = _course_of_outage(data, incident, outage)
+        if course.phases:
+            courses.append(course)
+    return tuple(courses)
 
 
 def _course_of_outage(
@@ -87,12 +92,17 @@ def _course_of_outage(
     if since_trigger_us:
         weights_us[PhaseKind.DETECTION] = since_trigger_us
     longest = max(phases, key=lambda phase: weights_us[phase.kind])
-    explained = [phase for phase in phases if phase is longest or _is_notable(phase, weights_us[phase.kind])]
-    if outage.end is None:  # what matters is what it still waits for
-        explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == data.window_us[1]]
-    reasons = {
-        phase.kind: tuple(_reasons(data, incident, outage, _stretch_to_explain(phase, outage))) for phase in explained
-    }
+    reasons = {}
+    stranded_us = None
+    for phase in phases:
+        if phase.kind is PhaseKind.NOWHERE_TO_RUN:
+            stranded_us = phase.longest.begin_us
+        if outage.end is None:  # what matters is what it still waits for
+            needs_reasons = phase.kind in _WAITS and phase.last.end_us == data.window_us[1]
+        else:
+            needs_reasons = phase is longest or _is_notable(phase, weights_us[phase.kind])
+        if needs_reasons:
+            reasons[phase.kind] = tuple(_reasons(data, incident, outage, _stretch_to_explain(phase, outage)))
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
@@ -100,7 +110,7 @@ def _course_of_outage(
         longest=longest.kind,
         reasons=(*_earlier_wait(data, outage, phases), *chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
-        stranded=at(next((each.longest.begin_us for each in phases if each.kind is PhaseKind.NOWHERE_TO_RUN), None)),
+        stranded=at(stranded_us),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )
 
@@ -113,11 +123,15 @@ def _stretch_to_explain(phase: OutagePhase, outage: ServiceOutage) -> PhaseStret
 
 
 def _earlier_wait(data: ClusterData, outage: ServiceOutage, phases: Sequence[OutagePhase]) -> Iterator[Statement]:
-    """Yield why a service that is still down had nowhere to run for longest, if that was for other reasons than now."""
-    waits = (phase.longest for phase in phases if phase.kind is PhaseKind.NOWHERE_TO_RUN and outage.end is None)
-    for wait in waits:
+    """Yield the reasons for the longest wait of a service that is still down, if they differ from the present ones."""
+    if outage.end is not None:
+        return
+    for phase in phases:
+        wait = phase.longest
+        if phase.kind is not PhaseKind.NOWHERE_TO_RUN or wait.end_us == data.window_us[1]:
+            continue
         span = wait.begin_us, wait.end_us
-        obstacles = obstacles_during(data, outage, span) if wait.end_us != data.window_us[1] else []
+        obstacles = obstacles_during(data, outage, span)
         if any(fact.end and fact.follows is None for fact in obstacles):
             text = Phrase(
                 "Until {time}, {service} had nowhere to run: {why}",
@@ -147,12 +161,16 @@ def _reasons(
         yield from why_nowhere(data, outage, (stretch.begin_us, stretch.end_us))
     elif stretch.kind is PhaseKind.FENCING:
         yield from _fencing_reasons(data, incident, stretch)
-    elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(incident, outage)):
+    elif stretch.kind is PhaseKind.DETECTION:
+        trouble = noticed_trouble(incident, outage)
+        if trouble is None:
+            return
         if trouble.kind is FactKind.ABSENT:
             yield from _membership_timeouts(data, trouble, stretch)
         elif not maintenance_before(data, trouble, outage):  # the account has that as an obstacle
             yield from _monitor_settings(data, trouble)
-    elif (result := stretch.result) and _is_slow(stretch.operation_us, outage):
+    elif stretch.result and _is_slow(stretch.operation_us, outage):
+        result = stretch.result
         length = duration_text(stretch.operation_us / SECOND)
         words = {"operation": result.operation, "resource": result.resource, "length": length}
         if result.status == TIMED_OUT:
@@ -168,27 +186,28 @@ def _is_slow(operation_us: int, outage: ServiceOutage) -> bool:
 
 
 def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretch) -> Iterator[Statement]:
-    delays = {
-        node: line
-        for node, line in delays_between(data, stretch.begin_us, stretch.end_us).items()
-        if delay_s(line) * SECOND >= _NOTABLE_SHARE * stretch.length_us
-    }
+    delays = delays_between(data, stretch.begin_us, stretch.end_us)
+    notable_us = _NOTABLE_SHARE * stretch.length_us
     for fact in incident.troubles:
         if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
             continue
         if fact.kind is FactKind.FENCING_FAILED:
             yield describe_start([fact], None)
         elif fact.kind is FactKind.FENCED:
-            yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
-            for line in logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")[:1]:
-                yield watchdog_statement(line, fact)
+            for node in fact.others:
+                if node in delays and delay_s(delays[node]) * SECOND >= notable_us:
+                    yield delay_statement(delays[node], fact)
+            waits = logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")
+            if waits:
+                yield watchdog_statement(waits[0], fact)
 
 
 def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
     """Yield the timeouts that corosync logged then, or else the configured one."""
     lines = between(events_of(data, "token-lost"), stretch.begin_us, stretch.end_us)
     for line in lines:
-        if match := TOKEN_AND_CONSENSUS.search(line.text):
+        match = TOKEN_AND_CONSENSUS.search(line.text)
+        if match:
             token, consensus = (duration_text(int(number) / SECOND_MS) for number in match.groups())
             text = Phrase(
                 "Before it declares a node lost, corosync waits {token} for the token and {consensus} for consensus",
@@ -206,13 +225,16 @@ def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch
 
 
 def _monitor_settings(data: ClusterData, failure: Fact) -> Iterator[Statement]:
-    if interval_ms := _intervals_by_failure(data).get(failure.id):
+    interval_ms = _intervals_by_failure(data).get(failure.id)
+    if interval_ms:
         length = duration_text(interval_ms / SECOND_MS)
         text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
         yield statement_of(text, [failure])
     if failure.failure_mode is FailureMode.TIMED_OUT:
         yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
-    elif (run_us := failed_run_us(data, str(failure.resource), failure.node, order_of(failure))) >= QUICK_RECOVERY:
+        return
+    run_us = failed_run_us(data, str(failure.resource), failure.node, order_of(failure))
+    if run_us >= QUICK_RECOVERY:
         text = Phrase("The check that failed took {length}", length=duration_text(run_us / SECOND))
         yield statement_of(text, [failure])
 
@@ -225,18 +247,18 @@ def _intervals_by_failure(data: ClusterData) -> dict[str, int | None]:
 def _ending(
     data: ClusterData, incident: Incident, outage: ServiceOutage, phases: Sequence[OutagePhase]
 ) -> Statement | None:
-    """Return what let the cluster go on after the last time at which it could not."""
+    """Return what ended the last wait for a fencing or for a node to run on."""
     waits = [phase.last for phase in phases if phase.kind in _WAITS]
     if not waits:
         return None
-    wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(data)
+    wait = max(waits, key=attrgetter("end_us"))
+    clock = time_formatter(data)
     if wait.kind is PhaseKind.FENCING:
-        confirmed = [fact for fact in incident.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
+        confirmed = of_kind(incident.troubles, FactKind.FENCING_CONFIRMED)
         return describe_start(confirmed[-1:], clock) if confirmed else None
     if _failed_to_start_after(incident, outage, wait.end_us):
         return None
-    obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
-    lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
+    lifted = _lifted_obstacle(data, outage, wait)
     if lifted and lifted.follows is None:
         change = change_at(data, lifted.span[1], lifted.constraint)
         if change:
@@ -244,17 +266,31 @@ def _ending(
         return describe_end([lifted], clock)
     span = max(wait.begin_us, wait.end_us - SLOW_COMMAND), wait.end_us + ROUNDING
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
-    if repairs := [fact for fact in actions if _may_release(data, fact, outage.service)]:
-        if lifted:  # a ban for failures, which no change to a node or to the cluster lifts as surely as a clean-up
+    repairs = [fact for fact in actions if _may_release(data, fact, outage.service)]
+    if repairs:
+        if (
+            lifted
+        ):  # a ban for failures: a clean-up is likelier to have lifted it than a change to a node or the cluster
             repairs.sort(key=lambda fact: bool(fact.resource) or fact.change_kind == COMMAND)
         return describe_start(repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
 
 
+def _lifted_obstacle(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Fact | None:
+    """Return the first obstacle of a wait that was gone when the wait ended."""
+    for obstacle in obstacles_during(data, outage, (wait.begin_us, wait.end_us)):
+        if obstacle.span[1] <= wait.end_us + CLOCK_SKEW:
+            return obstacle
+    return None
+
+
 def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: int) -> bool:
     ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
-    starts = (fact for fact in incident.troubles if fact.operation is Operation.START)
-    return any(time_us < fact.span[1] < ends_us.get(fact.resource, 0) for fact in starts)
+    for fact in incident.troubles:
+        back_us = ends_us.get(fact.resource, 0)
+        if fact.operation is Operation.START and time_us < fact.span[1] < back_us:
+            return True
+    return False
 
 
 def _may_release(data: ClusterData, action: Fact, service: str) -> bool:

@@ -1,4 +1,4 @@
-"""Keeps the troubles that were decided.  A finding is plain data, so it refers to its trouble by id."""
+"""Keeps the troubles whose causes were diagnosed.  A finding is plain data, so it refers to its trouble by id."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.evidence.troubles.model import Trouble
@@ -13,7 +13,7 @@ def decided_troubles(_data: ClusterData) -> dict[TroubleId, Trouble]:
 
 
 def trouble_of_finding(data: ClusterData, finding: Finding) -> Trouble | None:
-    """Return the very trouble on which a finding was decided; None if it needed no decision."""
+    """Return the trouble that was diagnosed to produce a finding; None if the finding needed no diagnosis."""
     trouble_id = finding.claim.reasoning.trouble_id
     return decided_troubles(data)[trouble_id] if trouble_id else None
 

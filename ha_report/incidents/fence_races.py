@@ -3,7 +3,7 @@
 Source: `schedule_stonith_command()` in daemons/fenced/fenced_commands.c of Pacemaker, which logs a delay and its parts.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import between, events_of, time_or_end
@@ -15,7 +15,7 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.history.nodes.fencing import is_unfencing
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, of_kind
 from ha_report.wording.statements import Statement, statement_of
 
 _DELAY = lazy_compile(r"(\d{1,9})(m?)s")
@@ -25,7 +25,8 @@ _DELAY_PARTS = lazy_compile(r"(?:requested_delay=(\d{1,9})s,? )?base=(\d{1,9})m?
 def delay_statement(line: Event, fact: Fact) -> Statement:
     """Say how long a node waited before it fenced, and which settings made it wait."""
     settings = []
-    if match := _DELAY_PARTS.search(line.text):
+    match = _DELAY_PARTS.search(line.text)
+    if match:
         requested, base, most = map(int, match.groups("0"))
         used = {"priority-fencing-delay": requested > 0, "pcmk_delay_base": base > 0, "pcmk_delay_max": most > base}
         settings = [name for name, is_used in used.items() if is_used]
@@ -52,9 +53,17 @@ def delays_between(data: ClusterData, begin_us: int, end_us: int) -> dict[str | 
     return {line.writer: line for line in sorted(lines, key=lambda line: len(line.text))}
 
 
+def _rival_of(node: str | None, requests: Collection[tuple[str | None, str | None]]) -> str | None:
+    """Return the first node that `node` asked to fence, and that asked to fence it in turn."""
+    for asker, target in requests:
+        if asker == node and (target, asker) in requests:
+            return target
+    return None
+
+
 def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement]:
     """Yield that two nodes asked to fence each other before either had succeeded, and what chose the winner."""
-    fenced = [fact for fact in incident.troubles if fact.kind is FactKind.FENCED]
+    fenced = of_kind(incident.troubles, FactKind.FENCED)
     if not fenced:
         return
     first, end_us = fenced[0], order_of(fenced[0])
@@ -64,7 +73,7 @@ def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement
         if line.time_us and is_against_peer:
             requests.setdefault((line.writer, line.node), line.time_us)
     loser = first.node
-    winner = next((target for asker, target in requests if asker == loser and (target, asker) in requests), None)
+    winner = _rival_of(loser, requests)
     if winner is None:
         return
     nodes = {"winner": winner, "loser": loser}
@@ -83,7 +92,10 @@ def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement
 
 def delay_s(line: Event | None) -> float:
     """Return the length of the fence delay that a line announces; 0 without one."""
-    match = _DELAY.fullmatch(line.value) if line and line.value else None
+    if line is None or not line.value:
+        return 0
+    match = _DELAY.fullmatch(line.value)
     if match is None:
         return 0
-    return int(match[1]) / 1000 if match[2] else int(match[1])
+    number, is_in_milliseconds = int(match[1]), bool(match[2])
+    return number / 1000 if is_in_milliseconds else number

@@ -1,6 +1,7 @@
 """Finds the request with which a group of troubles and outages began."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import (
@@ -16,7 +17,7 @@ from ha_report.incidents.planned_work import (
     request_before,
     return_before,
 )
-from ha_report.incidents.trouble_pieces import TroublePiece
+from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def request_of(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
@@ -39,7 +40,7 @@ def began_unseen(group: Sequence[TroublePiece]) -> bool:
 def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
     """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
     outage = group[0].outage.facts[0] if group[0].outage else None
-    first = min((piece.trouble for piece in group if piece.trouble), key=cause_first, default=None)
+    first = min(troubles_in(group), key=cause_first, default=None)
     if outage and _began_as_orderly_stop(outage, first):
         return outage
     if first is None or not first.time_us:
@@ -60,10 +61,20 @@ def is_intended(piece: TroublePiece) -> bool:
     return piece.outage is not None and piece.outage.is_intended
 
 
-def cause_first(trouble: Fact) -> tuple[int, int]:
-    """Order by time, and within a whole second by what causes what.  Fencing answers the troubles that lie close to it."""
-    if trouble.kind in (FactKind.FENCING_REQUESTED, *FENCING_RESULTS) or trouble.onset is Onset.FENCED:
-        return order_of(trouble) + CLOCK_SKEW, 2 + (trouble.kind is not FactKind.FENCING_REQUESTED)
+class _CausalOrder(NamedTuple):
+    time_us: int
+    rank: int  # among troubles of the same time, a cause ranks before its effects
+
+
+def cause_first(trouble: Fact) -> _CausalOrder:
+    """Return the key that sorts troubles by time, causes first.  A fencing sorts after the troubles close to it."""
+    time_us = order_of(trouble)
+    if trouble.kind is FactKind.FENCING_REQUESTED:
+        return _CausalOrder(time_us + CLOCK_SKEW, rank=2)
+    if trouble.kind in FENCING_RESULTS or trouble.onset is Onset.FENCED:
+        return _CausalOrder(time_us + CLOCK_SKEW, rank=3)
     if trouble.kind is FactKind.DAEMON_DIED:
-        return order_of(trouble), -1
-    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR
+        return _CausalOrder(time_us, rank=-1)
+    if trouble.kind is FactKind.FAILED and trouble.operation is not Operation.MONITOR:
+        return _CausalOrder(time_us, rank=1)
+    return _CausalOrder(time_us, rank=0)

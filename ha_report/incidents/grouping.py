@@ -87,7 +87,10 @@ def _joined(data: ClusterData, pieces: Sequence[TroublePiece]) -> _Grouping:
     for link in joining.links_by_rebalancing(data, pieces, _connected(len(pieces), list(rules_by_link))):
         rules_by_link.setdefault(link, _REBALANCING)
     connected = _connected(len(pieces), list(rules_by_link))
-    groups = [[pieces[position] for position in positions] for positions in connected]
+    groups = []
+    for positions in connected:
+        group = [pieces[position] for position in positions]
+        groups.append(group)
     decisions = []
     for (one, other), rule in rules_by_link.items():
         if one != other:

@@ -1,6 +1,7 @@
 """The rules that join troubles and outages into one incident.  Each yields pairs of positions in the list of pieces."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
@@ -51,7 +52,8 @@ def links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
         if piece.trouble is None or piece.trouble.operation is not Operation.START:
             continue
         resource = piece.trouble.resource
-        before, latest[resource] = latest.get(resource), position
+        before = latest.get(resource)
+        latest[resource] = position
         if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
             pause = pieces[before].end_us, piece.begin_us
             has_run = any(run.resource == resource for run in facts_during(data, pause, FactKind.RAN))
@@ -65,13 +67,9 @@ def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
     for position, piece in enumerate(pieces):
         if piece.outage is None or is_intended(piece):
             continue
-        first = piece.outage.facts[0]
-        if first.follows is None and (failure := aborting_failure(data, first)):
-            yield holders[failure.id], position
-        elif first.follows is None and (repaired := _failure_under_repair(data, first)) in holders:
-            yield holders[repaired], position
-        elif _still_lacks_primary(first) and first.follows in holders:
-            yield holders[first.follows], position
+        cause_id = _recorded_cause(data, piece.outage.facts[0])
+        if cause_id in holders:
+            yield holders[cause_id], position
         for fact in piece.outage.facts:
             if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
@@ -79,6 +77,16 @@ def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
                 decision = decision_to_strand(data, fact)
                 if decision and decision.aborts:
                     yield holders.setdefault(decision.aborts[0], position), position
+
+
+def _recorded_cause(data: ClusterData, stop: Fact) -> str | None:
+    """Return the id of the trouble that Pacemaker's record names as the reason for the first stop of an outage."""
+    if stop.follows is not None:
+        return stop.follows if _still_lacks_primary(stop) else None
+    failure = aborting_failure(data, stop)
+    if failure:
+        return failure.id
+    return _failure_under_repair(data, stop)
 
 
 def _still_lacks_primary(outage: Fact) -> bool:
@@ -92,9 +100,12 @@ def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
     if change is None or change.resource is None:
         return None
     family = family_of(data, change.resource)
-    outages = facts_during(data, (order_of(change), order_of(change)), FactKind.DOWN)
-    failed = (fact for fact in outages if fact.stop_cause is StopCause.FAILURE and order_of(fact) < order_of(change))
-    return next((fact.follows for fact in failed if family_of(data, str(fact.resource)) == family), None)
+    changed_us = order_of(change)
+    for outage in facts_during(data, (changed_us, changed_us), FactKind.DOWN):
+        had_failed = outage.stop_cause is StopCause.FAILURE and order_of(outage) < changed_us
+        if had_failed and family_of(data, str(outage.resource)) == family:
+            return outage.follows
+    return None
 
 
 def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
@@ -133,7 +144,10 @@ def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiec
 
 def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
     """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
-    effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
+    effects = set()
+    for piece in pieces:
+        if piece.trouble:
+            effects.update([fact.id for fact in piece.shared])
     latest: dict[str | None, int] = {}
     troubled: set[int] = set()
     for position, piece in enumerate(pieces):
@@ -174,39 +188,51 @@ def _failed_after_settling(piece: TroublePiece, end_us: int) -> bool:
     return order_of(facts[0]) - end_us > SETTLED and any(fact.stop_cause is StopCause.FAILURE for fact in facts)
 
 
+class _Edge(NamedTuple):
+    """The beginning or the end of a piece."""
+
+    time_us: int
+    position: int
+    is_trouble: bool  # the group of the piece has a trouble
+
+
 def links_by_rebalancing(
     data: ClusterData, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
 ) -> Iterator[Link]:
     """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
     moves: list[list[int]] = []
     unsettled: set[int] = set()  # the pieces of troubles that are not over
-    edges: list[tuple[int, int, bool]] = []  # a time, the position of its piece, and whether that is part of a trouble
+    edges: list[_Edge] = []
     for positions in groups:
         group = [pieces[position] for position in positions]
         is_trouble = any(piece.trouble for piece in group)
         lasts = any(piece.lasts for piece in group)
         if is_trouble and lasts:
             unsettled.update(positions)
-        if not is_trouble and not any(piece.shared[0].stop_cause not in _BY_SCHEDULER for piece in group):
+        if not is_trouble and all(piece.shared[0].stop_cause in _BY_SCHEDULER for piece in group):
             moves.append(positions)
             if not lasts:
                 continue
         if not is_intended(group[0]):
-            edges += [(pieces[position].begin_us, position, is_trouble) for position in positions]
-            edges += [(pieces[position].end_us, position, is_trouble) for position in positions]
-    index = TimeIndex(edges, lambda edge: (edge[0] - CLOCK_SKEW, edge[0] + SETTLED))
+            edges += [_Edge(pieces[position].begin_us, position, is_trouble) for position in positions]
+            edges += [_Edge(pieces[position].end_us, position, is_trouble) for position in positions]
+    index = TimeIndex(edges, lambda edge: (edge.time_us - CLOCK_SKEW, edge.time_us + SETTLED))
     dated_moves = [move for move in moves if pieces[move[0]].begin_us != END_OF_TIME]
-    for first, *rest in dated_moves:
-        begin_us = pieces[first].begin_us
-        near = index.overlapping(begin_us, begin_us)
-        if any(pieces[position].lasts for position in (first, *rest)):
-            near = [edge for edge in near if edge[1] in unsettled]
-        if near:
-            time_us, position, is_trouble = max(near)
-            request = request_of(data, [pieces[first]])
-            # A clean-up, an expired ban or an older request does not make a move right after a trouble planned work.
-            is_rebalancing = request is None or (
-                is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)
-            )
-            if is_rebalancing:
-                yield position, first
+    for move in dated_moves:
+        first = pieces[move[0]]
+        near = index.overlapping(first.begin_us, first.begin_us)
+        if any(pieces[position].lasts for position in move):
+            near = [edge for edge in near if edge.position in unsettled]
+        latest = max(near, default=None)
+        if latest and _is_rebalancing(data, first, latest):
+            yield latest.position, move[0]
+
+
+def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:
+    """Say whether nobody asked for a move.  After a trouble, clean-ups, expired bans and older requests do not count."""
+    request = request_of(data, [move])
+    if request is None:
+        return True
+    if not after.is_trouble:
+        return False
+    return request.kind in _RECOVERIES or order_of(request) < after.time_us

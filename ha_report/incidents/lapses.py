@@ -10,13 +10,15 @@ from ha_report.incidents.series_lapses import Finder, lapses_in_all_bundles
 
 # These read the logs, which are merged from all bundles.
 _FINDERS: tuple[Finder, ...] = (waiting_commits,)
-# These judge only the last look at the nodes, so each bundle of a series is asked.
+# These read only the nodes' state at the time of collection, so they run on each bundle of a series.
 _PRESENT_FINDERS: tuple[Finder, ...] = (ailment_lapses, unreachable_lapses)
 
 
 @per_cluster
 def lapses_of(data: ClusterData) -> list[Lapse]:
     """Return the lapses of all resources, in order of time.  They may overlap."""
-    lapses = [lapse for find in _FINDERS for lapse in find(data)]
+    lapses: list[Lapse] = []
+    for find in _FINDERS:
+        lapses += find(data)
     lapses += with_refusals(data, list(lapses_in_all_bundles(data, _PRESENT_FINDERS)))
     return sorted(lapses, key=lambda lapse: lapse.begin.time_us or END_OF_TIME)

@@ -22,9 +22,13 @@ def is_stop_of_leftover(data: ClusterData, outage: Fact) -> bool:
         return False
     if outage.is_intended or _first_probed_state(data, name, outage) is not State.RUNNING:
         return False
-    parts = (part for part in service.resources if part not in multi_node_resources(data))
-    stopped = (part for part in parts if _first_probed_state(data, part, outage) is State.STOPPED)
-    return any(_first_ran_during(data, part, outage) for part in stopped)
+    for part in service.resources:
+        if part in multi_node_resources(data):
+            continue
+        was_stopped = _first_probed_state(data, part, outage) is State.STOPPED
+        if was_stopped and _first_ran_during(data, part, outage):
+            return True
+    return False
 
 
 def _first_probed_state(data: ClusterData, name: str, outage: Fact) -> State | None:

@@ -1,12 +1,13 @@
 """An incident or a piece of planned work, and the outages of services in it."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.facts.model import Fact, order_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.time_bounds import Bounds, first_of
@@ -22,11 +23,11 @@ class ServiceOutage(NamedTuple):
     end: Bounds | None  # None: it is not over when the files end
     length: Bounds  # up to the end of the files; no upper bound if it is not over
     elapsed: Bounds  # the same, but one that is not over counts as ending with the files
-    claims: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
+    candidate_segments: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
     is_intended: bool = False  # somebody disabled or deleted a part
     includes_planned_stop: bool = False  # see `with_planned_stop()`
     stopwatch: Stopwatch = STEADY  # measures any part of it
-    # If it may have begun or ended in a long gap of the logs: from and until when these show it.
+    # If it may have begun or ended in a long gap of the logs: the first and last time at which the logs show it.
     seen_from_us: int | None = None
     seen_until_us: int | None = None
 
@@ -85,39 +86,70 @@ class Incident(NamedTuple):
     def widest_begin(self) -> Bounds:
         """Its beginning, allowing for an outage that may have begun long before it was noticed."""
         unseen_us = [outage.begin.earliest_us for outage in self.outages if outage.may_have_begun_unnoticed]
-        earliest_us = first_of(self.begin.earliest_us, *unseen_us) if all(unseen_us) else None
-        return self.begin._replace(earliest_us=earliest_us)
+        if not all(unseen_us):
+            return self.begin._replace(earliest_us=None)
+        return self.begin._replace(earliest_us=first_of(self.begin.earliest_us, *unseen_us))
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest outage.  A gap in the logs does not make one longer."""
-
-        def length_us(outage: ServiceOutage) -> int:
-            spans_gap = outage.seen_from_us or outage.seen_until_us
-            return (outage.length.earliest_us or 0) if spans_gap else likely_length_us(outage.length)
-
-        return max(self.outages, key=lambda outage: (outage.end is None, length_us(outage)), default=None)
+        """The longest outage, or the longest of those that are not over."""
+        ongoing = [outage for outage in self.outages if outage.end is None]
+        return max(ongoing or self.outages, key=_comparable_length_us, default=None)
 
     @property
     def downtimes(self) -> dict[str, Bounds]:
         """The total downtime of each service that was down."""
-        by_service = grouped(outermost(self.outages), lambda outage: outage.service)
-        return {
-            service: without_overlaps(total_length(each.length for each in outages), outages)
-            for service, outages in by_service.items()
-        }
+        downtimes = {}
+        for service, outages in grouped(outermost(self.outages), attrgetter("service")).items():
+            total = total_length(outage.length for outage in outages)
+            downtimes[service] = without_overlaps(total, outages)
+        return downtimes
 
     def downtime_so_far(self, service: str) -> Bounds:
         """Return the total downtime of a service up to the end of the files."""
         return total_length(outage.elapsed for outage in outermost(self.outages) if outage.service == service)
 
 
+def of_kind(facts: Iterable[Fact], *kinds: FactKind) -> list[Fact]:
+    """Return the facts that have one of the kinds, in their order."""
+    return [fact for fact in facts if fact.kind in kinds]
+
+
+def first_of_kind(facts: Iterable[Fact], *kinds: FactKind) -> Fact | None:
+    """Return the first fact that has one of the kinds."""
+    for fact in facts:
+        if fact.kind in kinds:
+            return fact
+    return None
+
+
+def facts_of_outages(outages: Iterable[ServiceOutage]) -> Iterator[Fact]:
+    """Yield the outages of resources that make up some outages of services."""
+    for outage in outages:
+        yield from outage.facts
+
+
+def last_end_us(outage: ServiceOutage) -> int:
+    """Return the latest time at which any part of the service may still have been down."""
+    return max(fact.span[1] for fact in outage.facts)
+
+
+def _comparable_length_us(outage: ServiceOutage) -> int:
+    """Return the length by which outages are compared.  A gap in the logs does not make one longer."""
+    if outage.seen_from_us or outage.seen_until_us:
+        return outage.length.earliest_us or 0
+    return likely_length_us(outage.length)
+
+
 def outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
     """Drop the outages that lie within another of their service, as that of a disabled part does."""
-    spans = [(order_of(outage.facts[0]), max(fact.span[1] for fact in outage.facts), outage) for outage in outages]
+    # In order of time.  Of those that begin together, the longest comes first.
+    ordered = sorted(outages, key=last_end_us, reverse=True)
+    ordered.sort(key=lambda outage: order_of(outage.facts[0]))
     down_until: dict[str, int] = {}
     inner = set()
-    for _, end_us, outage in sorted(spans, key=lambda span: (span[0], -span[1])):
+    for outage in ordered:
+        end_us = last_end_us(outage)
         if end_us <= down_until.get(outage.service, -1):
             inner.add(id(outage))
         else:

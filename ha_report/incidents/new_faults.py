@@ -1,6 +1,6 @@
 """Begins a new incident where a service had run again, and something else then ended that run.
 
-An outage's fault is the one that ended the service's last run, however few seconds ago the trouble before it was.
+The fault of an outage is whatever ended the service's last run, even if another trouble came only seconds before.
 """
 
 from collections.abc import Sequence
@@ -14,15 +14,17 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.group_requests import cause_first
-from ha_report.incidents.model import ServiceOutage
-from ha_report.incidents.trouble_pieces import TroublePiece
+from ha_report.incidents.model import ServiceOutage, facts_of_outages
+from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def split_at_new_faults(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
     """Divide a group wherever all its services were running, and a new fault took one of them down again."""
     first, *later = _spells(data, group)
     parts = [first]
-    recovered, faults, facts = _recovered_services(data, first), _kinds_of_faults(first), _shared_ids(first)
+    recovered = _recovered_services(data, first)
+    faults = _kinds_of_faults(first)
+    facts = _shared_ids(first)
     for spell in later:
         if _is_new_fault(data, spell, recovered, faults) and facts.isdisjoint(_shared_ids(spell)):
             parts.append([])
@@ -38,7 +40,7 @@ def split_at_new_faults(data: ClusterData, group: list[TroublePiece]) -> list[li
 
 
 def _spells(data: ClusterData, group: Sequence[TroublePiece]) -> list[list[TroublePiece]]:
-    """Return the pieces that overlap in time.  Between two such spells of trouble, nothing was down."""
+    """Divide a group into spells: runs of pieces that overlap in time.  Between two spells, nothing was down."""
     spells: list[list[TroublePiece]] = []
     troubled_until_us = 0
     for piece in sorted(group, key=lambda piece: _well_until_us(data, piece)):
@@ -54,7 +56,7 @@ def _spells(data: ClusterData, group: Sequence[TroublePiece]) -> list[list[Troub
 def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
     """Return when a trouble or an outage began.
 
-    The monitor right after a start shows that a service came up.  One that keeps failing the next never really ran.
+    The monitor right after a start shows that a service came up.  But if the next one keeps failing, it never really ran.
     """
     first = piece.first_fact
     if piece.outage is None or first.follows is None:
@@ -72,12 +74,12 @@ def _is_new_fault(
     outages = [piece.outage for piece in spell if piece.outage and piece.outage.service in recovered]
     if not outages:
         return False
-    if any(fact.resource in replicated_resources(data) for outage in outages for fact in outage.facts):
+    if any(fact.resource in replicated_resources(data) for fact in facts_of_outages(outages)):
         return False  # what the first fault did to the copies of the data still matters
-    troubles = [piece.trouble for piece in spell if piece.trouble]
+    troubles = troubles_in(spell)
     if troubles:
         first = min(troubles, key=cause_first)
-        # A second copy comes of the trouble before it, and its stop can break the first.
+        # A second running instance results from the trouble before it, and stopping it can break the first.
         ran_twice = first.kind is FactKind.RAN_TWICE or (first.resource,) in earlier_faults
         return not ran_twice and _kind_of_fault(first) not in earlier_faults
     return any(_was_left_stopped(data, outage) for outage in outages)
@@ -96,19 +98,21 @@ def _was_left_stopped(data: ClusterData, outage: ServiceOutage) -> bool:
 
 def _recovered_services(data: ClusterData, spell: Sequence[TroublePiece]) -> set[str]:
     """Return the services that ran again.  Without its node's log, a restart in place shows only as a failed monitor."""
-    if any(piece.outage for piece in spell):
-        return {piece.outage.service for piece in spell if piece.outage and piece.outage.has_logged_end}
+    outages = [piece.outage for piece in spell if piece.outage]
+    if outages:
+        return {outage.service for outage in outages if outage.has_logged_end}
     services = set()
     for piece in spell:
         if piece.first_fact.kind is not FactKind.FAILED or piece.first_fact.failure_mode is not FailureMode.NOT_RUNNING:
             return set()
-        if service := service_of(data, str(piece.first_fact.resource)):
+        service = service_of(data, str(piece.first_fact.resource))
+        if service:
             services.add(service.name)
     return services
 
 
 def _kinds_of_faults(spell: Sequence[TroublePiece]) -> set[tuple[object, ...]]:
-    return {_kind_of_fault(piece.trouble) for piece in spell if piece.trouble}
+    return set(map(_kind_of_fault, troubles_in(spell)))
 
 
 def _kind_of_fault(trouble: Fact) -> tuple[object, ...]:
@@ -119,4 +123,7 @@ def _kind_of_fault(trouble: Fact) -> tuple[object, ...]:
 
 
 def _shared_ids(spell: Sequence[TroublePiece]) -> set[str]:
-    return {fact.id for piece in spell for fact in piece.shared}
+    ids: set[str] = set()
+    for piece in spell:
+        ids.update(fact.id for fact in piece.shared)
+    return ids

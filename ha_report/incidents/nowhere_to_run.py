@@ -27,6 +27,7 @@ from ha_report.placement.reasons.reason import (
     PROMOTION_BLOCKERS,
     NodeVerdict,
     PlacementAnswer,
+    Reason,
     links_of,
     without_dependencies,
 )
@@ -40,7 +41,8 @@ _Span = tuple[int, int]
 @per_cluster
 def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Statement]:
     """Return what kept a service off every node in the middle of `span`; nothing if that is not known for each."""
-    if obstacles := obstacles_during(data, outage, span):
+    obstacles = obstacles_during(data, outage, span)
+    if obstacles:
         return [_obstacle_statement(data, fact, outage) for fact in obstacles[:_MAX_REASONS]]
     return list(_reasons_of_scheduler(data, outage, span))[:_MAX_REASONS]
 
@@ -48,11 +50,15 @@ def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[S
 def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Fact]:
     """Return the bans, standbys and the like in the middle of `span`, provided that they left no node."""
     time_us = sum(span) // 2
-    names = {name for part in _down_at(outage, time_us) for name in name_and_parent_names(data, str(part.resource))}
+    names: set[str] = set()
+    for part in _down_at(outage, time_us):
+        names.update(name_and_parent_names(data, str(part.resource)))
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
-    left, obstacles = set(known_nodes(data)), []
     is_now = outage.end is None and time_us == data.window_us[1]
-    for fact in present_state(data).facts(*kinds) if is_now else facts_during(data, (time_us, time_us), *kinds):
+    candidates = present_state(data).facts(*kinds) if is_now else facts_during(data, (time_us, time_us), *kinds)
+    left = set(known_nodes(data))
+    obstacles = []
+    for fact in candidates:
         is_for_other_resource = bool(fact.resource) and fact.resource not in names
         had_begun = is_now or _had_begun(fact, time_us)
         if is_for_other_resource or not had_begun:
@@ -84,8 +90,11 @@ def _had_begun(obstacle: Fact, time_us: int) -> bool:
 
 def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
     """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
-    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED) if time_us else []
-    exact = [fact for fact in changes if fact.change_kind in CONFIGURATION_KINDS and fact.time_us == time_us]
+    if not time_us:
+        return None
+    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)
+    edits = [fact for fact in changes if fact.change_kind in CONFIGURATION_KINDS]
+    exact = [fact for fact in edits if fact.time_us == time_us]
     if len(exact) > 1:  # one command can clear several bans
         exact = [fact for fact in exact if change_of(data, fact).subject == constraint]
     return exact[0] if len(exact) == 1 else None
@@ -97,9 +106,10 @@ def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
 
 def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) -> Statement:
     is_undated_mode = fact.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) and fact.begin.earliest_us is None
-    is_present_state = is_undated_mode and outage.end is None
-    if is_present_state and (state := describe_state([fact], None)):
-        return state
+    if is_undated_mode and outage.end is None:
+        state = describe_state([fact], None)
+        if state:
+            return state
     if fact.kind is FactKind.ABSENT:
         return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
     if fact.ban_cause is BanCause.FAILURES:
@@ -109,10 +119,8 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
             "The cluster treated the error of {resource} as fatal, and tried no other node", resource=fact.resource
         )
         return statement_of(text, [fact])
-    if fact.follows is None and (change := change_at(data, fact.time_us, fact.constraint)):
-        made = describe_start([change], time_formatter(data))
-    else:
-        made = describe_start([fact], time_formatter(data))
+    change = change_at(data, fact.time_us, fact.constraint) if fact.follows is None else None
+    made = describe_start([change or fact], time_formatter(data))
     is_past_standby = fact.kind is FactKind.STANDBY and not fact.lasts
     if is_past_standby and fact.id not in made.facts:  # the sentence is on the edit, and does not mention the standby
         return made._replace(text=Phrase("{node} was still in standby ({why})", node=fact.node, why=made.text))
@@ -131,9 +139,10 @@ def _failure_ban_text(data: ClusterData, ban: Fact) -> Phrase:
 
 
 def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
-    """Yield the roots of the reasons in the scheduler's input of that time, with the changes that set them."""
+    """Yield the root causes in the scheduler's input of that time, each with the change that brought it about."""
     time_us = sum(span) // 2
-    saved, parts = state_at(data, time_us), _down_at(outage, time_us)
+    saved = state_at(data, time_us)
+    parts = _down_at(outage, time_us)
     if outage.end is None and span[1] == data.window_us[1]:
         state = latest_evaluation(data)
     elif saved and _is_input_for(saved.time_us, outage):
@@ -146,13 +155,24 @@ def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span)
     answers = state.explainer().answers(str(parts[0].resource))
     if not all(map(_is_refusal, answers)):
         return
-    roots = (root for answer in answers for root in without_dependencies(answer.reasons[0]))
-    for reason in merge_across_nodes(link for root in roots for link in links_of(root)):
+    reasons: list[Reason] = []
+    for answer in answers:
+        for root in without_dependencies(answer.reasons[0]):
+            reasons += links_of(root)
+    for reason in merge_across_nodes(reasons):
         sources = (Source(state.file, reason.line),) if reason.line else ()
         yield Statement(_as_of_then(reason.text, outage), (parts[0].id,), sources)
-        changes = [fact for change, fact in change_facts(data).items() if change.subject == reason.element]
-        if earlier := [fact for fact in changes if order_of(fact) <= time_us]:
-            yield describe_start(earlier[-1:], time_formatter(data))
+        change = _last_change_to(data, reason.element, time_us)
+        if change:
+            yield describe_start([change], time_formatter(data))
+
+
+def _last_change_to(data: ClusterData, element: str | None, until_us: int) -> Fact | None:
+    last = None
+    for change, fact in change_facts(data).items():
+        if change.subject == element and order_of(fact) <= until_us:
+            last = fact
+    return last
 
 
 def _is_input_for(saved_us: int | None, outage: ServiceOutage) -> bool:

@@ -1,6 +1,7 @@
 """Splits an outage into its phases."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -23,7 +24,7 @@ from ha_report.incidents.segments.model import Served
 
 _REQUESTS = ("action-requested", "operation-requested", "operation-started")
 _RESULTS = ("operation-result", "action-confirmed", "action-failed")
-_MAX_PAUSES = 5  # that are explained in one outage; each may take a run of the scheduler
+_MAX_PAUSES = 5  # only the longest pauses of an outage are explained, as each may need a run of the scheduler
 
 
 _KIND_BY_OPERATION = {
@@ -72,7 +73,8 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
 
     They fill the outage: the bounds of their lengths add up to those of its length.
     """
-    begin_us, end_us = first_of(*outage.begin), _end_of_phases_us(data, outage)
+    begin_us = first_of(*outage.begin)
+    end_us = _end_of_phases_us(data, outage)
     trouble = noticed_trouble(incident, outage)
     if end_us is None or begin_us is None:
         return []
@@ -85,22 +87,30 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
         return []
     work += _later_losses(data, outage)
     work += list(_slow_notifications(data, work, end_us))
-    stretches, reached_us = [], begin_us
+    stretches = []
+    reached_us = begin_us
     if trouble and _had_to_be_noticed(trouble, outage):
         reached_us = max(begin_us, min(_noticed_us(data, trouble, work, begin_us), end_us))
     if reached_us > begin_us:
         stretches.append(PhaseStretch(PhaseKind.DETECTION, begin_us, reached_us))
     stretches += _explained(data, outage, list(_in_sequence(data, outage, work, reached_us, end_us)))
     lengths = _downtimes_in(stretches, outage)
-    return [
-        OutagePhase(
-            kind,
-            total_length(lengths[part] for part in parts),
-            longest=max(parts, key=lambda part: (min(part.operation_us, part.length_us), part.length_us)),
-            last=parts[-1],
-        )
-        for kind, parts in grouped(stretches, lambda part: part.kind).items()
-    ]
+    phases = []
+    for kind, parts in grouped(stretches, attrgetter("kind")).items():
+        length = total_length(lengths[part] for part in parts)
+        phases.append(OutagePhase(kind, length, longest=max(parts, key=_stretch_size), last=parts[-1]))
+    return phases
+
+
+class _StretchSize(NamedTuple):
+    """Compares stretches by the time for which an operation ran in them, and then by their length."""
+
+    operation_us: int
+    length_us: int
+
+
+def _stretch_size(stretch: PhaseStretch) -> _StretchSize:
+    return _StretchSize(min(stretch.operation_us, stretch.length_us), stretch.length_us)
 
 
 def _end_of_phases_us(data: ClusterData, outage: ServiceOutage) -> int | None:
@@ -124,25 +134,29 @@ def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> d
 
     A service goes down at some moment of its stop, and comes back at some moment of its start.
     """
-    down = (claim.span for claim in outage.claims if claim.served is Served.NO)
+    down = [segment.span for segment in outage.candidate_segments if segment.served is Served.NO]
     certain = TimeIndex(merge_spans(down), lambda span: span)
     left_us = outage.length.earliest_us or 0
-    watch, most = outage.stopwatch, _longest_lengths(stretches, outage)
-    least = {}
+    most = _longest_lengths(stretches, outage)
+    lengths = {}
     for part in stretches:
-        spans = certain.overlapping(part.begin_us, part.end_us)
-        down_us = sum(watch.least_us(max(begin, part.begin_us), min(end, part.end_us)) for begin, end in spans)
-        least[part] = min(left_us, down_us, most[part])
-        left_us -= least[part]
-    return {part: Bounds(least_us, most[part]) for part, least_us in least.items()}
+        down_us = 0
+        for begin_us, end_us in certain.overlapping(part.begin_us, part.end_us):
+            down_us += outage.stopwatch.least_us(max(begin_us, part.begin_us), min(end_us, part.end_us))
+        least_us = min(left_us, down_us, most[part])
+        lengths[part] = Bounds(least_us, most[part])
+        left_us -= least_us
+    return lengths
 
 
 def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, int]:
     """Measure each stretch from the outage's beginning, so that a step of the clock counts in only one of them."""
-    lengths, reached_us = {}, 0
+    lengths = {}
+    reached_us = 0
     for part in stretches:
         elapsed_us = outage.stopwatch.most_us(stretches[0].begin_us, part.end_us)
-        lengths[part], reached_us = elapsed_us - reached_us, elapsed_us
+        lengths[part] = elapsed_us - reached_us
+        reached_us = elapsed_us
     return lengths
 
 
@@ -173,15 +187,21 @@ def maintenance_before(data: ClusterData, failure: Fact, outage: ServiceOutage) 
     if failure.operation is not Operation.MONITOR or since_us is None:
         return None
     periods = facts_during(data, (max(since_us, failed_us - SETTLED), failed_us), FactKind.MAINTENANCE)
-    ended = (fact for fact in reversed(periods) if since_us < fact.span[1] <= failed_us + ROUNDING)
-    return next((fact for fact in ended if fact.node in (None, failure.node)), None)
+    for period in reversed(periods):
+        ended_in_outage = since_us < period.span[1] <= failed_us + ROUNDING
+        if ended_in_outage and period.node in (None, failure.node):
+            return period
+    return None
 
 
 def _noticed_us(data: ClusterData, trouble: Fact, work: Sequence[PhaseStretch], begin_us: int) -> int:
     if trouble.kind is FactKind.FAILED and order_of(trouble) < begin_us - ROUNDING:
         # Of repeated failures, only the first and the last have a time; the others are known by the stop after them.
-        stops = (part for part in work if part.kind is PhaseKind.STOPPING and part.begin_us >= begin_us)
-        return min([trouble.span[1], *(part.begin_us for part in stops)])
+        noticed_us = trouble.span[1]
+        for part in work:
+            if part.kind is PhaseKind.STOPPING and part.begin_us >= begin_us:
+                noticed_us = min(noticed_us, part.begin_us)
+        return noticed_us
     if trouble.kind is FactKind.ABSENT and trouble.node:
         absence = absence_at(data, trouble.node, order_of(trouble))
         if absence and absence.noticed_us:
@@ -190,7 +210,7 @@ def _noticed_us(data: ClusterData, trouble: Fact, work: Sequence[PhaseStretch], 
 
 
 def _later_losses(data: ClusterData, outage: ServiceOutage) -> Iterator[PhaseStretch]:
-    """Yield the time that it took to miss a node that crashed with further parts of a service."""
+    """Yield the time that it took to detect the crash of a further node that ran parts of the service."""
     for fact_id in dict.fromkeys(fact.follows for fact in outage.facts if fact.follows):
         cause = fact_with_id(data, fact_id)
         if cause.onset is Onset.ABRUPT and fact_id != outage.facts[0].follows:
@@ -238,19 +258,22 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
 
 def _slow_notifications(data: ClusterData, work: Sequence[PhaseStretch], end_us: int) -> Iterator[PhaseStretch]:
     """Yield the long notifications that directly follow a demotion: the recovery waits for them."""
-    results = ((part.result, part.end_us) for part in work if part.result)
-    demotions = [(result.base_resource, time_us) for result, time_us in results if result.operation == "demote"]
-    for name, demoted_us in demotions:
+    for part in work:
+        if part.result is None or part.result.operation != "demote":
+            continue
         requested: dict[str | None, int] = {}
-        for event in between(_operation_events(data, name), demoted_us, end_us):
+        for event in between(_operation_events(data, part.result.base_resource), part.end_us, end_us):
             if event.operation in ("stop", "start", "promote"):
                 break
             if event.operation != "notify" or event.time_us is None:
                 continue
             if event.kind in _REQUESTS:
                 requested[event.node] = event.time_us
-            elif (took_us := event.time_us - requested.pop(event.node, event.time_us)) > SETTLED:
-                yield PhaseStretch(PhaseKind.STOPPING, event.time_us - took_us, event.time_us, event, took_us)
+                continue
+            requested_us = requested.pop(event.node, event.time_us)
+            took_us = event.time_us - requested_us
+            if took_us > SETTLED:
+                yield PhaseStretch(PhaseKind.STOPPING, requested_us, event.time_us, event, took_us)
 
 
 def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, requested_us: int) -> bool:
@@ -278,7 +301,7 @@ def _in_sequence(
 ) -> Iterator[PhaseStretch]:
     """Yield stretches that cover a period without overlaps.  A short pause belongs to the work after it."""
     reached_us = begin_us
-    for stretch in sorted(work, key=lambda part: part.begin_us):
+    for stretch in sorted(work, key=attrgetter("begin_us")):
         if min(stretch.end_us, end_us) <= reached_us or stretch.begin_us > end_us:
             continue
         if _is_wait(data, outage, reached_us, stretch.begin_us):
@@ -291,23 +314,29 @@ def _in_sequence(
 
 
 def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> bool:
-    """Say whether a pause is more than the scheduler's: it is long, or lasted until an obstacle was lifted."""
+    """Say whether a pause is more than a run of the scheduler: it is long, or lasted until an obstacle was lifted."""
     pause_us = outage.stopwatch.least_us(begin_us, end_us)
     if pause_us > SCHEDULER_RUN:
         return True
-    obstacles = obstacles_during(data, outage, (begin_us, end_us)) if pause_us > CLOCK_SKEW else []
-    return any(fact.span[1] <= end_us for fact in obstacles)
+    if pause_us <= CLOCK_SKEW:
+        return False
+    return any(fact.span[1] <= end_us for fact in obstacles_during(data, outage, (begin_us, end_us)))
 
 
 def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
-    """Say whether a service was merely out of sight, as on a node that was cut off."""
-    return all(fact.kind is FactKind.UNSEEN for fact in outage.facts if fact.span[0] <= sum(span) // 2)
+    """Say whether a service's state was merely unknown, as on a node that was cut off."""
+    middle_us = sum(span) // 2
+    for fact in outage.facts:
+        has_begun = fact.span[0] <= middle_us
+        if has_begun and fact.kind is not FactKind.UNSEEN:
+            return False
+    return True
 
 
 def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
     """Yield the stretches, with the pauses marked in which the service could run nowhere."""
     pauses = [part for part in stretches if part.kind is PhaseKind.UNKNOWN]
-    longest = sorted(pauses, key=lambda part: part.length_us)[-_MAX_PAUSES:]
+    longest = sorted(pauses, key=attrgetter("length_us"))[-_MAX_PAUSES:]
     for part in stretches:
         span = part.begin_us, part.end_us
         # The files show a ban, a standby or the like for every node, and no node that might have run it unseen.
@@ -315,7 +344,9 @@ def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[Pha
         if not is_stranded:
             yield part
             continue
-        lifted_us = min([part.end_us, *(fact.span[1] for fact in obstacles_during(data, outage, span))])
+        lifted_us = part.end_us
+        for obstacle in obstacles_during(data, outage, span):
+            lifted_us = min(lifted_us, obstacle.span[1])
         if part.end_us - lifted_us <= SCHEDULER_RUN:
             yield part._replace(kind=PhaseKind.NOWHERE_TO_RUN)
         else:

@@ -1,12 +1,13 @@
 """Finds the requests that make a healthy cluster stop or move a service."""
 
 from collections.abc import Iterable
+from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names, outermost_resource
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
-from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
@@ -18,14 +19,14 @@ from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import family_of, service_of
-from ha_report.incidents.model import ServiceOutage
+from ha_report.incidents.model import ServiceOutage, of_kind
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure
 from ha_report.incidents.trouble_pieces import onset_us
 
 
 @per_cluster
 def planned_periods(data: ClusterData) -> list[Fact]:
-    """Return the times of maintenance mode, and the standbys and shutdowns on request, whose begin the files show."""
+    """Return the requested periods of maintenance, standby and shutdown whose beginning the files show."""
     periods = facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
     return [fact for fact in periods if fact.begin.earliest_us and _is_requested(fact)]
 
@@ -38,30 +39,37 @@ def _is_requested(period: Fact) -> bool:
 
 
 def unmanaged_periods(data: ClusterData) -> list[list[Fact]]:
-    """Return the holds of each request that took resources out of the cluster's hands, if the files show its time."""
-    holds = (
-        fact
-        for fact in facts_of(data, FactKind.HELD)
-        if fact.hold_cause is HoldCause.UNMANAGED and fact.begin.earliest_us
-    )
-    return list(grouped(holds, lambda fact: fact.begin).values())
+    """Return the holds, grouped by the request that made the resources unmanaged, if the files show its time."""
+    by_begin: dict[object, list[Fact]] = {}
+    for hold in facts_of(data, FactKind.HELD):
+        if hold.hold_cause is HoldCause.UNMANAGED and hold.begin.earliest_us:
+            by_begin.setdefault(hold.begin, []).append(hold)
+    return list(by_begin.values())
 
 
 def unmanaged_services(data: ClusterData, facts: Iterable[Fact]) -> list[str]:
     """Return the services that `facts` show as unmanaged, so that somebody may have stopped them by hand."""
-    services = (service_of(data, str(fact.resource)) for fact in facts if fact.hold_cause is HoldCause.UNMANAGED)
-    return list(dict.fromkeys(service.name for service in services if service))
+    names = []
+    for fact in facts:
+        if fact.hold_cause is not HoldCause.UNMANAGED:
+            continue
+        service = service_of(data, str(fact.resource))
+        if service:
+            names.append(service.name)
+    return list(dict.fromkeys(names))
 
 
 @per_cluster
 def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
-    """Map each shutdown to the first of those with which it stopped the cluster, or several of its nodes, at once."""
+    """Map each shutdown to the first of its batch: the shutdowns that stopped several nodes at once."""
 
     def is_together(run: list[Fact], shutdown: Fact) -> bool:
         return order_of(shutdown) < min(run[0].span[1], order_of(run[0]) + STACK_START_OR_STOP)
 
-    shutdowns = (fact for fact in planned_periods(data) if fact.kind is FactKind.ABSENT)
-    return {shutdown: run[0] for run in in_runs(shutdowns, is_together) for shutdown in run}
+    firsts: dict[Fact, Fact] = {}
+    for batch in in_runs(of_kind(planned_periods(data), FactKind.ABSENT), is_together):
+        firsts.update(dict.fromkeys(batch, batch[0]))
+    return firsts
 
 
 def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME) -> Fact | None:
@@ -71,13 +79,16 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     """
     if not unwatched_lines(data).isdisjoint(stop.sources):
         return _unwatched_period(data, stop)
-    if shutdown := _shutdowns_by_outage(data).get(stop.id):
+    shutdown = _shutdowns_by_outage(data).get(stop.id)
+    if shutdown:
         return _standby_behind(data, stop) or shutdown
-    if disabling := _disabling_during_maintenance(data, stop):
+    disabling = _disabling_during_maintenance(data, stop)
+    if disabling:
         return disabling
     if not stop.is_intended and aborting_failure(data, stop):
         return None
-    if change := aborting_change(data, stop):
+    change = aborting_change(data, stop)
+    if change:
         first_us = last_us = order_of(change)
     else:
         first_us, last_us = _decided_us(data, stop) - SETTLED, order_of(stop) + ROUNDING
@@ -95,10 +106,14 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
 def _unwatched_period(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the maintenance in which a service stopped without the cluster."""
     periods = facts_during(data, (order_of(stop), order_of(stop)), FactKind.MAINTENANCE, FactKind.HELD)
-    modes = (fact for fact in periods if fact.kind is FactKind.MAINTENANCE and fact.node in (None, stop.node))
+    for mode in of_kind(periods, FactKind.MAINTENANCE):
+        if mode.node in (None, stop.node):
+            return mode
     own = {fact for fact in periods if fact.resource == stop.resource}
-    holds = (holds[0] for holds in unmanaged_periods(data) if not own.isdisjoint(holds))
-    return next(modes, None) or next(holds, None)
+    for holds in unmanaged_periods(data):
+        if not own.isdisjoint(holds):
+            return holds[0]
+    return None
 
 
 def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:
@@ -107,9 +122,13 @@ def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:
         return None
     names = name_and_parent_names(data, str(stop.resource))
     periods = facts_during(data, (_decided_us(data, stop) - SETTLED, stop.time_us), FactKind.MAINTENANCE)
-    changes = (fact for period in periods for fact in facts_during(data, period.span, FactKind.CHANGED))
-    own = (fact for fact in changes if fact.resource in names and order_of(fact) <= stop.time_us)
-    return max((fact for fact in own if change_of(data, fact).name == "meta target-role"), key=order_of, default=None)
+    disablings = []
+    for period in periods:
+        for fact in facts_during(data, period.span, FactKind.CHANGED):
+            is_earlier_edit = fact.resource in names and order_of(fact) <= stop.time_us
+            if is_earlier_edit and change_of(data, fact).name == "meta target-role":
+                disablings.append(fact)
+    return max(disablings, key=order_of, default=None)
 
 
 def _set_nothing_off(data: ClusterData, request: Fact, stop: Fact) -> bool:
@@ -123,9 +142,11 @@ def _set_nothing_off(data: ClusterData, request: Fact, stop: Fact) -> bool:
 def _standby_behind(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the standby that was already emptying the node when the cluster decided on a stop."""
     decided_us = _decided_us(data, stop)
-    standbys = facts_during(data, (decided_us, decided_us + ROUNDING), FactKind.STANDBY)
-    requested = (fact for fact in standbys if fact.mode_cause is ModeCause.REQUEST and fact.begin.earliest_us)
-    return next((fact for fact in requested if fact.node == stop.node), None)
+    for standby in facts_during(data, (decided_us, decided_us + ROUNDING), FactKind.STANDBY):
+        is_dated_request = standby.mode_cause is ModeCause.REQUEST and standby.begin.earliest_us
+        if is_dated_request and standby.node == stop.node:
+            return standby
+    return None
 
 
 def _decided_us(data: ClusterData, stop: Fact) -> int:
@@ -138,21 +159,26 @@ def return_before(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the absence or ban that ended just before a stop, so that the service moved back."""
     span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
     family = family_of(data, str(stop.resource))
-    ended = _ended_obstacles(data).overlapping(*span)
-    return next((fact for fact in ended if not fact.resource or family_of(data, fact.resource) == family), None)
+    for obstacle in _ended_obstacles(data).overlapping(*span):
+        if not obstacle.resource or family_of(data, obstacle.resource) == family:
+            return obstacle
+    return None
 
 
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
-    """Say whether a service was down by a schedule, with a resource that was disabled, or with the whole cluster."""
+    """Say whether a service was down because of a schedule, a disabled resource, or a stop of the whole cluster."""
     if request and request.change_kind == RULE:
         return True
-    moment, family = (time_us, time_us), family_of(data, outage.service)
-    held = [fact for fact in facts_during(data, moment, FactKind.HELD) if fact.hold_cause is not HoldCause.NO_QUORUM]
-    if request:  # the service had been running without what was disabled earlier
-        held = [fact for fact in held if not fact.is_intended or order_of(fact) >= request.span[0] - SETTLED]
-    held = [fact for fact in held if not _is_side_effect(data, outage, fact)]
-    if any(fact.resource and family_of(data, fact.resource) == family for fact in held):
-        return True
+    moment = time_us, time_us
+    family = family_of(data, outage.service)
+    for hold in facts_during(data, moment, FactKind.HELD):
+        # The service had been running without what was disabled before the request.
+        was_disabled_earlier = request and hold.is_intended and order_of(hold) < request.span[0] - SETTLED
+        if hold.hold_cause is HoldCause.NO_QUORUM or was_disabled_earlier:
+            continue
+        is_of_family = hold.resource and family_of(data, hold.resource) == family
+        if is_of_family and not _is_side_effect(data, outage, hold):
+            return True
     if any(fact.node is None for fact in facts_during(data, moment, FactKind.MAINTENANCE)):
         return True
     absent = {fact.node for fact in facts_during(data, outage.facts[0].span, FactKind.ABSENT)}
@@ -176,8 +202,11 @@ def _ended_obstacles(data: ClusterData) -> TimeIndex[Fact]:
 @per_cluster
 def _shutdowns_by_outage(data: ClusterData) -> dict[str, Fact]:
     """Return the shutdown for each outage that one caused: a node stops its resources before it leaves."""
-    shutdowns = (fact for fact in planned_periods(data) if fact.kind is FactKind.ABSENT)
-    return {effect.id: shutdown for shutdown in shutdowns for effect in with_effects(data, [shutdown])}
+    shutdowns = {}
+    for shutdown in of_kind(planned_periods(data), FactKind.ABSENT):
+        for effect in with_effects(data, [shutdown]):
+            shutdowns[effect.id] = shutdown
+    return shutdowns
 
 
 @per_cluster
@@ -189,4 +218,5 @@ def _requests(data: ClusterData) -> TimeIndex[tuple[int, Fact]]:
         timed.append((order_of(period), period))
         if period.end:
             timed.append((period.span[1], period))
-    return TimeIndex(sorted(timed, key=lambda row: row[0]), lambda row: (row[0], row[0]))
+    timed.sort(key=itemgetter(0))
+    return TimeIndex(timed, lambda row: (row[0], row[0]))

@@ -1,8 +1,9 @@
-"""The one object that rules and the answer ask what runs at the end of the files, what is down, and since when."""
+"""The state at the end of the files: what runs, what is down, and since when.  Rules and the answer both use it."""
 
 from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
 from itertools import groupby
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import (
@@ -59,45 +60,47 @@ class PresentState(FinalResources):
     def running_twice(self) -> list[str]:
         """The resources that run on several nodes, though the configuration shows that they are not clones."""
         names = {base_name(instance.id) for instance in self._data.resources} - multi_node_resources(self._data)
-        services = (name for name in names if resource_of(self._data, name) and is_user_service(self._data, name))
-        return [name for name in services if len(self.location(name).running) > 1]
+        running_twice = []
+        for name in names:
+            is_configured_service = resource_of(self._data, name) and is_user_service(self._data, name)
+            if is_configured_service and len(self.location(name).running) > 1:
+                running_twice.append(name)
+        return running_twice
 
     @cached_property
     def unmonitored(self) -> list[str]:
         """The resources that the status shows as running, where maintenance mode has stopped all monitors."""
         if properties_of(self._data).get("maintenance-mode", "").lower() not in TRUE:
             return []
-        return [
-            name
-            for name in {base_name(instance.id) for instance in self._data.resources if instance.runs}
-            if is_user_service(self._data, name) and name not in self.down
-        ]
+        running = {base_name(instance.id) for instance in self._data.resources if instance.runs}
+        return [name for name in running if is_user_service(self._data, name) and name not in self.down]
 
     @cached_property
     def fence_devices_down(self) -> tuple[str, ...]:
         """The fence devices that should run, and do not."""
         listed = {base_name(instance.id) for instance in self._data.resources}
-        unlisted = failed_by_resource(self._data).keys() & fence_devices(
-            self._data
-        )  # a status may omit what is stopped
+        # A status may omit what is stopped.
+        unlisted = failed_by_resource(self._data).keys() & fence_devices(self._data)
         return tuple(filter(self.is_fence_device_down, sorted(listed | unlisted)))
 
     @cached_property
     def undated_outages(self) -> tuple[Outage, ...]:
-        """The outages, the most severe first, without the times for which all facts must be built."""
+        """The outages, the most severe first.  They have no times, since those would need all facts to be built."""
         out_of_reach = set(with_whole_groups(self._data, self.unreachable))
+        down = list(out_of_reach)
+        unsure = list(self.promoted_but_failed)
+        for name in self.down:
+            is_down = self.is_down(name)
+            if is_down:
+                down.append(name)
+            elif is_down is None:
+                unsure.append(name)
         troubles: dict[OutageKind, list[str]] = {
-            "down": [
-                *(name for name in self.down if self.is_down(name)),
-                *out_of_reach,
-            ],
+            "down": down,
             "runs twice": self.running_twice,
             "not promoted": self.unpromoted,
             "not monitored": [name for name in self.unmonitored if name not in out_of_reach],
-            "unsure": [
-                *(name for name in self.down if self.is_down(name) is None),
-                *self.promoted_but_failed,
-            ],
+            "unsure": unsure,
         }
         ordered: list[Outage] = []
         for trouble, names in troubles.items():
@@ -110,17 +113,21 @@ class PresentState(FinalResources):
     def outages(self) -> tuple[Outage, ...]:
         """The outages with their times, those of each kind in order of time."""
         dated: list[Outage] = []
-        for _, alike in groupby(self.undated_outages, lambda outage: outage.trouble):
+        for _, alike in groupby(self.undated_outages, attrgetter("trouble")):
             dated += sorted(map(self._dated, alike), key=lambda outage: outage.since_us or END_OF_TIME)
         return tuple(dated)
 
     def down_since_us(self, names: Sequence[str]) -> int | None:
         """Return when the first of the resources stopped; None if no log shows it."""
-        uncloned = (name for name in names if name not in multi_node_resources(self._data))
-        periods = (period for name in uncloned for period in outage_periods(self._data).get(name, ()))
-        return min(
-            (period.begin_us for period in periods if period.is_downtime and period.end_us is None), default=None
-        )
+        begins_us = []
+        for name in names:
+            if name in multi_node_resources(self._data):
+                continue
+            for period in outage_periods(self._data).get(name, ()):
+                is_ongoing = period.end_us is None
+                if period.is_downtime and is_ongoing:
+                    begins_us.append(period.begin_us)
+        return min(begins_us, default=None)
 
     def facts(self, *kinds: FactKind) -> list[Fact]:
         """Return the facts of `kinds` that are still true."""
@@ -139,20 +146,44 @@ class PresentState(FinalResources):
         return [fact for fact in self.facts(*kinds) if fact.node in nodes]
 
     def _loss_us(self, members: Iterable[str]) -> int | None:
-        """Return when the first of the nodes was lost on which some primitives may still run."""
-        lost = [current_away_periods(self._data, node) for member in members for node in self.location(member).possibly]
-        return first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
+        """Return the earliest loss of a node on which one of the primitives may still be running."""
+        losses_us = []
+        for member in members:
+            for node in self.location(member).possibly:
+                away = current_away_periods(self._data, node)
+                if away and away[0].is_exact:
+                    losses_us.append(away[0].begin_us)
+        return first_of(*losses_us)
+
+    def _second_run_us(self, members: Collection[str]) -> int | None:
+        """Return since when one of the primitives has been running on a second node."""
+        begins_us = []
+        for first, second in concurrent_runs(self._data):
+            both_last = first.end_us is None and second.end_us is None
+            if both_last and second.resource in members:
+                begins_us.append(second.begin_us)
+        return first_of(*begins_us)
+
+    def _first_failure_us(self, members: Iterable[str]) -> int | None:
+        """Return the earliest failed operation that is recorded for one of the primitives."""
+        times_us = []
+        for member in members:
+            for operation in failed_by_resource(self._data).get(member, ()):
+                if not operation.time:
+                    continue
+                times_us.append(microseconds(operation.time))
+        return min(times_us, default=None)
 
     def _dated(self, outage: Outage) -> Outage:
         """Date the outage of a service by the first of its members that was affected."""
         members = primitives_in(self._data, outage.name)
         if outage.trouble == "runs twice":
-            lasting = (second for first, second in concurrent_runs(self._data) if first.end_us is second.end_us is None)
-            return outage._replace(since_us=first_of(*(run.begin_us for run in lasting if run.resource in members)))
-        if self.down.isdisjoint(members) and (cuts := self.facts_of_services(members, FactKind.UNREACHABLE)):
-            return outage._replace(since_us=first_of(*(fact.begin.latest_us for fact in cuts)))
-        periods = filter(None, (_lasting_period(self._data, member) for member in members))
-        first = min(periods, key=lambda period: (not period.has_run, period.begin_us), default=None)
+            return outage._replace(since_us=self._second_run_us(members))
+        if self.down.isdisjoint(members):
+            cuts = self.facts_of_services(members, FactKind.UNREACHABLE)
+            if cuts:
+                return outage._replace(since_us=first_of(*(fact.begin.latest_us for fact in cuts)))
+        first = _first_lasting_period(self._data, members)
         facts = [first.fact] if first else self.facts_of_services(members, FactKind.DOWN, FactKind.UNSEEN)
         cause = _CAUSES.get(facts[0].stop_cause) if facts else None
         # A resource that never got past its failed start has no time at which it went down.
@@ -162,9 +193,7 @@ class PresentState(FinalResources):
         lost_us = self._loss_us(members)
         if first is None and lost_us is not None:
             return outage._replace(since_us=lost_us, cause=PeriodCause.LOST_NODE)
-        failed = (operation for member in members for operation in failed_by_resource(self._data).get(member, ()))
-        failures = (microseconds(operation.time) for operation in failed if operation.time)
-        return outage._replace(failed_us=min(failures, default=None), cause=cause)
+        return outage._replace(failed_us=self._first_failure_us(members), cause=cause)
 
 
 @per_cluster
@@ -176,6 +205,17 @@ def present_state(data: ClusterData) -> PresentState:
 @per_cluster
 def _lasting_facts(data: ClusterData, kinds: tuple[FactKind, ...]) -> list[Fact]:
     return [fact for fact in facts_of(data, *kinds) if fact.lasts]
+
+
+def _first_lasting_period(data: ClusterData, members: Iterable[str]) -> OutagePeriod | None:
+    """Return the earliest ongoing outage of the primitives, preferring those that had run before."""
+    periods = []
+    for member in members:
+        period = _lasting_period(data, member)
+        if period:
+            periods.append(period)
+    after_run = [period for period in periods if period.has_run]
+    return min(after_run or periods, key=attrgetter("begin_us"), default=None)
 
 
 def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
@@ -196,6 +236,7 @@ def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
 def _is_only_shown(data: ClusterData, outage: Fact) -> bool:
     if outage.stop_cause is not None:
         return False
-    if status := last_status(data):
+    status = last_status(data)
+    if status:
         return outage.begin.latest_us == status.order_us
     return outage.kind is FactKind.DOWN and outage.begin == (None, data.window_us[1])

@@ -27,10 +27,11 @@ def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
     if decision is None or not decision.change_times:
         return None
     time_us = decision.change_times[-1]
-    near = facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.CHANGED)
-    changes = (
-        fact for fact in near if fact.change_kind in CONFIGURATION_KINDS and order_of(fact) <= time_us + CLOCK_SKEW
-    )
+    changes = []
+    for fact in facts_during(data, (time_us - CLOCK_SKEW, time_us + CLOCK_SKEW), FactKind.CHANGED):
+        is_in_time = order_of(fact) <= time_us + CLOCK_SKEW
+        if fact.change_kind in CONFIGURATION_KINDS and is_in_time:
+            changes.append(fact)
     return min(changes, key=lambda fact: abs(order_of(fact) - time_us), default=None)
 
 

@@ -2,6 +2,7 @@
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of, multi_node_resources
@@ -17,17 +18,20 @@ def recoveries_of(data: ClusterData) -> tuple[Recovery, ...]:
     """Return the services that run again, each with its longest interruption; a group is out while a member is."""
     present = present_state(data)
     still_down = {_group_or_self(data, name) for name in present.down}
-    ended = {
-        name: [period for period in periods if period.is_downtime and period.end_us]
-        for name, periods in outage_periods(data).items()
-        if name not in multi_node_resources(data) and _group_or_self(data, name) not in still_down
-    }
-    running = sorted(name for name in ended if ended[name] and present.is_down(name) is False)
-    recoveries = [
-        _longest_interruption(name, [period for member in members for period in ended[member]])
-        for name, members in collapse_groups(data, running).items()
-    ]
-    return tuple(sorted(recoveries, key=lambda recovery: -recovery.longest_us))
+    ended = {}
+    for name, periods in outage_periods(data).items():
+        if name in multi_node_resources(data) or _group_or_self(data, name) in still_down:
+            continue
+        downtimes = [period for period in periods if period.is_downtime and period.end_us]
+        if downtimes and present.is_down(name) is False:
+            ended[name] = downtimes
+    recoveries = []
+    for name, members in collapse_groups(data, sorted(ended)).items():
+        interruptions: list[OutagePeriod] = []
+        for member in members:
+            interruptions += ended[member]
+        recoveries.append(_longest_interruption(name, interruptions))
+    return tuple(sorted(recoveries, key=attrgetter("longest_us"), reverse=True))
 
 
 def _group_or_self(data: ClusterData, name: str) -> str:
@@ -37,9 +41,15 @@ def _group_or_self(data: ClusterData, name: str) -> str:
 
 def _longest_interruption(name: str, periods: Sequence[OutagePeriod]) -> Recovery:
     """Return the longest interruption of a service.  Requested stops count only if there were no others."""
-    begins = sorted(period.begin_us for period in periods if period.fact.stop_cause is not StopCause.REQUEST)
-    spans = list(merge_spans((period.begin_us, period.end_us) for period in periods if period.end_us))
-    unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
+    unplanned_begins = sorted(period.begin_us for period in periods if period.fact.stop_cause is not StopCause.REQUEST)
+    spans = merge_spans((period.begin_us, period.end_us) for period in periods if period.end_us)
     stopwatches = {period.begin_us: period.fact.stopwatch for period in periods}
-    longest_us = max(stopwatches[begin].least_us(begin, end) for begin, end in unplanned or spans)
-    return Recovery(name, longest_us, is_requested=not begins)
+    lengths_us = []
+    unplanned_lengths_us = []
+    for begin_us, end_us in spans:
+        length_us = stopwatches[begin_us].least_us(begin_us, end_us)
+        lengths_us.append(length_us)
+        has_unplanned_stop = bisect_left(unplanned_begins, begin_us) < bisect_right(unplanned_begins, end_us)
+        if has_unplanned_stop:
+            unplanned_lengths_us.append(length_us)
+    return Recovery(name, max(unplanned_lengths_us or lengths_us), is_requested=not unplanned_begins)

@@ -10,7 +10,8 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.nodes.absences import Onset
-from ha_report.incidents.trouble_pieces import TroublePiece
+from ha_report.incidents.model import first_of_kind, of_kind
+from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
@@ -18,21 +19,21 @@ def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[l
     returns_us = sorted(_returns_before_losses(group))
     if not returns_us:
         return [group]
-    unrest = TimeIndex(filterfalse(_is_mere_doubt, group), lambda piece: (_known_by_us(piece), piece.end_us))
+    unrest = TimeIndex(filterfalse(_is_merely_unseen, group), lambda piece: (_known_by_us(piece), piece.end_us))
     cuts_us = [time_us + SETTLED for time_us in returns_us if not unrest.touches(time_us + 1, time_us + SETTLED)]
     return list(grouped(group, lambda piece: bisect_left(cuts_us, _known_by_us(piece))).values())
 
 
 def split_at_new_partition(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
     """Divide a group that began with a crash where the network first split, if all nodes and services were back by then."""
-    troubles = [piece.trouble for piece in group if piece.trouble]
-    partition = next((fact for fact in troubles if fact.kind is FactKind.SPLIT), None)
+    partition = first_of_kind(troubles_in(group), FactKind.SPLIT)
     if partition is None or partition.begin.earliest_us is None:
         return [group]
     cut_us = order_of(partition) - CLOCK_SKEW
     earlier = [piece for piece in group if _known_by_us(piece) < cut_us]
-    absences = [piece.trouble for piece in earlier if piece.trouble and piece.trouble.kind is FactKind.ABSENT]
-    ends_us = [*(fact.span[1] for fact in absences), *(piece.end_us for piece in earlier)]
+    absences = of_kind(troubles_in(earlier), FactKind.ABSENT)
+    ends_us = [fact.span[1] for fact in absences]
+    ends_us += [piece.end_us for piece in earlier]
     if not any(fact.onset is Onset.ABRUPT for fact in absences) or max(ends_us) >= cut_us:
         return [group]
     return [earlier, [piece for piece in group if _known_by_us(piece) >= cut_us]]
@@ -40,8 +41,9 @@ def split_at_new_partition(_data: ClusterData, group: list[TroublePiece]) -> lis
 
 def _returns_before_losses(group: Sequence[TroublePiece]) -> Iterator[int]:
     last_absences: dict[str | None, Fact] = {}
-    for fact in (piece.trouble for piece in group if piece.trouble and piece.trouble.kind is FactKind.ABSENT):
-        before, last_absences[fact.node] = last_absences.get(fact.node), fact
+    for fact in of_kind(troubles_in(group), FactKind.ABSENT):
+        before = last_absences.get(fact.node)
+        last_absences[fact.node] = fact
         is_loss = fact.onset is not Onset.UNKNOWN and order_of(fact) != END_OF_TIME
         was_back = before is not None and before.span[1] < order_of(fact)
         is_lost_again = is_loss and was_back
@@ -49,7 +51,7 @@ def _returns_before_losses(group: Sequence[TroublePiece]) -> Iterator[int]:
             yield before.span[1]
 
 
-def _is_mere_doubt(piece: TroublePiece) -> bool:
+def _is_merely_unseen(piece: TroublePiece) -> bool:
     return piece.outage is not None and all(fact.kind is FactKind.UNSEEN for fact in piece.outage.facts)
 
 

@@ -35,15 +35,23 @@ def replica_statements(data: ClusterData, incident: Incident) -> tuple[Statement
             statements += _takeover_statements(data, fact.resource, fact)
         elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):
             statements += _lock_statements(data, fact)
-    return tuple({statement.text: statement for statement in statements}.values())[:_MAX_STATEMENTS]
+    distinct = {statement.text: statement for statement in statements}
+    return tuple(distinct.values())[:_MAX_STATEMENTS]
+
+
+def _successor(data: ClusterData, resource: str, outage: Fact) -> str | None:
+    """Return the node that was promoted next after the loss of a primary."""
+    for promotion in facts_during(data, outage.span, FactKind.PROMOTED):
+        if promotion.resource == resource and order_of(promotion) > order_of(outage):
+            return promotion.node
+    return None
 
 
 def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iterator[Statement]:
     lost_us, table = order_of(outage), replicated_resources(data)[resource]
     if table.is_multi_primary:
         return
-    promotions = facts_during(data, outage.span, FactKind.PROMOTED)
-    successor = next((fact.node for fact in promotions if fact.resource == resource and order_of(fact) > lost_us), None)
+    successor = _successor(data, resource, outage)
     judged_us = lost_us if table.is_judged_by_primary else outage.span[0] - SETTLED
     for copy in copies_at(data, resource, judged_us):
         is_behind = copy.state not in CURRENT and bool(copy.readings)
@@ -53,10 +61,13 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
         if is_unconfirmed_since_gap(data, resource, copy, judged_us):
             continue
         text = _hana_sentence(data, outage, copy, successor) if table is HANA else None
-        if text := text or _copy_sentence(data, outage, copy, successor):
-            yield Statement(text, (outage.id,), copy.sources[:1])
-            needs_reason = is_behind and not outage.lasts  # while there is no primary, a finding gives the reason
-            if needs_reason and (change := network_change_before(data, copy)):
+        text = text or _copy_sentence(data, outage, copy, successor)
+        if not text:
+            continue
+        yield Statement(text, (outage.id,), copy.sources[:1])
+        if is_behind and not outage.lasts:  # while there is no primary, a finding gives the reason
+            change = network_change_before(data, copy)
+            if change:
                 yield change._replace(facts=(outage.id,))
 
 
@@ -81,13 +92,21 @@ def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str |
     return None
 
 
+def _is_unregistered(data: ClusterData, resource: str, node: str, time_us: int) -> bool:
+    for database in hana_databases(data):
+        if database.name != resource:
+            continue
+        if any(site.node == node and site.is_unregistered for site in sites_at(data, database, time_us)):
+            return True
+    return False
+
+
 def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
-    """Return what only HANA has: its registration, and its choice between a takeover and a restart."""
+    """Describe what is specific to HANA: its registration, and its choice between a takeover and a restart."""
     resource, lost_us = str(outage.resource), order_of(outage)
     preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
     words = {"node": copy.node, "former": outage.node, "state": copy_label(data, copy), "value": preference}
-    sites = (site for each in hana_databases(data) if each.name == resource for site in sites_at(data, each, lost_us))
-    if any(site.node == copy.node != successor and site.is_unregistered for site in sites):
+    if copy.node != successor and _is_unregistered(data, resource, copy.node, lost_us):
         return Phrase("HANA on {node} could not take over, because it was not registered as a secondary", **words)
     if copy.state is not CopyState.IN_SYNC:
         return None

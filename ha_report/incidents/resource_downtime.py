@@ -1,13 +1,13 @@
-"""Gives the outages in the segments single times, for the JSON, the tables and the timeline."""
+"""Reduces each outage of a resource to one beginning and one end, for the JSON, the tables and the timeline."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
@@ -37,7 +37,7 @@ class OutagePeriod(NamedTuple):
 
     @property
     def is_downtime(self) -> bool:
-        """Whether a resource that had run and was meant to run surely did not."""
+        """Whether the resource was certainly down, although it had run before and was meant to run."""
         return self.has_run and self.fact.kind is FactKind.DOWN and not self.fact.is_intended
 
 
@@ -52,67 +52,92 @@ class _Outage(NamedTuple):
 def outage_periods(data: ClusterData) -> dict[str, list[OutagePeriod]]:
     """Return for each resource of a service when it ran nowhere or is not known to have run, in order."""
     names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
-    outages = {name: own for name in names if is_user_service(data, name) and (own := _outages_of(data, name))}
+    outages = {}
+    for name in names:
+        if not is_user_service(data, name):
+            continue
+        own = _outages_of(data, name)
+        if own:
+            outages[name] = own
     ordered = sorted(outages, key=lambda name: _order(outages[name][0]))
     return {name: list(_periods_of(data, name, outages[name])) for name in ordered}
 
 
 def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
     """Return when resources ran nowhere after they had run, in order.  Clones and intended stops are left out."""
-    rows = (
-        DowntimeRow(name, period.begin_us, period.end_us, period.seconds)
-        for name, periods in outage_periods(data).items()
-        if name not in multi_node_resources(data)
-        for period in periods
-        if period.is_downtime
-    )
-    return sorted(rows, key=lambda row: row.begin_us)
+    rows = []
+    for name, periods in outage_periods(data).items():
+        if name in multi_node_resources(data):
+            continue
+        for period in periods:
+            if not period.is_downtime:
+                continue
+            rows.append(DowntimeRow(name, period.begin_us, period.end_us, period.seconds))
+    return sorted(rows, key=attrgetter("begin_us"))
 
 
 def _outages_of(data: ClusterData, name: str) -> list[_Outage]:
     """Return the segments in which a resource ran nowhere or is not known to have run, by their fact and in order."""
-    stopped = (segment for segment in run_segments(data, name) if segment.fact and segment.fact.kind in STOPS)
-    by_id = grouped(stopped, lambda segment: segment.fact and segment.fact.id)
-    outages = (_Outage(fact_with_id(data, str(fact_id)), segments) for fact_id, segments in by_id.items())
-    # A part that failed but was never stopped has the fact of another part.
-    return sorted((outage for outage in outages if outage.fact.resource == name), key=_order)
+    by_id: dict[str, list[Segment]] = {}
+    for segment in run_segments(data, name):
+        if segment.fact and segment.fact.kind in STOPS:
+            by_id.setdefault(segment.fact.id, []).append(segment)
+    outages = []
+    for fact_id, segments in by_id.items():
+        fact = fact_with_id(data, fact_id)
+        if fact.resource == name:  # a part that failed but was never stopped has the fact of another part
+            outages.append(_Outage(fact, segments))
+    return sorted(outages, key=_order)
 
 
 def _order(outage: _Outage) -> tuple[int, bool]:
-    return order_of(outage.fact), outage.fact.kind is FactKind.UNSEEN
+    is_uncertain = outage.fact.kind is FactKind.UNSEEN
+    return order_of(outage.fact), is_uncertain
 
 
 def _periods_of(data: ClusterData, name: str, outages: Sequence[_Outage]) -> Iterator[OutagePeriod]:
     """Yield periods that end when a start succeeded, or else when the resource was last known to be down."""
-    stay_ends = sorted(stay.end_us for stay in stays_of(data).get(name, ()) if stay.end_us != END_OF_TIME)
+    run_ends = sorted(run.end_us for run in stays_of(data).get(name, ()) if run.end_us != END_OF_TIME)
     starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.was_started}
     last_end_us = None
     for outage, segments in outages:
-        begin_us = _begin_us(data, outage, segments, stay_ends)
+        begin_us = _begin_us(data, outage, segments, run_ends)
         if begin_us is None or begin_us == END_OF_TIME:
             continue
         begin_us = last_of(begin_us, last_end_us)  # the segments of two outages may alternate
-        has_run = outage.node is not None or bisect_right(stay_ends, begin_us) > 0
+        has_run = outage.node is not None or bisect_right(run_ends, begin_us) > 0
         if outage.end is None:
             yield OutagePeriod(outage, begin_us, None, has_run)
             continue
         end_us = outage.end.time_us if outage.end in starts else outage.end.earliest_us
-        if end_us is not None and (end_us := min(end_us, segments[-1].end_us)) > begin_us:
+        if end_us is None:
+            continue
+        end_us = min(end_us, segments[-1].end_us)
+        if end_us > begin_us:
             last_end_us = end_us
             yield OutagePeriod(outage, begin_us, end_us, has_run)
 
 
-def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], stay_ends: Sequence[int]) -> int | None:
-    """Return the end of the last stay within the bounds, so that the row adjoins the placement; else the upper bound."""
-    down_us = next((segment.begin_us for segment in segments if segment.served is Served.NO), None)
+def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], run_ends: Sequence[int]) -> int | None:
+    """Return the end of the last run within the outage's bounds, so that the two adjoin; or else its latest beginning."""
+    down_us = None
+    for segment in segments:
+        if segment.served is Served.NO:
+            down_us = segment.begin_us
+            break
     latest_us = down_us or since_failed_check(data, outage).begin.latest_us
     if latest_us is None and outage.kind is FactKind.UNSEEN:
         latest_us = outage.span[1]
     if latest_us is None:
         return None
-    earliest_us, count = segments[0].begin_us, bisect_right(stay_ends, latest_us)
-    has_left = count > 0 and stay_ends[count - 1] >= earliest_us
-    begin_us = stay_ends[count - 1] if has_left else max(latest_us, earliest_us)
-    cause = fact_with_id(data, outage.follows) if outage.kind is FactKind.UNSEEN and outage.follows else None
-    # The doubt reaches back to the last good check, but a run lasts until the one that failed.
-    return last_of(begin_us, cause.time_us) if cause and cause.operation is Operation.MONITOR else begin_us
+    earliest_us = segments[0].begin_us
+    runs_before = bisect_right(run_ends, latest_us)
+    begin_us = max(latest_us, earliest_us)
+    if runs_before > 0 and run_ends[runs_before - 1] >= earliest_us:
+        begin_us = run_ends[runs_before - 1]
+    if outage.kind is FactKind.UNSEEN and outage.follows:
+        cause = fact_with_id(data, outage.follows)
+        # The unknown time reaches back to the last good check, but a run lasts until the one that failed.
+        if cause.operation is Operation.MONITOR:
+            return last_of(begin_us, cause.time_us)
+    return begin_us

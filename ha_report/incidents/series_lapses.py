@@ -1,11 +1,11 @@
-"""Keeps what each bundle of a series saw of an outage that only a look at the nodes shows."""
+"""Joins what each bundle of a series shows of a lapse that only the nodes' state at the time of collection reveals."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.grouping import grouped, in_runs
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import RETRY_PAUSE
 from ha_report.copies.copy_runs import runs_during
 from ha_report.evidence.repeated_errors import collected_us
@@ -16,36 +16,51 @@ from ha_report.history.time_bounds import first_of, last_of, within
 Finder = Callable[[ClusterData], Iterable[Lapse]]
 
 
-class _Look(NamedTuple):
-    """One bundle."""
+class _Bundle(NamedTuple):
+    """What one bundle of a series shows."""
 
     time_us: int
-    end_us: int  # of its files; by itself, it counts a lapse until then
+    end_us: int  # of its files; read alone, the bundle counts a lapse until then
     lapses: list[Lapse]
     items: set[tuple[str, ...]]  # its files, by folder and name
 
 
+class _Sighting(NamedTuple):
+    """A lapse as one bundle shows it."""
+
+    position: int  # of the bundle in the series
+    lapse: Lapse
+
+
 def lapses_in_all_bundles(data: ClusterData, finders: Sequence[Finder]) -> Iterator[Lapse]:
-    """Yield the lapses that `finders` see at the end of any bundle, bounded by the looks that do not see them."""
+    """Yield the lapses that `finders` see at the end of any bundle, bounded by the bundles that do not show them."""
     if not data.series.earlier:
-        yield from (lapse for find in finders for lapse in find(data))
+        for find in finders:
+            yield from find(data)
         return
-    looks = [_look_at(data, each.data, each.time_us, finders) for each in data.series.earlier]
-    looks.append(_look_at(data, data, data.window_us[1] or END_OF_TIME, finders))
-    sightings = ((position, lapse) for position, look in enumerate(looks) for lapse in look.lapses)
+    bundles = [_examine(data, each.data, each.time_us, finders) for each in data.series.earlier]
+    bundles.append(_examine(data, data, data.window_us[1] or END_OF_TIME, finders))
+    sightings: dict[tuple[str, str | None, str], list[_Sighting]] = {}
+    for position, bundle in enumerate(bundles):
+        for lapse in bundle.lapses:
+            sightings.setdefault(_identity(lapse), []).append(_Sighting(position, lapse))
 
-    def continues(run: list[tuple[int, Lapse]], sighting: tuple[int, Lapse]) -> bool:
-        before, position = run[-1][0], sighting[0]
-        return position - before <= 1 and looks[position].time_us - looks[before].time_us <= RETRY_PAUSE
+    def continues(run: list[_Sighting], sighting: _Sighting) -> bool:
+        before = run[-1].position
+        pause_us = bundles[sighting.position].time_us - bundles[before].time_us
+        return sighting.position - before <= 1 and pause_us <= RETRY_PAUSE
 
-    for alike in grouped(sightings, lambda sighting: _identity(sighting[1])).values():
-        yield from (_bounded(data, looks, run) for run in in_runs(alike, continues))
+    for alike in sightings.values():
+        for run in in_runs(alike, continues):
+            yield _bounded(data, bundles, run)
 
 
-def _look_at(data: ClusterData, then: ClusterData, time_us: int, finders: Sequence[Finder]) -> _Look:
-    lapses = [data.series.citing_kept_files(lapse) for find in finders for lapse in find(then)]
+def _examine(data: ClusterData, then: ClusterData, time_us: int, finders: Sequence[Finder]) -> _Bundle:
+    lapses: list[Lapse] = []
+    for find in finders:
+        lapses += map(data.series.citing_kept_files, find(then))
     items = {_item(entry.path) for entry in then.current_inputs}
-    return _Look(collected_us(then) or time_us, then.window_us[1] or time_us, lapses, items)
+    return _Bundle(collected_us(then) or time_us, then.window_us[1] or time_us, lapses, items)
 
 
 def _item(file: str) -> tuple[str, ...]:
@@ -56,24 +71,32 @@ def _identity(lapse: Lapse) -> tuple[str, str | None, str]:
     return lapse.resource, lapse.node, lapse.kind
 
 
-def _bounded(data: ClusterData, looks: Sequence[_Look], sightings: Sequence[tuple[int, Lapse]]) -> Lapse:
-    """Join the sightings of one lapse.  It lies within the run of its resource, and between the looks that lack it."""
-    (first, lapse), (last, latest) = sightings[0], sightings[-1]
-    well_us = _nearest_look_us(looks, range(first - 1, -1, -1), lapse)
-    begin = within(last_of(lapse.begin.earliest_us, well_us), lapse.begin.latest_us)
-    end = latest.end
-    if end is None and last < len(looks) - 1:
-        seen_us = last_of(looks[last].end_us, begin.latest_us)
+def _bounded(data: ClusterData, bundles: Sequence[_Bundle], sightings: Sequence[_Sighting]) -> Lapse:
+    """Join the sightings of one lapse.  It lies within the run of its resource, and between the bundles that lack it."""
+    first, last = sightings[0], sightings[-1]
+    lapse = first.lapse
+    well_before_us = _nearest_bundle_us(bundles, range(first.position - 1, -1, -1), lapse)
+    begin = within(last_of(lapse.begin.earliest_us, well_before_us), lapse.begin.latest_us)
+    end = last.lapse.end
+    later_positions = range(last.position + 1, len(bundles))
+    if end is None and later_positions:
+        seen_us = last_of(bundles[last.position].end_us, begin.latest_us)
         runs = runs_during(data, lapse.resource, (seen_us, seen_us), FactKind.RAN)
-        stopped_us = last_of(*(run.end.latest_us for run in runs if run.end and run.node == lapse.node))
-        end = within(seen_us, first_of(_nearest_look_us(looks, range(last + 1, len(looks)), lapse), stopped_us))
-    sources = tuple(dict.fromkeys(source for _, each in sightings for source in each.sources))
-    return lapse._replace(
-        begin=begin, end=end, is_certain=any(each.is_certain for _, each in sightings), sources=sources
-    )
+        own_runs = [run for run in runs if run.node == lapse.node]
+        stops_us = [run.end.latest_us for run in own_runs if run.end]
+        well_again_us = _nearest_bundle_us(bundles, later_positions, lapse)
+        end = within(seen_us, first_of(well_again_us, last_of(*stops_us)))
+    sources = list(lapse.sources)
+    for sighting in sightings[1:]:
+        sources += sighting.lapse.sources
+    is_certain = any(sighting.lapse.is_certain for sighting in sightings)
+    return lapse._replace(begin=begin, end=end, is_certain=is_certain, sources=tuple(dict.fromkeys(sources)))
 
 
-def _nearest_look_us(looks: Sequence[_Look], positions: range, lapse: Lapse) -> int | None:
-    """Return the time of the first of some looks that has the files in which a lapse shows.  Others prove nothing."""
+def _nearest_bundle_us(bundles: Sequence[_Bundle], positions: range, lapse: Lapse) -> int | None:
+    """Return the time of the first of some bundles that has the file in which a lapse shows.  Others prove nothing."""
     needed = {_item(source.file) for source in lapse.sources[:1]}
-    return next((looks[position].time_us for position in positions if needed <= looks[position].items), None)
+    for position in positions:
+        if needed <= bundles[position].items:
+            return bundles[position].time_us
+    return None

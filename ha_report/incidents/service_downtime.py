@@ -18,7 +18,7 @@ from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion
 from ha_report.incidents.segments.counted_outages import as_counted, counted_outages, is_intended
-from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_doubts
+from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_gaps
 from ha_report.incidents.segments.model import (
     Segment,
     Served,
@@ -42,7 +42,9 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
     outages: list[ServiceOutage] = []
     for (service, *_), facts in by_service.items():
         parts = _joined(data, interruptions(facts, lambda fact: seen_span(data, fact)[1]))
-        for before, part, after in zip([[], *parts], parts, [*parts[1:], []], strict=False):
+        for position, part in enumerate(parts):
+            before = parts[position - 1] if position > 0 else []
+            after = parts[position + 1] if position + 1 < len(parts) else []
             outages.append(_service_outage(data, service, part, before, after))
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
@@ -50,12 +52,18 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
 def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage:
     """Return an outage as clients saw it: if the service did not come back from a planned stop, from that stop on."""
     stop = planned_stop_before(data, outage.facts[0])
-    planned = _outages_by_fact(data).get(stop.id) if stop else None
-    if stop is None or planned is None:
+    if stop is None:
+        return outage
+    planned = _outages_by_fact(data).get(stop.id)
+    if planned is None:
         return outage
     end_us = max(fact.span[1] for fact in outage.facts)
     # The parts that were enabled with it; one that stays disabled may have been so for months.
-    stops = [fact for fact in planned.facts if stop.span[1] <= fact.span[1] <= end_us and fact.end]
+    stops = []
+    for fact in planned.facts:
+        was_enabled_with_it = stop.span[1] <= fact.span[1] <= end_us
+        if fact.end and was_enabled_with_it:
+            stops.append(fact)
     whole = spanning_outage(interruptions(stops)[0])._replace(end=outage.end)
     whole = whole._replace(stopwatch=joint_stopwatch([whole.stopwatch, outage.stopwatch]))
     facts = [*stops, *outage.facts]
@@ -64,7 +72,11 @@ def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage
 
 @per_cluster
 def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
-    return {fact.id: outage for outage in service_outages(data) for fact in outage.facts}
+    outages = {}
+    for outage in service_outages(data):
+        for fact in outage.facts:
+            outages[fact.id] = outage
+    return outages
 
 
 def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
@@ -72,7 +84,8 @@ def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
     joined: list[list[Fact]] = []
     for part in parts:
         facts = part
-        begin_us = max(onset_us(spanning_outage(part).begin), min(seen_span(data, fact)[0] for fact in part))
+        first_seen_us = min(seen_span(data, fact)[0] for fact in part)
+        begin_us = max(onset_us(spanning_outage(part).begin), first_seen_us)
         while joined and begin_us < onset_us(spanning_outage(joined[-1]).begin):
             facts = joined.pop() + facts
         joined.append(facts)
@@ -84,8 +97,10 @@ def _service_outage(
 ) -> ServiceOutage:
     """Return the outage that some facts make up, given those of the outages next to it."""
     counted = as_counted(data, facts)
-    begin = within(spanning_outage(counted).begin.earliest_us, first_of(*(fact.begin.latest_us for fact in counted)))
-    if unproven_us := time_to_notice_relapse_us(data, before, facts, begin):
+    down_by_us = first_of(*(fact.begin.latest_us for fact in counted))
+    begin = within(spanning_outage(counted).begin.earliest_us, down_by_us)
+    unproven_us = time_to_notice_relapse_us(data, before, facts, begin)
+    if unproven_us:
         next_us = spanning_outage(after).begin.earliest_us if after else None
         counted = [_with_unproven_end(data, fact, unproven_us, next_us) for fact in counted]
     whole, seen = _across_gaps(data, facts, spanning_outage(counted)._replace(begin=begin))
@@ -93,7 +108,7 @@ def _service_outage(
 
 
 def _with_unproven_end(data: ClusterData, outage: Fact, unproven_us: int, next_us: int | None) -> Fact:
-    """Return an outage that may have gone on after its restart.  If the files end before that time, it has no limit."""
+    """Extend an outage's latest end by the time in which its restart is unproven; to no limit if the files end first."""
     if outage.end is None or outage.end.latest_us is None:
         return outage
     proven_us = min(outage.end.latest_us + unproven_us, next_us or END_OF_TIME)
@@ -110,22 +125,24 @@ def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple
         return whole, Bounds()
     from_us = min(seen_from_us(data, fact) or fact.span[0] for fact in facts)
     until_us = max(seen_until_us(data, fact) or fact.span[1] for fact in facts)
-    beginnings, gaps = unlogged_doubts(data, first, until_us)
+    beginnings, gaps = unlogged_gaps(data, first, until_us)
     if beginnings and from_us == START_OF_TIME:
         from_us = first.time_us
     begins_us, ends_us = zip(whole.span, *beginnings, *gaps, strict=True)
     begin, end = whole.begin, whole.end
     if not any(fact.stop_cause is StopCause.LOST_NODE for fact in facts):  # else it ran until then
         begin = Bounds(min(begins_us) or None, begin.latest_us)
-    may_have_ended_unseen = end and long_gaps(data, until_us, max(ends_us))
+    seen_end_us = None
     if end:
-        earliest_us = until_us if may_have_ended_unseen else end.earliest_us
-        end = Bounds(earliest_us, None if max(ends_us) == END_OF_TIME else max(ends_us))
+        earliest_us = end.earliest_us
+        latest_us = max(ends_us)
+        if long_gaps(data, until_us, latest_us):  # it may have ended unseen
+            earliest_us = seen_end_us = until_us
+        end = Bounds(earliest_us, None if latest_us == END_OF_TIME else latest_us)
     if (begin, end) != (whole.begin, whole.end):
         whole = whole._replace(begin=begin, end=end)
-    return whole, Bounds(
-        from_us if from_us - whole.span[0] > SETTLED else None, until_us if may_have_ended_unseen else None
-    )
+    seen_begin_us = from_us if from_us - whole.span[0] > SETTLED else None
+    return whole, Bounds(seen_begin_us, seen_end_us)
 
 
 def _measured(
@@ -136,10 +153,12 @@ def _measured(
     whole: Fact,
     seen: Bounds = UNKNOWN_TIME,
 ) -> ServiceOutage:
-    claims, was_asked_for = tuple(_claims(counted, whole, seen)), is_intended(data, facts)
+    candidates = tuple(_candidate_segments(counted, whole, seen))
+    was_asked_for = is_intended(data, facts)
     if was_asked_for and not facts[0].is_intended:
-        claims = tuple(claim._replace(wanted=Wanted.DISABLED) for claim in claims)
-    least_us, most_us = downtime_of(clipped(overlay(claims), (START_OF_TIME, _end_of_files_us(data, whole))))
+        candidates = tuple(candidate._replace(wanted=Wanted.DISABLED) for candidate in candidates)
+    segments = clipped(overlay(candidates), (START_OF_TIME, _end_of_files_us(data, whole)))
+    least_us, most_us = downtime_of(segments)
     elapsed = length = Bounds(least_us, whole.length.latest_us)
     has_close_bounds = data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin)
     if whole.lasts and has_close_bounds:
@@ -151,7 +170,7 @@ def _measured(
         end=whole.end,
         length=length,
         elapsed=elapsed,
-        claims=claims,
+        candidate_segments=candidates,
         is_intended=was_asked_for,
         stopwatch=whole.stopwatch,
         seen_from_us=seen.earliest_us,
@@ -163,23 +182,34 @@ def _end_of_files_us(data: ClusterData, whole: Fact) -> int:
     return (data.window_us[1] or START_OF_TIME) if whole.lasts else END_OF_TIME
 
 
-def _claims(counted: Sequence[Fact], whole: Fact, seen: Bounds) -> Iterator[Segment]:
+def _candidate_segments(counted: Sequence[Fact], whole: Fact, seen: Bounds) -> Iterator[Segment]:
     """Yield when each part was certainly down, and then when the service may have been."""
     for fact in sorted(counted, key=lambda fact: fact.kind is FactKind.NOT_PROMOTED):
-        if fact.kind is not FactKind.UNSEEN and (span := certain_span(fact)):
+        span = certain_span(fact)
+        if span and fact.kind is not FactKind.UNSEEN:
             yield Segment(*span, Served.NO, Why.OUTAGE, fact.resource, wanted_in(fact), fact)
-    doubts = [Segment(*fact.span, Served.UNKNOWN, Why.OUTAGE, fact.resource, wanted_in(fact), fact) for fact in counted]
-    doubts.append(Segment(*whole.span, Served.UNKNOWN, Why.OUTAGE, None, wanted_in(whole), whole))
-    for doubt in doubts:
-        yield from clipped([doubt], (seen.earliest_us or START_OF_TIME, seen.latest_us or END_OF_TIME))
+    possible = []
+    for fact in counted:
+        segment = Segment(*fact.span, Served.UNKNOWN, Why.OUTAGE, fact.resource, wanted_in(fact), fact)
+        possible.append(segment)
+    possible.append(Segment(*whole.span, Served.UNKNOWN, Why.OUTAGE, None, wanted_in(whole), whole))
+    for segment in possible:
+        yield from clipped([segment], (seen.earliest_us or START_OF_TIME, seen.latest_us or END_OF_TIME))
     if any(seen):
-        yield from (doubt._replace(why=Why.OUT_OF_SIGHT) for doubt in doubts)
+        for segment in possible:
+            yield segment._replace(why=Why.OUT_OF_SIGHT)
 
 
 def services_without_downtime(data: ClusterData, incident: Incident) -> list[str]:
     """Return the services whose only instance failed its monitor, although the files show no outage."""
-    failed = (fact.resource for fact in incident.troubles if fact.operation is Operation.MONITOR)
-    services = (service_of(data, name) for name in failed if name and name not in multi_node_resources(data))
-    names = [service.name for service in services if service]
     measured = {outage.service for outage in incident.outages}
-    return [name for name in dict.fromkeys(names) if name not in measured]
+    names = []
+    for fact in incident.troubles:
+        if fact.operation is not Operation.MONITOR or not fact.resource:
+            continue
+        if fact.resource in multi_node_resources(data):
+            continue
+        service = service_of(data, fact.resource)
+        if service and service.name not in measured:
+            names.append(service.name)
+    return list(dict.fromkeys(names))

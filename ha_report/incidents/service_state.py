@@ -34,31 +34,38 @@ def service_state(data: ClusterData) -> ServiceState:
 
 def undated_service_state(data: ClusterData) -> ServiceState:
     """Return the part of `service_state` that is quick to compute: it lacks times, recoveries and stale replicas."""
-    history, present = history_of(data), present_state(data)
-    names = {base_name(instance.id) for instance in data.resources} | present.down | {*present.fence_devices_down}
-    names -= {name for name in names if history.disabled_or_removed(name) == REMOVED and present.is_down(name)}
-    is_down = {name: present.is_down(name) for name in sorted(names)}
-    stopped = [name for name in is_down if is_down[name]]
-    running = {name for name in names if is_down[name] is False}
-    hidden, confirmed_us = hidden_resources(data), _confirmed_us(data)
+    history = history_of(data)
+    present = present_state(data)
+    known = {base_name(instance.id) for instance in data.resources} | present.down | set(present.fence_devices_down)
+    stopped = []
+    running = set()
+    unknown = []
+    for name in sorted(known):
+        is_down = present.is_down(name)
+        if is_down is None:
+            unknown.append(name)
+        elif not is_down:
+            running.add(name)
+        elif history.disabled_or_removed(name) != REMOVED:
+            stopped.append(name)
+    as_configured = [name for name in stopped if name in present.stopped_as_configured]
+    disabled = [name for name in stopped if history.disabled_or_removed(name) == DISABLED]
+    hidden = hidden_resources(data)
+    confirmed_us = _confirmed_us(data)
     return ServiceState(
         time_us=_end_of_files_us(data),
         confirmed_us=confirmed_us,
         has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
         members=members_of(data),
-        resources=len(names),
+        resources=len(stopped) + len(running) + len(unknown),
         resources_running=len(running - {*present.unmonitored, *present.promoted_but_failed, *present.unpromoted}),
         outages=present.undated_outages,
-        stopped_as_configured=tuple(
-            collapse_groups(data, (name for name in stopped if name in present.stopped_as_configured))
-        ),
+        stopped_as_configured=tuple(collapse_groups(data, as_configured)),
         is_fencing_down=_is_fencing_down(data),
-        disabled=tuple(
-            collapse_groups(data, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
-        ),
+        disabled=tuple(collapse_groups(data, disabled)),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
         fence_devices_down=present.fence_devices_down,
-        resources_unknown=len(names) - len(stopped) - len(running),
+        resources_unknown=len(unknown),
         degraded=degraded_clones(data),
         flapping=flapping_services(data),
         is_cut_off=_is_status_incomplete(data),
@@ -94,15 +101,19 @@ def _end_of_files_us(data: ClusterData) -> int | None:
 
 def _confirmed_us(data: ClusterData) -> int | None:
     """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
-    current = (status for status in statuses(data) if status.snapshot.file not in data.series.outdated)
-    status_times = [status.time_us for status in current if not status.is_cib]
-    if not status_times or None in status_times:
+    times_us = []
+    for status in statuses(data):
+        if status.is_cib or status.snapshot.file in data.series.outdated:
+            continue
+        times_us.append(status.time_us)
+    if not times_us or None in times_us:
         return None
     history = history_of(data)
-    changes = [period.begin_us for name in history.periods for period in history.last(name).values()]
-    changes += [periods[-1].begin_us for periods in history.nodes.values() if periods]
-    changes += [spans[-1].begin_us for spans in history.modes.values() if spans]
-    return max(filter(None, [*status_times, *changes]), default=None)
+    for name in history.periods:
+        times_us += [period.begin_us for period in history.last(name).values()]
+    times_us += [periods[-1].begin_us for periods in history.nodes.values() if periods]
+    times_us += [spans[-1].begin_us for spans in history.modes.values() if spans]
+    return max(filter(None, times_us), default=None)
 
 
 def _is_fencing_down(data: ClusterData) -> bool:

@@ -19,15 +19,23 @@ def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> 
         return False
     if stop.is_intended:
         return _has_stranded(data, service, stop)
-    recent = facts_during(data, (order_of(stop) - SETTLED, order_of(stop)), FactKind.CHANGED)
-    added = (change for fact in recent if (change := change_of(data, fact)).effect == ADDED)
-    return any(change.name == "colocation" and {top, service.name} <= set(change.resources) for change in added)
+    for fact in facts_during(data, (order_of(stop) - SETTLED, order_of(stop)), FactKind.CHANGED):
+        change = change_of(data, fact)
+        is_new_colocation = change.effect == ADDED and change.name == "colocation"
+        if is_new_colocation and {top, service.name} <= set(change.resources):
+            return True
+    return False
 
 
 def _has_stranded(data: ClusterData, service: ClientService, stop: Fact) -> bool:
     """Say whether the main part went down with it.  That outage then has the downtime, which must not count twice."""
-    outages = facts_during(data, stop.span, FactKind.DOWN)
-    main = (fact for fact in outages if outermost_resource(data, str(fact.resource)) == service.name)
-    together = (fact for fact in main if abs(order_of(fact) - order_of(stop)) <= QUICK_RECOVERY)
-    long = (fact for fact in together if (fact.length.earliest_us or 0) >= QUICK_RECOVERY)
-    return any(not fact.is_intended and decision_to_strand(data, fact) for fact in long)
+    for outage in facts_during(data, stop.span, FactKind.DOWN):
+        if outage.is_intended or outermost_resource(data, str(outage.resource)) != service.name:
+            continue
+        is_simultaneous = abs(order_of(outage) - order_of(stop)) <= QUICK_RECOVERY
+        is_long = (outage.length.earliest_us or 0) >= QUICK_RECOVERY
+        if not (is_simultaneous and is_long):
+            continue
+        if decision_to_strand(data, outage):
+            return True
+    return False

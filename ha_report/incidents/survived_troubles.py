@@ -1,4 +1,4 @@
-"""Tells the troubles after which a service ran again.  They did not end its last run, though they may still bar a node."""
+"""Recognises the troubles after which a service ran again.  They did not end its last run, but may still ban a node."""
 
 from collections.abc import Collection
 
@@ -12,7 +12,7 @@ from ha_report.results.finding import Finding, Topic
 
 
 def was_survived(data: ClusterData, finding: Finding) -> bool:
-    """Say whether all that a finding keeps down has run since its trouble."""
+    """Say whether every resource that a finding keeps down has run since its trouble."""
     return have_run_since(data, finding.claim.outages, finding)
 
 
@@ -23,11 +23,15 @@ def have_run_since(data: ClusterData, resources: Collection[str], finding: Findi
     trouble_us = _last_trouble_us(data, finding)
     if trouble_us is None:
         return False
-    return all(max(_last_start_us(data, name), _last_check_us(data, name, finding)) > trouble_us for name in resources)
+    for name in resources:
+        last_run_us = max(_last_start_us(data, name), _last_check_us(data, name, finding))
+        if last_run_us <= trouble_us:
+            return False
+    return True
 
 
 def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
-    """Return None unless the finding is about failures or absences, and all of them are dated."""
+    """Return the time of a finding's last failure or absence; None if it has none, or if one of them has no time."""
     times_us = []
     for fact_id in (*finding.claim.failures, *finding.claim.facts):
         fact = fact_with_id(data, fact_id)
@@ -41,7 +45,7 @@ def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
 
 
 def _last_start_us(data: ClusterData, resource: str) -> int:
-    """Return 0 if no start is logged.  The start of one instance says nothing about a clone."""
+    """Return the time of the last start or promotion; 0 if none is logged, or for a plain clone, where it proves nothing."""
     kind = FactKind.RAN
     if resource in multi_node_resources(data):
         if not is_promotable(data, resource):
@@ -54,7 +58,7 @@ def _last_start_us(data: ClusterData, resource: str) -> int:
 
 
 def _last_check_us(data: ClusterData, resource: str, finding: Finding) -> int:
-    """Return when a recurring monitor failed on another node than the finding's; 0 if none did.  It had been started there."""
+    """Return when a monitor last failed on a node other than the finding's, which proves a start there; 0 if none did."""
     if resource in multi_node_resources(data) or not finding.claim.failures:
         return 0
     own_nodes = {fact_with_id(data, fact_id).node for fact_id in finding.claim.failures}

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.common.times import microseconds
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, facts_of_outages
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.finding import Finding, Topic
 
@@ -18,14 +18,18 @@ def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:
 
 @per_window
 def _incidents_by_number(data: ClusterData) -> dict[int | None, Incident]:
-    """Map the numbers that findings carry to the incidents in the window, which numbers them anew."""
-    numbers = (each.number for each in incidents_of(data.whole or data) if not data.whole or is_in_window(data, each))
+    """Map the incident numbers in findings to the incidents in the window, which are numbered from 1 again."""
+    incidents = incidents_of(data)
+    if data.whole:
+        incidents = [incident for incident in incidents_of(data.whole) if is_in_window(data, incident)]
+    numbers = [incident.number for incident in incidents]
     return dict(zip(numbers, incidents_of(data), strict=True))
 
 
 def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
     """Say whether the asked window holds a finding, or touches its incident."""
-    if incidents := incidents_about(whole, finding):
+    incidents = incidents_about(whole, finding)
+    if incidents:
         return any(is_in_window(whole, incident) for incident in incidents)
     return finding.time is None or whole.asked.holds(microseconds(finding.time))
 
@@ -39,27 +43,56 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
         numbers = [incident.number for incident in incidents_about(data, finding)]
-        own = {each.number: repeat for repeat in finding.claim.links.repeats for each in incidents_about(data, repeat)}
+        repeats = _repeats_by_incident(data, finding)
         for number in numbers[:-1]:
-            by_number.setdefault(number, []).append(own.get(number, finding))
+            by_number.setdefault(number, []).append(repeats.get(number, finding))
         by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
     for incident in incidents_of(data):
         is_bare_outage = incident.lasts and not incident.troubles  # a service is down, although nothing failed
         if is_bare_outage and incident.number not in by_number:
-            down = {fact.resource for outage in incident.outages for fact in outage.facts}
-            obstacles = (each for each in findings if not down.isdisjoint(each.claim.outages))
-            by_number[incident.number] = [each for each in obstacles if not was_survived(data, each)]
-    by_claim = {finding.number: finding for finding in findings}
+            by_number[incident.number] = _findings_that_keep_down(data, findings, incident)
+    numbered = {finding.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:
-            causes = (each.claim.links.caused_by for each in own_findings if each.claim.links.caused_by is not None)
-            outside = dict.fromkeys(causes).keys() - {each.number for each in own_findings}
-            own_findings += [by_claim[cause] for cause in sorted(outside) if cause in by_claim]
+            own_findings += [numbered[cause] for cause in _outside_causes(own_findings) if cause in numbered]
     return by_number
+
+
+def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None, Finding]:
+    repeats = {}
+    for repeat in finding.claim.links.repeats:
+        for incident in incidents_about(data, repeat):
+            repeats[incident.number] = repeat
+    return repeats
+
+
+def _findings_that_keep_down(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
+    down = {fact.resource for fact in facts_of_outages(incident.outages)}
+    obstacles = []
+    for finding in findings:
+        is_about_outage = not down.isdisjoint(finding.claim.outages)
+        if is_about_outage and not was_survived(data, finding):
+            obstacles.append(finding)
+    return obstacles
+
+
+def _outside_causes(findings: Sequence[Finding]) -> list[int]:
+    """Return the numbers of the findings that caused some findings, and are not among them."""
+    own = {finding.number for finding in findings}
+    causes = set()
+    for finding in findings:
+        cause = finding.claim.links.caused_by
+        if cause is not None and cause not in own:
+            causes.add(cause)
+    return sorted(causes)
 
 
 def findings_in(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
     """Return the findings of one incident, followed by the risks and the gaps in the data."""
     own = findings_by_number(data, findings).get(incident.number, [])
-    general = (each for each in findings if each.claim.is_about_future or each.claim.topic is Topic.MISSING_DATA)
-    return [*own, *(each for each in general if each not in own)]
+    general = []
+    for finding in findings:
+        is_general = finding.claim.is_about_future or finding.claim.topic is Topic.MISSING_DATA
+        if is_general and finding not in own:
+            general.append(finding)
+    return own + general

@@ -1,6 +1,7 @@
-"""Turns troubles and outages into the pieces that incidents are put together from."""
+"""Wraps each trouble and each outage as a piece: the unit that is grouped into incidents."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import filterfalse
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -10,6 +11,7 @@ from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, STACK_START_OR_STOP, WIDEST_RANGE
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
@@ -54,11 +56,16 @@ class TroublePiece(NamedTuple):
         return self.trouble or self.shared[0]
 
 
+def troubles_in(pieces: Iterable[TroublePiece]) -> list[Fact]:
+    """Return the troubles among some pieces, in their order."""
+    return [piece.trouble for piece in pieces if piece.trouble]
+
+
 def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
     """Return a piece for each failure, and for each trouble of nodes."""
     pieces = [_resource_piece(data, fact) for fact in facts_of(data, FactKind.FAILED)]
-    serious = [piece for piece in pieces if piece.trouble and not is_lapse_of_fence_device(data, piece.trouble)]
-    failures = TimeIndex(serious, lambda piece: (piece.begin_us, piece.end_us))
+    serious = [piece for piece in pieces if not is_lapse_of_fence_device(data, piece.first_fact)]
+    failures = TimeIndex(serious, attrgetter("begin_us", "end_us"))
     pieces += [_resource_piece(data, fact) for fact in facts_of(data, FactKind.RAN_TWICE)]
     node_troubles = filter(_is_trouble, facts_of(data, *_NODE_TROUBLES))
     return pieces + [_node_piece(data, fact, failures) for fact in node_troubles]
@@ -88,7 +95,7 @@ def _subject_of_outage(data: ClusterData, outage: ServiceOutage) -> str:
 
 @per_cluster
 def _resources_with_old_failures(data: ClusterData) -> set[str]:
-    """Return the resources whose failures the scheduler only repeats.  That it lists two at once does not tie them."""
+    """Return the resources whose failures the scheduler only repeats.  Being listed together does not relate them."""
     names = set()
     for name, own in grouped(folded_failures.failures(data), attrgetter("resource")).items():
         if family_of(data, name) == "" and all(is_dated_by_repeat(data, failure.first) for failure in own):
@@ -99,21 +106,27 @@ def _resources_with_old_failures(data: ClusterData) -> set[str]:
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:
     """Link a stop of corosync under Pacemaker to the outages of what it left running, however much later they begin.
 
-    The node's absence looks like a request, and so is no trouble that could hold them.
+    The node's absence looks like a requested shutdown, so it is not a trouble, and cannot link them itself.
     """
     stops: dict[str, int] = {}  # by the id of the absence
     for position, piece in enumerate(pieces):
         trouble = piece.trouble
         if trouble and trouble.specifics == DaemonDeath(COROSYNC, DaemonEnding.STOPPED):
             soon = order_of(trouble), order_of(trouble) + STACK_START_OR_STOP
-            absences = (each for each in facts_during(data, soon, FactKind.ABSENT) if each.node == trouble.node)
-            stops |= {absence.id: position for absence in absences}
+            for absence in facts_during(data, soon, FactKind.ABSENT):
+                if absence.node == trouble.node:
+                    stops[absence.id] = position
     for position, piece in enumerate(pieces):
-        if piece.outage and (absence_id := piece.outage.facts[0].follows) in stops:
-            stop = pieces[stops[str(absence_id)]]
-            node, until_us = piece.outage.facts[0].node, piece.outage.begin.earliest_us or piece.begin_us
-            if not logged_by(data, node, stop.end_us + ROUNDING, until_us, "operation-result"):  # Pacemaker stayed away
-                yield stops[str(absence_id)], position
+        if piece.outage is None:
+            continue
+        first = piece.outage.facts[0]
+        if first.follows is None or first.follows not in stops:
+            continue
+        stop_position = stops[first.follows]
+        since_us = pieces[stop_position].end_us + ROUNDING
+        until_us = piece.outage.begin.earliest_us or piece.begin_us
+        if not logged_by(data, first.node, since_us, until_us, "operation-result"):  # Pacemaker stayed away
+            yield stop_position, position
 
 
 def onset_us(begin: Bounds) -> int:
@@ -150,17 +163,24 @@ def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
 @per_cluster
 def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
     outages = facts_of_resource(data, resource, *OUTAGES)
-    counted = (fact for fact in outages if fact.kind is not FactKind.UNSEEN or is_sign_of_outage(data, fact))
+    counted = []
+    for fact in outages:
+        is_mere_gap = fact.kind is FactKind.UNSEEN and not is_sign_of_outage(data, fact)
+        if not is_mere_gap:
+            counted.append(fact)
     return TimeIndex(counted, lambda fact: seen_span(data, fact))
 
 
-def is_sign_of_outage(data: ClusterData, doubt: Fact) -> bool:
+def is_sign_of_outage(data: ClusterData, unseen: Fact) -> bool:
     """Say whether an UNSEEN fact is more than a gap in the logs: it began with a trouble, or its service then failed."""
-    if doubt.follows or doubt.lasts:
-        return doubt.follows is not None
-    failures = facts_during(data, (order_of(doubt), seen_span(data, doubt)[1]), FactKind.FAILED)
-    failed = (str(fact.resource) for fact in failures if fact.operation in (Operation.START, Operation.STOP))
-    return service_of(data, str(doubt.resource)) in (service_of(data, name) for name in failed)
+    if unseen.follows or unseen.lasts:
+        return unseen.follows is not None
+    service = service_of(data, str(unseen.resource))
+    for failure in facts_during(data, (order_of(unseen), seen_span(data, unseen)[1]), FactKind.FAILED):
+        is_start_or_stop = failure.operation in (Operation.START, Operation.STOP)
+        if is_start_or_stop and service_of(data, str(failure.resource)) == service:
+            return True
+    return False
 
 
 def _is_trouble(fact: Fact) -> bool:
@@ -183,10 +203,9 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
     around = begin_us - SETTLED, order_of(fact) + SETTLED
     shared = [*with_effects(data, [fact]), *facts_during(data, around, FactKind.STALLED)]
     if fact.kind in (FactKind.PING_LOST, FactKind.DAEMON_DIED):
-        stopped = facts_during(data, (begin_us, end_us + attribute_reaction_us(data)), *OUTAGES)
-        shared += [outage for outage in stopped if outage.node == fact.node and order_of(outage) >= begin_us]
+        shared += _stops_on_node(data, fact.node, (begin_us, end_us + attribute_reaction_us(data)))
     if _is_from_fencing_history(data, fact):
-        shared = [each for each in shared if each.lasts or abs(order_of(each) - order_of(fact)) <= RETRY_PAUSE]
+        shared = [effect for effect in shared if _may_be_effect_of(effect, fact)]
         if not fact.lasts and end_us - order_of(fact) > RETRY_PAUSE:
             end_us = order_of(fact)
     subjects: set[str | None] = {MEMBERSHIP}
@@ -197,22 +216,38 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
         begin_us=begin_us,
         end_us=end_us,
         subjects=frozenset(subjects),
-        shared=[
-            effect
-            for effect in shared
-            if effect.kind is not FactKind.STALLED or effect.specifics_as(Stall).sign is StallSign.PAUSED
-        ],
+        shared=list(filterfalse(_is_stall_without_pause, shared)),
         trouble=fact,
         lasts=fact.lasts and fact.kind in _UNSETTLING,
     )
 
 
+def _stops_on_node(data: ClusterData, node: str | None, span: tuple[int, int]) -> Iterator[Fact]:
+    """Yield the outages that began on a node within a period."""
+    begin_us, _ = span
+    for outage in facts_during(data, span, *OUTAGES):
+        if outage.node == node and order_of(outage) >= begin_us:
+            yield outage
+
+
+def _may_be_effect_of(effect: Fact, fencing: Fact) -> bool:
+    """Say whether a fact still holds, or is close enough in time to a fencing that only a status lists."""
+    return effect.lasts or abs(order_of(effect) - order_of(fencing)) <= RETRY_PAUSE
+
+
+def _is_stall_without_pause(fact: Fact) -> bool:
+    return fact.kind is FactKind.STALLED and fact.specifics_as(Stall).sign is not StallSign.PAUSED
+
+
 def _is_from_fencing_history(data: ClusterData, fact: Fact) -> bool:
-    """Say whether only a status dates a fencing.  It lists those of months, but not the node's returns in between."""
+    """Say whether only a status dates a fencing.  Its history spans months, but omits the node's returns in between."""
     return bool(fact.sources) and fact.sources[0] in _fencing_history(data)
 
 
 @per_cluster
 def _fencing_history(data: ClusterData) -> set[Source]:
-    results = (result for fencing in fencings(data) if fencing.is_from_status_only for result in fencing.results)
+    results: list[TimedEvent] = []
+    for fencing in fencings(data):
+        if fencing.is_from_status_only:
+            results += fencing.results
     return set(distinct_sources(*results))

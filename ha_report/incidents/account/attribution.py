@@ -26,8 +26,9 @@ def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_
         return Tie.OBJECT
     if fault is stop and aborting_change(data, fault) == change:
         return Tie.RECORD
-    names = name_and_parent_names(data, fault.resource) if fault.resource else ()
-    return Tie.OBJECT if change.resource in names else Tie.TIME
+    if fault.resource and change.resource in name_and_parent_names(data, fault.resource):
+        return Tie.OBJECT
+    return Tie.TIME
 
 
 def tied_changes(data: ClusterData, account: IncidentAccount) -> Iterator[TiedChange]:
@@ -44,7 +45,7 @@ def _is_move(change: Fact) -> bool:
 
 
 def _was_well(data: ClusterData, fault: Fact, changed_us: int) -> bool:
-    """Say whether a resource that is merely down had served before a change, and one that failed was not failing yet."""
+    """Say whether a resource was healthy before a change: it had served, and was not already failing."""
     if fault.kind in (FactKind.DOWN, FactKind.NOT_PROMOTED):
         return fault.node is not None  # on which it had run, or had been promoted
     failures = facts_during(data, (changed_us, changed_us), FactKind.FAILED)

@@ -50,23 +50,16 @@ def account_of(
     fault, *troubles = trouble_links(data, incident, findings)
     triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
     repairs = list(_with_new_facts(repair_links(data, incident, course, findings), triggers))
-    consequences = [
-        _without_fault(data, link, fault.link)
-        for link in consequences_of(data, incident).links
-        if not _repeats_fault_or_repair(link, fault.link, repairs)
-    ]
-    consequences = [link for link in consequences if not _precedes(link, fault.link)]
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
+    consequences = list(_consequence_links(data, incident, fault.link, repairs))
     if obstacles and incident.lasts:  # these also say who put a node in standby
         consequences = [link for link in consequences if link.kind not in (FactKind.STANDBY, FactKind.MAINTENANCE)]
-    lasting = [link for link in consequences if link.holds and link.kind not in OUTAGES]
-    if not any(link.holds for link in obstacles):  # what once held the service up may also be left behind
-        lasting = [link for link in lasting if link.kind is not FactKind.BANNED]
+    listed = [*triggers, *_covering_obstacles(consequences, obstacles)]
     consequences = [_as_obstacle(link, obstacles) for link in consequences]
-    listed = [*triggers, *lasting, *(link for link in consequences if link.kind is FactKind.NO_QUORUM)]
     others = [*_maintenance_links(data, incident), *_with_new_facts(obstacles, listed), *repairs, *consequences]
     later = sorted([*troubles, *map(ExplainedLink, others)], key=lambda each: _position_among(others, each.link))
-    if changed_us := next((link.time.earliest_us for link in triggers if link.kind is FactKind.CHANGED), None):
+    changed_us = _first_change_us(triggers)
+    if changed_us:
         course = with_trigger(data, incident, course, changed_us)
     if course.phases:
         course = course._replace(delays=tuple(recorded_delays(data, incident)))
@@ -76,9 +69,42 @@ def account_of(
     return account._replace(recovery=recovery_of(data, incident, account))
 
 
+def _consequence_links(
+    data: ClusterData, incident: Incident, fault: AccountLink, repairs: Sequence[AccountLink]
+) -> Iterator[AccountLink]:
+    """Yield the consequences, except those that precede the fault, or repeat it or a repair."""
+    for consequence in consequences_of(data, incident).links:
+        if _repeats_fault_or_repair(consequence, fault, repairs):
+            continue
+        link = _without_fault(data, consequence, fault)
+        if not _precedes(link, fault):
+            yield link
+
+
+def _covering_obstacles(consequences: Sequence[AccountLink], obstacles: Sequence[AccountLink]) -> Iterator[AccountLink]:
+    """Yield the consequences that make an obstacle's link about the same facts redundant."""
+    is_still_blocked = any(link.holds for link in obstacles)
+    for link in consequences:
+        if link.kind is FactKind.BANNED and not is_still_blocked:
+            continue  # a ban that once held the service up and is still in place gets both links
+        is_lasting_state = link.holds and link.kind not in OUTAGES
+        if is_lasting_state or link.kind is FactKind.NO_QUORUM:
+            yield link
+
+
+def _first_change_us(triggers: Sequence[AccountLink]) -> int | None:
+    for link in triggers:
+        if link.kind is FactKind.CHANGED:
+            return link.time.earliest_us
+    return None
+
+
 def _with_restated_marked(chain: Sequence[ExplainedLink]) -> Iterator[ExplainedLink]:
     """Mark the states at the end of the files whose beginning has a link, too."""
-    begun = {fact for link, _ in chain if _shows_beginning(link) for fact in link.statement.facts}
+    begun: set[str] = set()
+    for link, _ in chain:
+        if _shows_beginning(link):
+            begun.update(link.statement.facts)
     for link, finding in chain:
         is_restated = _is_mere_final_state(link, finding) and begun.issuperset(link.statement.facts)
         yield ExplainedLink(link._replace(is_restated=True) if is_restated else link, finding)
@@ -101,9 +127,14 @@ def _is_mere_final_state(link: AccountLink, finding: Finding | None) -> bool:
 def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
     """Place a node's return or exit after its fencing, which another node may have logged a moment later."""
     time_us, rank = position_of(link)
-    if link.kind is FactKind.FENCING_NOTIFIED or (link.kind, link.role) == (FactKind.ABSENT, LinkRole.RESPONSE):
-        fencings = (position_of(each)[0] for each in others if each.kind is FactKind.FENCED and each.node == link.node)
-        time_us = next((each + 1 for each in fencings if 0 < each - time_us <= PROPAGATION_DELAY), time_us)
+    is_return = link.kind is FactKind.ABSENT and link.role is LinkRole.RESPONSE
+    if link.kind is FactKind.FENCING_NOTIFIED or is_return:
+        for other in others:
+            if other.kind is not FactKind.FENCED or other.node != link.node:
+                continue
+            fenced_us, _ = position_of(other)
+            if 0 < fenced_us - time_us <= PROPAGATION_DELAY:
+                return fenced_us + 1, rank
     return time_us, rank
 
 
@@ -114,7 +145,9 @@ def _precedes(link: AccountLink, fault: AccountLink) -> bool:
 
 def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink]) -> Iterator[AccountLink]:
     """Yield the links that add something to those already `listed`, and to each other."""
-    facts = {fact for link in listed for fact in link.statement.facts}
+    facts: set[str] = set()
+    for link in listed:
+        facts.update(link.statement.facts)
     for link in links:
         # A known fact can still bring news: the end of a standby, or one more of the scheduler's reasons for an outage.
         is_news = link.kind in OUTAGES or link.is_about_end or not facts.issuperset(link.statement.facts)
@@ -129,9 +162,10 @@ def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repai
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
         return set(consequence.statement.facts).issubset(fault.statement.facts)
     if consequence.kind is FactKind.BANNED and consequence.is_about_end:
-        ending = (link for link in repairs if link.is_decisive and link.role is LinkRole.REPAIR)
-        if any(link.time.is_near(consequence.time, CLOCK_SKEW) for link in ending):
-            return True
+        for repair in repairs:
+            ended_outage = repair.is_decisive and repair.role is LinkRole.REPAIR
+            if ended_outage and repair.time.is_near(consequence.time, CLOCK_SKEW):
+                return True
     return any(first in link.statement.facts for link in repairs)
 
 
@@ -157,14 +191,19 @@ def _as_obstacle(consequence: AccountLink, obstacles: Sequence[AccountLink]) -> 
 def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the maintenance mode that kept the cluster from noticing the failure."""
     outage = incident.main_outage
-    failure = noticed_trouble(incident, outage) if outage else None
-    maintenance = maintenance_before(data, failure, outage) if outage and failure else None
-    if failure is None or maintenance is None:
+    if outage is None:
+        return
+    failure = noticed_trouble(incident, outage)
+    if failure is None:
+        return
+    maintenance = maintenance_before(data, failure, outage)
+    if maintenance is None:
         return
     clock, end_us = time_formatter(data), maintenance.span[1]
     text = Phrase("Maintenance mode had suspended the health checks until {time}", time=clock(end_us))
     facts = [maintenance]
-    if change := change_at(data, end_us):
+    change = change_at(data, end_us)
+    if change:
         text = Phrase("{what} ({why})", what=text, why=describe_start([change], None).text)
         facts.append(change)
     yield link_of(LinkRole.OBSTACLE, failure.begin, statement_of(text, facts), [maintenance])._replace(states_time=True)
@@ -173,9 +212,8 @@ def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
 def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
-    """Yield why the service had nowhere to run, unless a finding says so, or it is the very loss of its node."""
-    explaining_outages = (link for link, finding in troubles if finding and finding.claim.outages)
-    if any(link.kind in (None, *OUTAGES) for link in explaining_outages):
+    """Yield why the service had nowhere to run, unless a finding says so, or the reason is the fault itself."""
+    if any(map(_explains_outage, troubles)):
         return
     main = incident.main_outage
     holds = main is not None and main.end is None
@@ -200,6 +238,13 @@ def _obstacle_links(
         yield link._replace(holds=holds, states_time=True)
 
 
+def _explains_outage(explained: ExplainedLink) -> bool:
+    link, finding = explained
+    if finding is None or not finding.claim.outages:
+        return False
+    return link.kind in (None, *OUTAGES)
+
+
 def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
     """Keep the row of a held resource from repeating the time with which it begins."""
     if obstacle.kind is not FactKind.HELD or link.statement.facts != (obstacle.id,):
@@ -213,7 +258,7 @@ def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
 
 
 def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
-    """Say whether a link is dated by when a constraint got in the way, while its sentence tells when that was made."""
+    """Say whether a constraint was created well before the time of its link, which is when it got in the way."""
     is_constraint = obstacle.change_kind == CONSTRAINT or obstacle.constraint is not None
     if not is_constraint or obstacle.begin.earliest_us is None:
         return False
@@ -221,7 +266,7 @@ def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
 
 
 def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:
-    """Give an obstacle that is gone its own time if it came late, and a node's absence the command that stopped it."""
+    """Date a past obstacle by its own beginning if it arose late.  Add to an absence the command that caused it."""
     if obstacle.kind in OUTAGES:
         return link
     if obstacle.kind is FactKind.BANNED and is_later(obstacle.time_us, fault_us):
@@ -230,7 +275,10 @@ def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fa
     stranded_us = link.time.time_us or END_OF_TIME
     if is_later(obstacle.begin.earliest_us, stranded_us):
         link = link._replace(time=obstacle.begin)
-    if obstacle.kind is FactKind.ABSENT and (command := leaving_command(data, obstacle)):
+    if obstacle.kind is not FactKind.ABSENT:
+        return link
+    command = leaving_command(data, obstacle)
+    if command:
         why = describe_start([command], time_formatter(data)).text
         text = Phrase("{what} ({why})", what=link.statement.text, why=why)
         link = link._replace(statement=statement_of(text, [obstacle, command]))

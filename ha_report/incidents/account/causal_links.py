@@ -1,4 +1,4 @@
-"""Links each claim to the one that caused it.  The account follows these links back to the fault."""
+"""Links each finding to the one that caused it.  The account follows these links back to the fault."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ from ha_report.logs.lines.named_things import Message
 from ha_report.results.finding import Finding, Topic
 
 
-def with_causes(data: ClusterData, claims: Mapping[int, Finding]) -> dict[int, Finding]:
-    """Return the claims, by their numbers, each with the number of its cause.  No claim's own cause is revised."""
-    linked = dict(claims)
-    for effect, cause in _causes(data, claims):
+def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int, Finding]:
+    """Return the findings by their numbers, each with the number of the finding that caused it.  Their own causes stay as they are."""
+    linked = dict(findings)
+    for effect, cause in _causes(data, findings):
         claim = linked[effect].claim
         linked[effect] = linked[effect].with_links(claim.links._replace(caused_by=cause))
         if claim.is_cause_unknown and claim.topic is Topic.FAULT:
@@ -34,41 +34,46 @@ def with_causes(data: ClusterData, claims: Mapping[int, Finding]) -> dict[int, F
 
 
 def _with_outages(cause: Finding, outages: Iterable[str]) -> Finding:
-    """Add to a cause that still holds what its otherwise unexplained effect keeps down."""
+    """Add the outages of an otherwise unexplained effect to its cause, unless that cause is over."""
     if cause.claim.over_us is not None:
         return cause
     return cause._replace(claim=cause.claim._replace(outages=tuple(sorted({*cause.claim.outages, *outages}))))
 
 
-def _causes(data: ClusterData, claims: Mapping[int, Finding]) -> Iterator[tuple[int, int]]:
-    """Yield each claim that has a cause, with the most confident one.
+def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tuple[int, int]]:
+    """Yield the number of each finding that has a cause, with that of its most confident cause.
 
-    Causes come from the link table, or from a faulty path or address that the claim's messages mention.
+    Causes come from the link table, or from a faulty path or address that the finding's messages mention.
     """
     by_object: dict[tuple[str | None, str], list[int]] = defaultdict(list)
     by_id: dict[str | None, list[int]] = defaultdict(list)
-    for number, finding in claims.items():
+    for number, finding in findings.items():
         by_id[finding.rule].append(number)
         by_id[finding.symptom].append(number)
         for object_name in _faulty_objects(data, finding):
             by_object[finding.node, object_name].append(number)
-    for target, effect in claims.items():
-        sources = [
-            source
-            for link in causal_links()
-            if effect.rule in link.effects
-            for name in link.causes
-            for source in by_id.get(name, ())
-            if source != target and CONDITIONS[link.test](data, claims[source], effect)
-        ]
-        object_sources = (
-            source
-            for object_name in _mentioned_objects(effect)
-            for source in by_object.get((effect.node, object_name), ())
-        )
-        sources += [source for source in object_sources if _was_broken_then(data, claims[source], effect)]
+    for target, effect in findings.items():
+        sources = list(_causes_in_table(data, findings, by_id, target))
+        for object_name in _mentioned_objects(effect):
+            providers = by_object.get((effect.node, object_name), ())
+            sources += [source for source in providers if _was_broken_then(data, findings[source], effect)]
         if sources:
-            yield target, min(sources, key=lambda source: (finding_rank(claims[source].confidence), source))
+            sources.sort()  # of equally confident causes, the first counts
+            yield target, min(sources, key=lambda source: finding_rank(findings[source].confidence))
+
+
+def _causes_in_table(
+    data: ClusterData, findings: Mapping[int, Finding], by_id: Mapping[str | None, list[int]], target: int
+) -> Iterator[int]:
+    """Yield the numbers of the findings that a row of the link table makes a cause of the finding `target`."""
+    effect = findings[target]
+    for link in causal_links():
+        if effect.rule not in link.effects:
+            continue
+        for name in link.causes:
+            for source in by_id.get(name, ()):
+                if source != target and CONDITIONS[link.test](data, findings[source], effect):
+                    yield source
 
 
 def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
@@ -76,7 +81,8 @@ def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
     objects = [finding.claim.reasoning.faulty_object]
-    if finding.resource and (parameters := parameters_of(data, base_name(finding.resource))):
+    parameters = parameters_of(data, base_name(finding.resource)) if finding.resource else None
+    if parameters:
         objects = [parameters.get("directory"), parameters.get("ip"), *objects]
     return [name for name in objects if name]
 
@@ -87,7 +93,8 @@ def _mentioned_objects(finding: Finding) -> Iterator[str]:
         return
     for message in map(Message, quoted_messages(finding)):
         yield from map(str, message.addresses)
-        yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
+        for path in message.paths:
+            yield from (part for part in path_ancestors(path) if part != "/")
 
 
 def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool:

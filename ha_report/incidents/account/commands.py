@@ -46,39 +46,47 @@ def constraint_of(data: ClusterData, fact: Fact) -> str:
 
 def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
     """Return the command that declared a node to be off."""
-    commands = _commands_before(data, order_of(confirmation), SLOW_COMMAND, _CONFIRM)
-    return next((fact for fact in commands if confirmation.node in _CONFIRM.findall(command_of(data, fact))), None)
+    for command in _commands_before(data, order_of(confirmation), SLOW_COMMAND, _CONFIRM):
+        if confirmation.node in _CONFIRM.findall(command_of(data, command)):
+            return command
+    return None
 
 
 def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
     """Return the clean-up of a resource that ended its ban."""
-    commands = _commands_before(data, ban.span[1], SLOW_COMMAND, _CLEAN_UP)
-    return next(
-        (
-            fact
-            for fact in commands
-            if ban.resource in command_of(data, fact).split() and order_of(fact) > order_of(ban)
-        ),
-        None,
-    )
+    for command in _commands_before(data, ban.span[1], SLOW_COMMAND, _CLEAN_UP):
+        names_resource = ban.resource in command_of(data, command).split()
+        if names_resource and order_of(command) > order_of(ban):
+            return command
+    return None
 
 
 def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
     """Return the command on a node that stopped its cluster software."""
-    commands = _commands_before(data, order_of(absence), SETTLED, _STOP) if absence.onset is Onset.REQUEST else []
-    return next((fact for fact in commands if fact.node == absence.node), None)
+    if absence.onset is not Onset.REQUEST:
+        return None
+    for command in _commands_before(data, order_of(absence), SETTLED, _STOP):
+        if command.node == absence.node:
+            return command
+    return None
 
 
 def joining_command(data: ClusterData, absence: Fact) -> Fact | None:
     """Return the command on a node that started its cluster software again."""
-    commands = _commands_before(data, absence.span[1], SETTLED, _START)
-    return next((fact for fact in commands if fact.node == absence.node and order_of(fact) > order_of(absence)), None)
+    for command in _commands_before(data, absence.span[1], SETTLED, _START):
+        if command.node == absence.node and order_of(command) > order_of(absence):
+            return command
+    return None
 
 
 def reconnecting_command(data: ClusterData, separation: Fact) -> Fact | None:
     """Return the change to a firewall or a network card just before nodes saw each other again."""
-    commands = _commands_before(data, separation.span[1], SETTLED, _NETWORK_CHANGE) if separation.end else []
-    return next((fact for fact in commands if order_of(fact) > order_of(separation)), None)
+    if separation.end is None:
+        return None
+    for command in _commands_before(data, separation.span[1], SETTLED, _NETWORK_CHANGE):
+        if order_of(command) > order_of(separation):
+            return command
+    return None
 
 
 def _commands_before(data: ClusterData, time_us: int, reach_us: int, pattern: re.Pattern[str]) -> list[Fact]:

@@ -30,12 +30,14 @@ class _Index(Generic[_Item]):
 
     def about(self, keys: Iterable[object]) -> list[_Item]:
         """Return the items that have one of the keys."""
-        positions = {position for key in keys for position in self._positions.get(key, ())}
+        positions: set[int] = set()
+        for key in keys:
+            positions.update(self._positions.get(key, ()))
         return [self._items[position] for position in sorted(positions)]
 
 
 class Consequences:
-    """The consequences of one incident.  Its account has them all, and a finding's impact those of its own troubles."""
+    """The consequences of one incident.  The account shows all; a finding's impact shows those of its own troubles."""
 
     def __init__(self, data: ClusterData, incident: Incident) -> None:
         self._data, self._incident = data, incident
@@ -48,7 +50,7 @@ class Consequences:
         return [*self._events, *lasting_links(self._data, self._incident, self._present)]
 
     def links_after(self, causes: Sequence[Fact]) -> Iterator[AccountLink]:
-        """Yield those that came of some troubles.  A link on several resources is narrowed to theirs."""
+        """Yield the links that resulted from some troubles.  A link on several resources names only theirs."""
         resources = dict.fromkeys(fact.resource for fact in causes if fact.resource)
         keys = [*ids_of(*with_effects(self._data, causes)), *resources]
         yield from self._event_index.about(keys)
@@ -73,7 +75,8 @@ class Consequences:
 
 def consequences_of(data: ClusterData, incident: Incident) -> Consequences:
     """Return the consequences of an incident or of planned work."""
-    known, key = _known_consequences(data), (incident.number, incident.facts[0].id)  # it is too large to be hashed
+    known = _known_consequences(data)
+    key = incident.number, incident.facts[0].id  # the incident itself is too large to be hashed
     if key not in known:
         known[key] = Consequences(data, incident)
     return known[key]

@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_about
@@ -14,7 +15,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.model import BanCause
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, watchdog_statement
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.model import Incident, ServiceOutage, first_of_kind
 from ha_report.incidents.nowhere_to_run import obstacles_during
 from ha_report.incidents.outage_phases import PhaseStretch, phases_of
 from ha_report.wording.statements import Statement, statement_of
@@ -42,13 +43,12 @@ def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
 def _fencing_delays(data: ClusterData, incident: Incident, outage: ServiceOutage) -> Iterator[Statement]:
     """Yield why it took long to fence a node that had run the service."""
     begin_us, end_us = outage.span
-    during = grouped(
-        (fact for fact in incident.troubles if begin_us <= order_of(fact) <= end_us), lambda fact: fact.node
-    )
+    troubles = [fact for fact in incident.troubles if begin_us <= order_of(fact) <= end_us]
+    by_node = grouped(troubles, attrgetter("node"))
     for node in dict.fromkeys(fact.node for fact in outage.facts if fact.node):
-        facts = during.get(node, ())
-        done = next((fact for fact in facts if fact.kind in (FactKind.FENCED, FactKind.FENCING_CONFIRMED)), None)
-        failed = next((fact for fact in facts if fact.kind is FactKind.FENCING_FAILED), None)
+        facts = by_node.get(node, ())
+        done = first_of_kind(facts, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
+        failed = first_of_kind(facts, FactKind.FENCING_FAILED)
         if done is None:
             continue
         if failed and _is_notable(order_of(done) - order_of(failed), outage):
@@ -67,9 +67,9 @@ def _configured_waits(data: ClusterData, outage: ServiceOutage, fencing: Fact) -
     for node, line in delays_between(data, begin_us, fenced_us).items():
         if node in fencing.others and _is_notable(delay_s(line) * SECOND, outage):
             yield delay_statement(line, fencing)
-    for line in logged_about(data, fencing.node, begin_us, fenced_us, "fencing-by-watchdog")[-1:]:
-        if _is_notable(fenced_us - line.time_us, outage):
-            yield watchdog_statement(line, fencing)
+    waits = logged_about(data, fencing.node, begin_us, fenced_us, "fencing-by-watchdog")
+    if waits and _is_notable(fenced_us - waits[-1].time_us, outage):
+        yield watchdog_statement(waits[-1], fencing)
 
 
 def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Iterator[Statement]:
@@ -93,7 +93,8 @@ def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretc
 
 
 def _obstacle_clause(alike: Sequence[Fact]) -> str:
-    first, nodes = alike[0], abbreviated_list(sorted(str(fact.node) for fact in alike))
+    first = alike[0]
+    nodes = abbreviated_list(sorted(str(fact.node) for fact in alike))
     if first.kind is FactKind.STANDBY:
         return Phrase.counted("{nodes} was in standby", "{nodes} were in standby", len(alike), nodes=nodes)
     if first.kind is FactKind.ABSENT:

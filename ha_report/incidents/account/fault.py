@@ -1,7 +1,8 @@
 """Finds the troubles with which an incident began, and the finding that explains them."""
 
-from collections.abc import Sequence
-from itertools import islice, takewhile
+from collections.abc import Iterable, Sequence
+from itertools import islice
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -13,7 +14,7 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import involves_node_loss
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, first_of_kind, of_kind
 from ha_report.knowledge.confidence import rank_of
 from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
 
@@ -29,7 +30,7 @@ def is_fencing(fact: Fact) -> bool:
 
 
 def is_spontaneous(trouble: Fact) -> bool:
-    """Say whether a trouble came by itself, and not of something that the cluster did."""
+    """Say whether a trouble arose by itself, rather than from something that the cluster did."""
     return trouble.kind in _LOSSES_OF_CONTACT or trouble.operation is Operation.MONITOR
 
 
@@ -37,16 +38,35 @@ def onset_of(incident: Incident) -> list[Fact]:
     """Return the first trouble, and those that are other signs of it, as a split is of a broken link."""
     if not incident.troubles:
         return []
-    first, later = incident.troubles[0], islice(incident.troubles, 1, None)
+    first = incident.troubles[0]
+    later = islice(incident.troubles, 1, None)
     if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
-        steps = [first, *takewhile(lambda fact: _continues_fencing(first, fact), later)]
-        absences = [fact for fact in steps if fact.kind is FactKind.ABSENT]
-        new_losses = [fact for fact in absences[1:] if fact.onset in (Onset.ABRUPT, Onset.LOST)]
-        return steps[: steps.index(new_losses[0])] if new_losses else steps
-    soon = takewhile(lambda fact: order_of(fact) <= order_of(first) + SETTLED, later)
-    signs = [first, *(fact for fact in soon if _is_sign_of(first, fact))]
-    loss = next((fact for fact in signs if fact.kind is FactKind.ABSENT), None)
-    return [fact for fact in signs if not (loss and _is_further_loss(loss, fact))]
+        return _fencing_steps(first, later)
+    signs = [first]
+    for fact in later:
+        if order_of(fact) > order_of(first) + SETTLED:
+            break
+        if _is_sign_of(first, fact):
+            signs.append(fact)
+    loss = first_of_kind(signs, FactKind.ABSENT)
+    if loss is None:
+        return signs
+    return [fact for fact in signs if not _is_further_loss(loss, fact)]
+
+
+def _fencing_steps(first: Fact, later: Iterable[Fact]) -> list[Fact]:
+    """Return the steps of a node's fencing, up to another trouble or to a second loss of that node."""
+    steps = [first]
+    has_left = first.kind is FactKind.ABSENT
+    for fact in later:
+        if not _continues_fencing(first, fact):
+            break
+        if fact.kind is FactKind.ABSENT:
+            if has_left and fact.onset in (Onset.ABRUPT, Onset.LOST):
+                break
+            has_left = True
+        steps.append(fact)
+    return steps
 
 
 def _is_further_loss(loss: Fact, fact: Fact) -> bool:
@@ -77,8 +97,8 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
 
 def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
     """Return those of an incident's findings that explain it, the best first.  Their ranks play no part."""
-    explanatory = filter(_is_explanatory, findings)
-    return sorted(explanatory, key=lambda finding: (_weakness(finding), _order_in_time(finding)))
+    explanatory = sorted(filter(_is_explanatory, findings), key=_order_in_time)
+    return sorted(explanatory, key=_weakness)  # equally good ones stay in order of time
 
 
 def _is_explanatory(finding: Finding) -> bool:
@@ -88,21 +108,33 @@ def _is_explanatory(finding: Finding) -> bool:
     return finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
 
 
-def _weakness(finding: Finding) -> tuple[int, ...]:
-    """Prefer an error, a failure to a setting, what keeps a service down, and the surer cause."""
-    return (
-        SEVERITIES.index(finding.severity),
-        finding.claim.topic is Topic.HELD_BACK,
-        not finding.claim.outages,
-        finding.claim.depth is Depth.QUOTATION,
-        finding.basis is Basis.NONE,
-        finding.basis is Basis.NONE and not finding.claim.facts,  # it only stands near the trouble
-        rank_of(finding.confidence),
+class _Weakness(NamedTuple):
+    """The sort key of explanations: the lowest is the best, and an earlier field counts for more."""
+
+    severity_rank: int
+    is_about_setting: bool  # rather than about a failure
+    keeps_nothing_down: bool
+    is_mere_quotation: bool
+    lacks_basis: bool
+    is_merely_near: bool  # it has neither a basis nor a fact of the trouble
+    confidence_rank: int
+
+
+def _weakness(finding: Finding) -> _Weakness:
+    return _Weakness(
+        severity_rank=SEVERITIES.index(finding.severity),
+        is_about_setting=finding.claim.topic is Topic.HELD_BACK,
+        keeps_nothing_down=not finding.claim.outages,
+        is_mere_quotation=finding.claim.depth is Depth.QUOTATION,
+        lacks_basis=finding.basis is Basis.NONE,
+        is_merely_near=finding.basis is Basis.NONE and not finding.claim.facts,
+        confidence_rank=rank_of(finding.confidence),
     )
 
 
 def _order_in_time(finding: Finding) -> tuple[int, int]:
-    return microseconds(finding.time) if finding.time else END_OF_TIME, finding.number or 0
+    time_us = microseconds(finding.time) if finding.time else END_OF_TIME
+    return time_us, finding.number or 0
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
@@ -111,17 +143,23 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
     if not candidates:
         return None
     best = _weakness(candidates[0])
-    equals = (each for each in candidates if _weakness(each) == best)
-    # Of faults that came together, that which cost a node did the harm.
-    fault = next((each for each in equals if involves_node_loss(data, each)), candidates[0])
-    return root_of(fault, findings)
+    for candidate in candidates:
+        # Of equally good explanations, the one that cost a node did the harm.
+        is_equally_good = _weakness(candidate) == best
+        if is_equally_good and involves_node_loss(data, candidate):
+            return root_of(candidate, findings)
+    return root_of(candidates[0], findings)
 
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
-    """Follow the links from a finding to its cause, until one is certain of its own."""
+    """Follow the chain of causes from a finding, and stop at the first one whose own cause is certain."""
     if finding.claim.links.caused_by is None:
         return finding
-    untried = {each.number: each for each in findings if each is not finding and each.number is not None}
+    untried = {}
+    for other in findings:
+        if other is finding or other.number is None:
+            continue
+        untried[other.number] = other
     while finding.claim.links.caused_by in untried and not finding.is_cause_certain:
         finding = untried.pop(finding.claim.links.caused_by)
     return finding
@@ -150,12 +188,13 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     is_mere_outcome = onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause
     if is_mere_outcome or finding.claim.at_end.is_pending:
         return False
-    placing = (fact_id for fact_id in finding.claim.links.placed_by if fact_id not in finding.claim.links.long_standing)
-    return not _opening_facts(data, incident.number).isdisjoint(placing)
+    links = finding.claim.links
+    recent_facts = set(links.placed_by).difference(links.long_standing)
+    return not _opening_facts(data, incident.number).isdisjoint(recent_facts)
 
 
 def _shows_what_came_first(onset: Sequence[Fact]) -> bool:
-    """Say whether the first trouble is a dated event.  A node that a status merely lists as offline is none."""
+    """Say whether the first trouble is a dated event, unlike a node that a status merely lists as offline."""
     return bool(onset) and onset[0].time_us is not None and onset[0].onset is not Onset.UNKNOWN
 
 
@@ -164,13 +203,13 @@ def _may_follow_fencing(incident: Incident, finding: Finding) -> bool:
     is_mere_message = finding.claim.topic is Topic.MESSAGE and not finding.claim.facts
     if finding.time or not is_mere_message:
         return False
-    fencings = (fact for fact in incident.troubles if fact.kind is FactKind.FENCED)
+    fencings = of_kind(incident.troubles, FactKind.FENCED)
     return any(fact.node == finding.node and fact.time_us is not None for fact in fencings)
 
 
 @per_window
 def _opening_facts(data: ClusterData, number: int) -> set[str]:
-    """Return the ids of an incident's onset, and of its facts that may have begun with that."""
+    """Return the ids of an incident's first troubles, and of the facts that may have begun with them."""
     onset, signs, _ = _indexed_troubles(data, number)
     end_us = order_of(onset[-1]) + SETTLED
     return signs | {fact.id for fact in incidents_of(data)[number - 1].facts if not is_later(fact.time_us, end_us)}
@@ -178,7 +217,7 @@ def _opening_facts(data: ClusterData, number: int) -> set[str]:
 
 @per_window
 def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact], set[str], dict[str, Fact]]:
-    """Return an incident's onset, the ids of that, and all its troubles by id.  Planned work has none."""
+    """Return an incident's first troubles, their ids, and all its troubles by id.  Planned work has none."""
     if number is None:
         return [], set(), {}
     incident = incidents_of(data)[number - 1]
@@ -209,7 +248,7 @@ def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
 
 
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
-    """Return a key that is the same for findings with the same cause.  A symptom that only leads to a quotation is none."""
+    """Return a key that is equal for findings with the same cause.  A symptom that is merely quoted is not a cause."""
     symptom = None if finding.basis is Basis.QUOTED else finding.symptom
     named_cause = finding.claim.reasoning.faulty_object or symptom
     return finding.resource, named_cause or finding.rule

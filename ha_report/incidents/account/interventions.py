@@ -32,7 +32,7 @@ from ha_report.incidents.account.commands import (
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.account.repairing_changes import repairing_changes, with_commands_before
 from ha_report.incidents.course_model import RecoveryCourse
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, first_of_kind, of_kind
 from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, group_similar, statement_of
@@ -61,15 +61,17 @@ def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) 
 
 def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLink]:
     """Yield the shutdowns that took away the votes for a quorum."""
-    if (time_us := lost_quorum.time_us) is None:
+    time_us = lost_quorum.time_us
+    if time_us is None:
         return
     absences = facts_during(data, (time_us, time_us), FactKind.ABSENT)
     shutdowns = [fact for fact in absences if fact.onset is Onset.REQUEST and order_of(fact) <= time_us]
     if shutdowns and time_us - order_of(shutdowns[-1]) <= SETTLED:
-        for fact in shutdowns[-_MAX_TRIGGERS:]:
-            shutdown = list(filter(None, (leaving_command(data, fact), fact)))  # its command first, if that is logged
-            link = _action_link(data, LinkRole.TRIGGER, shutdown[:1])
-            yield link._replace(statement=statement_of(link.statement.text, shutdown), tie=Tie.RECORD)
+        for absence in shutdowns[-_MAX_TRIGGERS:]:
+            command = leaving_command(data, absence)
+            facts = [command, absence] if command else [absence]
+            link = _action_link(data, LinkRole.TRIGGER, facts[:1])
+            yield link._replace(statement=statement_of(link.statement.text, facts), tie=Tie.RECORD)
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
@@ -78,15 +80,14 @@ def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
     if not (request.resource and began_with_failed_start):
         return request
     span = order_of(request), min(order_of(request) + SETTLED, order_of(incident.troubles[0]))
-    changes = reversed(facts_during(data, span, FactKind.CHANGED))
-    return next(
-        (fact for fact in changes if (fact.resource, fact.change_kind) == (request.resource, request.change_kind)),
-        request,
-    )
+    for change in reversed(facts_during(data, span, FactKind.CHANGED)):
+        if change.resource == request.resource and change.change_kind == request.change_kind:
+            return change
+    return request
 
 
 def was_carrying_out(incident: Incident) -> bool:
-    """Say whether the first trouble can have come of a request.  A later failed monitor or crash is a coincidence."""
+    """Say whether a request can have caused the first trouble.  A later failed monitor or crash is a coincidence."""
     return not incident.troubles or _is_failed_action(incident.troubles[0])
 
 
@@ -96,13 +97,22 @@ def _is_failed_action(trouble: Fact) -> bool:
 
 def _fitting_triggers(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
     """Return those of a finding's triggers that can have caused the first trouble of the incident."""
-    causing = [fact_with_id(data, fact_id) for fact_id in finding.claim.reasoning.triggers]
-    if incident.troubles and incident.troubles[0].kind is FactKind.ABSENT:  # no setting makes a node vanish
-        causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS]
-    # Nor does a standby make a service die.
-    if incident.troubles and incident.troubles[0].operation is Operation.MONITOR:
-        causing = [fact for fact in causing if fact.change_kind not in CONFIGURATION_KINDS or _is_of_resource(fact)]
-    return sorted(causing, key=order_of)
+    first = incident.troubles[0] if incident.troubles else None
+    triggers = []
+    for fact_id in finding.claim.reasoning.triggers:
+        trigger = fact_with_id(data, fact_id)
+        if first is None or _can_cause(trigger, first):
+            triggers.append(trigger)
+    return sorted(triggers, key=order_of)
+
+
+def _can_cause(change: Fact, trouble: Fact) -> bool:
+    """Say whether a change can cause a trouble.  No setting makes a node vanish, and no standby kills a service."""
+    if change.change_kind not in CONFIGURATION_KINDS:
+        return True
+    if trouble.kind is FactKind.ABSENT:
+        return False
+    return trouble.operation is not Operation.MONITOR or _is_of_resource(change)
 
 
 def _is_of_resource(change: Fact) -> bool:
@@ -112,15 +122,19 @@ def _is_of_resource(change: Fact) -> bool:
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
     """Return the link for a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
-    shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST] if incident.is_planned else []
-    if len(nodes := sorted({str(fact.node) for fact in shutdowns})) > 1 and request in shutdowns:
-        text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
-        return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
+    if incident.is_planned:
+        shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST]
+        nodes = sorted({str(fact.node) for fact in shutdowns})
+        if len(nodes) > 1 and request in shutdowns:
+            text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
+            return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     has_ended = request.end != request.begin and request not in incident.facts
     # A node came back from standby, and the service stopped elsewhere in order to move back to it.
     is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
-    if is_return and (link := end_link(LinkRole.TRIGGER, [request])):
-        return link
+    if is_return:
+        link = end_link(LinkRole.TRIGGER, [request])
+        if link:
+            return link
     begin_us = incident.begin.latest_us
     is_dated_later = begin_us is not None and begin_us // SECOND < request.span[0] // SECOND
     # A stop failed during a shutdown.  A node stops its resources before it leaves, and only its departure is dated.
@@ -147,22 +161,34 @@ def repair_links(
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
         yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
-    for fact in incident.troubles:
-        if fact.kind is FactKind.FENCING_CONFIRMED:
-            yield _action_link(data, LinkRole.REPAIR, [fact])
-    for obstacle in (fact_with_id(data, statement.facts[0]) for statement in course.obstacles):
-        if obstacle.kind is FactKind.ABSENT and (command := joining_command(data, obstacle)):
-            yield _action_link(data, LinkRole.REPAIR, [command])
-    separations = (fact for fact in incident.troubles if fact.kind in _SEPARATIONS)
-    for command in dict.fromkeys(filter(None, (reconnecting_command(data, fact) for fact in separations))):
-        yield _action_link(data, LinkRole.REPAIR, [command])._replace(tie=Tie.TIME)
+    for fact in of_kind(incident.troubles, FactKind.FENCING_CONFIRMED):
+        yield _action_link(data, LinkRole.REPAIR, [fact])
+    yield from _rejoining_links(data, incident, course)
     yield from _clean_up_links(data, incident, ending)
+
+
+def _rejoining_links(data: ClusterData, incident: Incident, course: RecoveryCourse) -> Iterator[AccountLink]:
+    """Yield the commands that started an absent node's cluster software, or that restored the network."""
+    for statement in course.obstacles:
+        obstacle = fact_with_id(data, statement.facts[0])
+        if obstacle.kind is not FactKind.ABSENT:
+            continue
+        command = joining_command(data, obstacle)
+        if command:
+            yield _action_link(data, LinkRole.REPAIR, [command])
+    seen = set()
+    for separation in of_kind(incident.troubles, *_SEPARATIONS):
+        command = reconnecting_command(data, separation)
+        if command and command not in seen:
+            seen.add(command)
+            yield _action_link(data, LinkRole.REPAIR, [command])._replace(tie=Tie.TIME)
 
 
 def is_uncorrected(data: ClusterData, incident: Incident) -> bool:
     """Say whether no later change can have removed the cause of an incident."""
     if not incident.troubles:
-        return all(order_of(change) < incident.span[0] for change in facts_of(data, FactKind.CHANGED)[-1:])
+        changes = facts_of(data, FactKind.CHANGED)
+        return not changes or order_of(changes[-1]) < incident.span[0]
     return _last_correction_us(data) < max(map(order_of, incident.troubles))
 
 
@@ -180,18 +206,24 @@ def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
     is_action = ending.end == ending.begin
     is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.ban_cause is BanCause.CONSTRAINT
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
-    if link := _action_link(data, role, [ending]) if is_action else end_link(role, [ending]):
+    link = _action_link(data, role, [ending]) if is_action else end_link(role, [ending])
+    if link:
         yield link._replace(is_decisive=True)
 
 
 def _fencing_repairs(data: ClusterData, incident: Incident) -> list[Fact]:
     """Return the changes to fence devices between a fencing that failed and one that worked."""
-    failed = next((fact for fact in incident.troubles if fact.kind is FactKind.FENCING_FAILED), None)
+    failed = first_of_kind(incident.troubles, FactKind.FENCING_FAILED)
     if failed is None or failed.time_us is None:
         return []
-    fencings = (fact for fact in incident.troubles if fact.kind is FactKind.FENCED and fact.node == failed.node)
-    fenced_us = next((fact.time_us for fact in fencings if order_of(fact) > failed.time_us), None)
-    changes = facts_during(data, (failed.time_us, fenced_us), FactKind.CHANGED) if fenced_us else []
+    fenced_us = None
+    for fencing in of_kind(incident.troubles, FactKind.FENCED):
+        if fencing.node == failed.node and order_of(fencing) > failed.time_us:
+            fenced_us = fencing.time_us
+            break
+    if not fenced_us:
+        return []
+    changes = facts_during(data, (failed.time_us, fenced_us), FactKind.CHANGED)
     return [fact for fact in changes if fact.resource in fence_devices(data)]
 
 
@@ -205,26 +237,34 @@ def _is_stray_file(data: ClusterData, fact: Fact) -> bool:
 
 @per_cluster
 def _paths_of_failed_resources(data: ClusterData) -> set[str]:
-    """Return what the resources that failed use, or name in the latest of their errors."""
+    """Return the paths that the failed resources use, or that their latest errors name."""
+    last_failures = {failure.resource: failure for failure in folded_failures.failures(data)}
     paths: set[str] = set()
-    for name, failure in {failure.resource: failure for failure in folded_failures.failures(data)}.items():
-        said = (event.text for event in folded_failures.lines_of_agent(data, failure))
-        paths |= used_things(data, voice_of_resource(data, name), said).with_folders
+    for name, failure in last_failures.items():
+        messages = (event.text for event in folded_failures.lines_of_agent(data, failure))
+        paths |= used_things(data, voice_of_resource(data, name), messages).with_folders
     return paths
 
 
 def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) -> Iterator[AccountLink]:
     """Yield the clean-ups of the incident's failures, and whether a failure came back."""
-    failures = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED]
-    clean_ups = [fact for failure in failures for fact in facts_following(data, failure, FactKind.CLEANED_UP)[:1]]
-    last_failed_us = {(fact.resource, fact.node): fact.span[1] for fact in failures if fact.time_us}
+    clean_ups: list[Fact] = []
+    last_failed_us = {}
+    for failure in of_kind(incident.troubles, FactKind.FAILED):
+        clean_ups += facts_following(data, failure, FactKind.CLEANED_UP)[:1]
+        if failure.time_us:
+            last_failed_us[failure.resource, failure.node] = failure.span[1]
     for facts in group_similar(sorted(clean_ups, key=order_of))[-_MAX_CLEAN_UPS:]:
         time_us = order_of(facts[0])
         if ending and _is_same_clean_up(ending, time_us):
             continue
         link = _action_link(data, LinkRole.REPAIR, facts)
-        retried = {str(fact.resource) for fact in facts if last_failed_us.get((fact.resource, fact.node), 0) > time_us}
-        yield in_vain(link, sorted(retried)) if retried else link
+        failed_again = set()
+        for fact in facts:
+            failed_us = last_failed_us.get((fact.resource, fact.node), 0)
+            if failed_us > time_us:
+                failed_again.add(str(fact.resource))
+        yield in_vain(link, sorted(failed_again)) if failed_again else link
 
 
 def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
@@ -235,7 +275,8 @@ def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
     statement = describe_start(facts, None)
-    if facts[0].kind is FactKind.FENCING_CONFIRMED and (command := confirming_command(data, facts[0])):
+    command = confirming_command(data, facts[0]) if facts[0].kind is FactKind.FENCING_CONFIRMED else None
+    if command:
         what = describe_start([command], None).text
         text = Phrase("{what} to confirm that {node} was off", what=what, node=facts[0].node)
         statement = statement_of(text, [*facts, command])

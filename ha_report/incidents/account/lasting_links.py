@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, states_of
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import UNPROMOTED
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_resource
@@ -16,7 +15,7 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, of_kind
 from ha_report.incidents.present_state import present_state
 from ha_report.wording.statements import describe_facts
 from ha_report.wording.times import time_formatter
@@ -52,21 +51,26 @@ def _can_keep_service_down(state: Fact, incident: Incident) -> bool:
 def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
     """Return the facts of the links that hold at the end, outages first."""
     failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
-    holds = (hold for fact in incident.facts for hold in facts_following(data, fact, *_HOLDS))
+    candidates = list(incident.facts)
+    for fact in incident.facts:
+        candidates += facts_following(data, fact, *_HOLDS)
 
     def is_of_interest(resource: str | None) -> bool:
         """Nodes and services count; a fence device or a ping resource only if it failed itself."""
         return resource is None or resource in failed or is_user_service(data, resource)
 
-    present = [
-        _with_possible_nodes(data, fact)
-        for fact in (*incident.facts, *holds)
-        if fact.lasts and is_of_interest(fact.resource)
-    ]
-    ended = grouped((fact for fact in incident.facts if fact.kind in OUTAGES and fact.end), lambda fact: fact.resource)
+    present = []
+    for fact in candidates:
+        if not (fact.lasts and is_of_interest(fact.resource)):
+            continue
+        present.append(_with_possible_nodes(data, fact))
+    ended: dict[str | None, list[Fact]] = {}
+    for fact in of_kind(incident.facts, *OUTAGES):
+        if fact.end:
+            ended.setdefault(fact.resource, []).append(fact)
     for name in failed:
         present += _final_state(data, incident, name, ended.get(name, ()))
-    if any(fact.kind is FactKind.DOWN for fact in present):
+    if of_kind(present, FactKind.DOWN):
         failed_on = {fact.node for fact in incident.troubles if fact.operation is Operation.START}
         present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
     return sorted(_without_implied(present), key=lambda fact: fact.kind not in OUTAGES)
@@ -74,10 +78,19 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
 
 def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
     """Leave out what a wider fact covers: a ban, one of two runs, or a link to a node that is gone."""
-    held = {(fact.resource, fact.node) for fact in facts if fact.kind is FactKind.HELD}
-    banned_everywhere = {fact.resource for fact in facts if fact.kind is FactKind.BANNED and fact.node is None}
-    doubled = {fact.resource for fact in facts if fact.kind is FactKind.RAN_TWICE}
-    is_apart = any(fact.kind in (FactKind.ABSENT, FactKind.SPLIT) for fact in facts)
+    held = set()
+    banned_everywhere = set()
+    doubled = set()
+    is_apart = False
+    for fact in facts:
+        if fact.kind is FactKind.HELD:
+            held.add((fact.resource, fact.node))
+        elif fact.kind is FactKind.BANNED and fact.node is None:
+            banned_everywhere.add(fact.resource)
+        elif fact.kind is FactKind.RAN_TWICE:
+            doubled.add(fact.resource)
+        elif fact.kind in (FactKind.ABSENT, FactKind.SPLIT):
+            is_apart = True
 
     def is_implied(fact: Fact) -> bool:
         if fact.kind is FactKind.BANNED:
@@ -95,13 +108,14 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
     if fact.kind is not FactKind.UNSEEN or fact.resource is None:
         return fact
     last = history_of(data).last(fact.resource)
-    nodes = (
-        node
-        for node in present_state(data).location(fact.resource).possibly
-        if node and last[node].operation != "start"
-    )
     starting = {state.node for state in states_of(data, fact.resource) if state.role == "Starting"}
-    return fact._replace(others=tuple(node for node in nodes if node not in starting))
+    nodes = []
+    for node in present_state(data).location(fact.resource).possibly:
+        if not node or node in starting:
+            continue
+        if last[node].operation != "start":
+            nodes.append(node)
+    return fact._replace(others=tuple(nodes))
 
 
 def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:
@@ -110,20 +124,21 @@ def _final_state(data: ClusterData, incident: Incident, resource: str, outages: 
     lasting = _ongoing_facts(data, resource)
     if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story
         lasting = [fact for fact in lasting if fact.span[0] <= incident.span[1] + SETTLED]
-    yield from (fact for fact in lasting if fact.kind is FactKind.HELD)
-    runs = [fact for fact in lasting if fact.kind is FactKind.RAN]
-    if any(fact.kind is FactKind.PROMOTED for fact in _ongoing_facts(data, resource)):
-        promoted = [fact for fact in lasting if fact.kind is FactKind.PROMOTED]
-        anew = [fact for fact in promoted if fact.was_started and fact.span[0] >= incident.span[0]]
+    yield from of_kind(lasting, FactKind.HELD)
+    runs = of_kind(lasting, FactKind.RAN)
+    if of_kind(_ongoing_facts(data, resource), FactKind.PROMOTED):
+        promoted = of_kind(lasting, FactKind.PROMOTED)
+        in_incident = [fact for fact in promoted if fact.span[0] >= incident.span[0]]
+        newly_promoted = [fact for fact in in_incident if fact.was_started]
         if arrivals.isdisjoint(fact.begin for fact in promoted):
-            yield from anew or promoted  # not its untouched peers
-    elif replicas := {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}:
+            yield from newly_promoted or promoted  # not its untouched peers
+        return
+    replicas = {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}
+    if replicas:
         is_current = incident.lasts or incident.number == len(incidents_of(data))
-        yield from (
-            run._replace(specifics=Run(run.was_started, is_unpromoted=True))
-            for run in runs
-            if run.node in replicas and is_current
-        )
+        for run in runs:
+            if run.node in replicas and is_current:
+                yield run._replace(specifics=Run(run.was_started, is_unpromoted=True))
     elif not any(run_after(data, fact) for fact in outages):
         yield from runs
 

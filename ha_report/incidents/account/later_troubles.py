@@ -13,25 +13,44 @@ from ha_report.results.finding import Basis, Depth, Finding
 def with_setback_marked(account: IncidentAccount) -> IncidentAccount:
     """Mark the later trouble that prolonged the outage, if there is one."""
     setback = _setback(account)
-    links = (
-        ExplainedLink(link._replace(is_setback=True) if link is setback else link, finding)
-        for link, finding in account.explained_links
-    )
-    return account._replace(explained_links=tuple(links)) if setback else account
+    if setback is None:
+        return account
+    links = []
+    for link, finding in account.explained_links:
+        marked = link._replace(is_setback=True) if link is setback else link
+        links.append(ExplainedLink(marked, finding))
+    return account._replace(explained_links=tuple(links))
 
 
 def _setback(account: IncidentAccount) -> AccountLink | None:
-    """Return a later fault with a reason of its own, or else the failure of something else that held the recovery up."""
+    """Return the first candidate that keeps a service down, or else the first from before the service came back."""
+    candidates = _setback_candidates(account)
+    for link, finding in candidates:
+        if finding.claim.outages:
+            return link
+    returns_us = [link.time.time_us or END_OF_TIME for link in account.links if link.brief]
+    back_us = max(returns_us, default=END_OF_TIME)
+    for link, _ in candidates:
+        if not is_later(link.time.time_us, back_us):
+            return link
+    return None
+
+
+def _setback_candidates(account: IncidentAccount) -> list[tuple[AccountLink, Finding]]:
+    """Return the later faults with a reason of their own, then the failures of other resources that were obstacles."""
     fault = account.fault.finding
-    place = (fault.rule, fault.resource, fault.node) if fault else None
-    later = [(link, each) for link, each in account.later_causes if (each.rule, each.resource, each.node) != place]
-    candidates = [(link, each) for link, each in later if link.role is not LinkRole.AFTERMATH and _gives_reason(each)]
-    failed = ((link, each) for link, each in later if (link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.FAILED))
-    candidates += ((link, each) for link, each in failed if fault is None or each.resource != fault.resource)
-    blocking = [(link, each) for link, each in candidates if each.claim.outages]
-    back_us = max((link.time.time_us or END_OF_TIME for link in account.links if link.brief), default=END_OF_TIME)
-    in_time = [(link, each) for link, each in candidates if not is_later(link.time.time_us, back_us)]
-    return next((link for link, _ in blocking or in_time), None)
+    with_reason = []
+    other_failures = []
+    for link, finding in account.later_causes:
+        if fault and (finding.rule, finding.resource, finding.node) == (fault.rule, fault.resource, fault.node):
+            continue
+        if link.role is not LinkRole.AFTERMATH and _gives_reason(finding):
+            with_reason.append((link, finding))
+        is_failed_obstacle = link.role is LinkRole.OBSTACLE and link.kind is FactKind.FAILED
+        is_of_other_resource = fault is None or finding.resource != fault.resource
+        if is_failed_obstacle and is_of_other_resource:
+            other_failures.append((link, finding))
+    return with_reason + other_failures
 
 
 def _gives_reason(finding: Finding) -> bool:
@@ -40,8 +59,13 @@ def _gives_reason(finding: Finding) -> bool:
 
 def lasting_troubles(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:
     """Return the troubles besides the fault that are not over, first those that keep a service down."""
-    lasting = (each for each in explanatory_findings(findings) if each.claim.over_us is None and each is not fault)
-    return sorted(filter(_needs_attention, lasting), key=lambda finding: not finding.claim.outages)
+    lasting = []
+    for finding in explanatory_findings(findings):
+        if finding is fault or finding.claim.over_us is not None:
+            continue
+        if _needs_attention(finding):
+            lasting.append(finding)
+    return sorted(lasting, key=lambda finding: not finding.claim.outages)
 
 
 def _needs_attention(finding: Finding) -> bool:

@@ -1,4 +1,4 @@
-"""The conditions that the rows of knowledge/data/links.toml name.  Each says whether one claim caused another."""
+"""The conditions that the rows of knowledge/data/links.toml name.  Each says whether one finding caused another."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, EFFECTS_APART
 from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_of_node
 from ha_report.facts.effects import with_effects
-from ha_report.facts.model import FactKind, order_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.incidents.claim_order import can_follow, seconds_between
@@ -79,16 +79,24 @@ def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> b
         return False
     if not can_follow(cause, effect):
         return False
-    fencings = (fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts)
-    if cause.claim.is_cause_unknown and any(fencings):  # it only says that the node was fenced
+    is_about_fencing = any(fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts)
+    if cause.claim.is_cause_unknown and is_about_fencing:  # it only says that the node was fenced
         return False
-    latest_us = microseconds(effect.time) + CLOCK_SKEW
-    requests = facts_of_node(data, effect.node, FactKind.FENCING_REQUESTED) if effect.node else []
-    request = next((fact for fact in reversed(requests) if order_of(fact) <= latest_us), None)
+    request = _last_fencing_request(data, effect.node, microseconds(effect.time) + CLOCK_SKEW)
     has_recorded_reason = request is not None and bool(request.follows)  # such as a failed stop
     if has_recorded_reason and cause.claim.facts:
-        return request in with_effects(data, (fact_with_id(data, fact_id) for fact_id in cause.claim.facts))
+        causes = [fact_with_id(data, fact_id) for fact_id in cause.claim.facts]
+        return request in with_effects(data, causes)
     return involves_node_loss(data, cause)
+
+
+def _last_fencing_request(data: ClusterData, node: str | None, until_us: int) -> Fact | None:
+    if not node:
+        return None
+    for request in reversed(facts_of_node(data, node, FactKind.FENCING_REQUESTED)):
+        if order_of(request) <= until_us:
+            return request
+    return None
 
 
 def _is_unexplained_later_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:

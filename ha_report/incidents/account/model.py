@@ -33,9 +33,9 @@ class LinkRole(Enum):
 
 
 class Tie(Enum):
-    """What connects a link with its incident.  One that only its time connects is never called a cause or a repair."""
+    """What connects a link with its incident.  A link that is connected only by time is never called a cause or repair."""
 
-    RECORD = "record"  # the cluster's own
+    RECORD = "record"  # the cluster's own logs
     OBJECT = "object"  # a resource, file or setting that both concern
     TIME = "time"
 
@@ -73,7 +73,7 @@ class AccountLink(NamedTuple):
     is_about_end: bool = False  # it is about the end of its facts, such as the return of an absent node
     is_restated: bool = False  # a state at the end of the files that an earlier link already shows
     is_decisive: bool = False  # it let the service start again
-    weight: int = 0  # in a shortened account; the lowest stays longest
+    weight: int = 0  # its rank in a shortened account; the lowest is dropped last
     brief: ResponseSummary | None = None  # its words in a row of `list`
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
@@ -81,7 +81,7 @@ class AccountLink(NamedTuple):
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
     was_in_vain: bool = False  # of a repair: the resource failed again
     is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
-    is_outside_incident: bool = False  # an answer has it among its events, but its role is one in another incident
+    is_outside_incident: bool = False  # an answer lists it as an event, but its role belongs to another incident
     step_number: int | None = None  # in a pasted session, whose order is known even without times
 
     @property
@@ -132,12 +132,18 @@ class IncidentAccount(NamedTuple):
     @property
     def fault(self) -> ExplainedLink:
         """The first trouble.  Planned work has none."""
-        return next(each for each in self.explained_links if each.link.role is LinkRole.FAULT)
+        for explained in self.explained_links:
+            if explained.link.role is LinkRole.FAULT:
+                return explained
+        raise ValueError("The account has no fault.")
 
     @property
     def setback(self) -> Finding | None:
         """The finding on the later trouble that prolonged the outage."""
-        return next((finding for link, finding in self.explained_links if link.is_setback), None)
+        for link, finding in self.explained_links:
+            if link.is_setback:
+                return finding
+        return None
 
     @property
     def has_trigger(self) -> bool:
@@ -147,7 +153,12 @@ class IncidentAccount(NamedTuple):
     @property
     def later_causes(self) -> list[tuple[AccountLink, Finding]]:
         """The other links that a finding explains."""
-        return [(link, finding) for link, finding in self.explained_links if finding and link is not self.fault.link]
+        causes = []
+        for link, finding in self.explained_links:
+            if finding is None or link is self.fault.link:
+                continue
+            causes.append((link, finding))
+        return causes
 
 
 def position_of(link: AccountLink) -> tuple[int, int]:
@@ -159,11 +170,10 @@ def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[
     """Return the link for similar facts."""
     nodes = {fact.node for fact in facts}
     node = nodes.pop() if len(nodes) == 1 else None
-    # A change is no cause until attribution.py has found what ties it.
-    is_mere_change = (role, facts[0].kind) == (LinkRole.TRIGGER, FactKind.CHANGED)
-    return AccountLink(
-        role, time, statement, kind=facts[0].kind, node=node, tie=Tie.TIME if is_mere_change else Tie.RECORD
-    )
+    # A change does not count as a cause until attribution.py has found what connects it with the fault.
+    is_mere_change = role is LinkRole.TRIGGER and facts[0].kind is FactKind.CHANGED
+    tie = Tie.TIME if is_mere_change else Tie.RECORD
+    return AccountLink(role, time, statement, kind=facts[0].kind, node=node, tie=tie)
 
 
 def recurrence_link(role: LinkRole, facts: Sequence[Fact], clock: TimeFormatter) -> AccountLink:
@@ -193,40 +203,88 @@ def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
     return ExplainedLink(link._replace(title=finding.title, claim=finding.number, proof=finding.evidence), finding)
 
 
+class _Weight(NamedTuple):
+    """The sort key by which an account is shortened: the lowest is dropped last, and an earlier field counts for more."""
+
+    is_not_first_fault: bool
+    is_dispensable: bool
+    better_links_in_role: int
+    role_rank: int
+
+
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
     """Shorten an account.
 
-    Its fault, its outcome and both ends of the longest wait stay longest, then the best link of each role, and so on.
+    It keeps the fault, the outcome and both ends of the longest wait first, then the best link of each role, and so on.
     """
     around_wait = _ends_of_longest_wait(links)
-    merits = sorted(range(len(links)), key=lambda index: _merit_in_role(links[index]))
-    earlier = Counter[LinkRole]()
+    first_fault = _index_of_first_fault(links)
+    by_merit = sorted(range(len(links)), key=lambda index: _merit_in_role(links[index]))
+    seen_roles = Counter[LinkRole]()
     weights = {}
-    for index in merits:
+    for index in by_merit:
         link = links[index]
-        is_first_fault = link.role is LinkRole.FAULT and all(each.role is not link.role for each in links[:index])
         # Both ends of the longest wait show where the time went.
-        is_essential = is_first_fault or link.brief is not None or index in around_wait
-        weights[index] = not is_first_fault, not is_essential, earlier[link.role], _ROLES_BY_WEIGHT.index(link.role)
-        earlier[link.role] += link.brief is None
+        is_essential = index == first_fault or link.brief is not None or index in around_wait
+        weights[index] = _Weight(
+            is_not_first_fault=index != first_fault,
+            is_dispensable=not is_essential,
+            better_links_in_role=seen_roles[link.role],
+            role_rank=_ROLES_BY_WEIGHT.index(link.role),
+        )
+        if link.brief is None:
+            seen_roles[link.role] += 1
     ordered = sorted(weights, key=weights.__getitem__)
     kept = ordered[:most]
     # The ends of the wait must not push out what ended the outage, or what is still wrong.
     displaced = ordered[most : most + len(around_wait)]
-    kept += [index for index in displaced if links[index].holds or links[index].is_decisive]
+    for index in displaced:
+        must_stay = links[index].holds or links[index].is_decisive
+        if must_stay:
+            kept.append(index)
     return [links[index]._replace(weight=kept.index(index)) for index in sorted(kept)]
 
 
-def _merit_in_role(link: AccountLink) -> tuple[bool, ...]:
-    """Prefer what ended or prolonged the outage, then what has a cause of its own, then what more than its time connects."""
-    return not link.is_decisive, not link.is_setback, link.title is None, link.tie is Tie.TIME
+class _Merit(NamedTuple):
+    """The sort key of the links in one role: the lowest is the best, and an earlier field counts for more."""
+
+    did_not_end_outage: bool
+    did_not_prolong_outage: bool
+    is_unexplained: bool
+    is_tied_only_by_time: bool
+
+
+def _merit_in_role(link: AccountLink) -> _Merit:
+    return _Merit(
+        did_not_end_outage=not link.is_decisive,
+        did_not_prolong_outage=not link.is_setback,
+        is_unexplained=link.title is None,
+        is_tied_only_by_time=link.tie is Tie.TIME,
+    )
+
+
+def _index_of_first_fault(links: Sequence[AccountLink]) -> int | None:
+    for index, link in enumerate(links):
+        if link.role is LinkRole.FAULT:
+            return index
+    return None
 
 
 def _ends_of_longest_wait(links: Sequence[AccountLink]) -> tuple[int, ...]:
     """Return the positions of the neighbours that lie furthest apart, between the fault and the service's return."""
-    first = next((index for index, link in enumerate(links) if link.role is LinkRole.FAULT), 0)
-    last = next((index for index, link in enumerate(links) if link.brief), -1)
-    times_us = {index: time_us for index in range(first, last + 1) if (time_us := links[index].time.time_us)}
-    waits_us = {(before, after): times_us[after] - times_us[before] for before, after in pairwise(times_us)}
-    notable = (ends for ends, wait_us in waits_us.items() if wait_us >= QUICK_RECOVERY)
-    return max(notable, key=waits_us.__getitem__, default=())
+    returns = [index for index, link in enumerate(links) if link.brief]
+    if not returns:
+        return ()
+    times_us = {}
+    for index in range(_index_of_first_fault(links) or 0, returns[0] + 1):
+        time_us = links[index].time.time_us
+        if time_us:
+            times_us[index] = time_us
+    ends: tuple[int, ...] = ()
+    longest_us = 0
+    for before, after in pairwise(times_us):
+        wait_us = times_us[after] - times_us[before]
+        if wait_us >= QUICK_RECOVERY and wait_us > longest_us:
+            ends = before, after
+            longest_us = wait_us
+    return ends

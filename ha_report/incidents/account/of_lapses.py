@@ -30,16 +30,31 @@ def lapse_links(data: ClusterData, lapse: Lapse) -> tuple[AccountLink, ...]:
     fault = AccountLink(
         LinkRole.FAULT, lapse.begin, Statement(text, ids_of(*runs[-1:]), lapse.sources), node=lapse.node
     )
-    work = next((work for work in reversed(planned_work_of(data)) if _leads_up_to(work, service, lapse)), None)
-    before = account_of(data, work, (), RecoveryCourse()).links if work else ()
-    return *(link for link in before if 0 < (link.time.time_us or 0) <= (lapse.begin.time_us or 0)), fault
+    for work in reversed(planned_work_of(data)):
+        if _leads_up_to(work, service, lapse):
+            return *_links_before(data, work, lapse), fault
+    return (fault,)
+
+
+def _links_before(data: ClusterData, work: Incident, lapse: Lapse) -> list[AccountLink]:
+    """Return the dated links of planned work, up to the beginning of a lapse."""
+    begin_us = lapse.begin.time_us or 0
+    links = account_of(data, work, (), RecoveryCourse()).links
+    return [link for link in links if 0 < (link.time.time_us or 0) <= begin_us]
 
 
 def _leads_up_to(work: Incident, service: str, lapse: Lapse) -> bool:
     """Say whether planned work moved or restarted a service just before it may have begun to fail."""
     earliest_us = lapse.begin.earliest_us
-    spans = (outage.span for outage in work.outages if outage.service == service and outage.end)
-    return earliest_us is not None and any(begin_us <= earliest_us <= end_us + SETTLED for begin_us, end_us in spans)
+    if earliest_us is None:
+        return False
+    for outage in work.outages:
+        if outage.service != service or outage.end is None:
+            continue
+        begin_us, end_us = outage.span
+        if begin_us <= earliest_us <= end_us + SETTLED:
+            return True
+    return False
 
 
 def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
@@ -49,12 +64,12 @@ def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
 
 
 def rests_on(finding: Finding, lines: Iterable[Source | Evidence]) -> bool:
-    """Say whether a finding has a line of a lapse in its proof.  One that explains no failure names no resource."""
+    """Say whether a finding's proof has one of a lapse's lines.  Without a failure, it names no resource to match."""
     proof = {(line.file, line.line) for line in finding.evidence}
     return any((line.file, line.line) in proof for line in lines)
 
 
 def client_service_name(data: ClusterData, resource: str) -> str:
-    """Return the name under which the list has a resource."""
+    """Return the name under which `list` shows a resource."""
     service = service_of(data, resource)
     return service.name if service else resource

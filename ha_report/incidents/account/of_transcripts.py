@@ -4,6 +4,7 @@ from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from heapq import merge
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -28,7 +29,7 @@ from ha_report.wording.statements import Statement, describe_start
 from ha_report.wording.status_changes import describe_changes, shows_trouble
 
 _SHOWN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY)
-_MAX_TROUBLES = 2  # the latest; each stays in a shortened session with the link before it
+_MAX_TROUBLES = 2  # a shortened session keeps the latest troubles, each with the link before it
 
 
 @per_cluster
@@ -54,7 +55,9 @@ def _ping_links(data: ClusterData, file: str) -> Iterator[AccountLink]:
     for facts in data.facts:
         if (facts.file, facts.node) != (file, None) or not isinstance(facts.facts, NetworkFacts):
             continue
-        for ping in (ping for ping in facts.facts.pings if ping.lost_sequence):
+        for ping in facts.facts.pings:
+            if not ping.lost_sequence:
+                continue
             text = Phrase.counted(
                 "The ping to {target} lost {count} reply (icmp_seq {numbers})",
                 "The ping to {target} lost {count} replies (icmp_seq {numbers})",
@@ -68,8 +71,11 @@ def _ping_links(data: ClusterData, file: str) -> Iterator[AccountLink]:
 
 def main_session_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
     """Shorten a session to its latest troubles, each with what preceded it, and its end."""
-    troubles = [position for position, link in enumerate(links) if link.role is LinkRole.FAULT][-_MAX_TROUBLES:]
-    kept = {position for trouble in troubles for position in (max(trouble - 1, 0), trouble)}
+    troubles = [position for position, link in enumerate(links) if link.role is LinkRole.FAULT]
+    kept = set()
+    for position in troubles[-_MAX_TROUBLES:]:
+        kept.add(position)
+        kept.add(max(position - 1, 0))
     for position in reversed(range(len(links))):
         if len(kept) < most:
             kept.add(position)
@@ -99,14 +105,26 @@ def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
             before = None if was_split or step.is_one_sided else previous
             if before and failure_links:  # where it runs after a failure is news, even if it is where it ran
                 before = _without_failed(data, before, failure_links)
-            if link := _status_link(data, before, step):
+            link = _status_link(data, before, step)
+            if link:
                 yield link
             was_split = step.is_one_sided
             shown.add(step.snapshot)
-        elif arrived := [each for each in step.addresses if each in moving and holders.get(each) != step.host]:
-            holders |= dict.fromkeys(arrived, step.host)
-            text = Phrase("{host} had {addresses}", host=step.host, addresses=abbreviated_list(arrived))
-            yield AccountLink(LinkRole.RESPONSE, Bounds(), Statement(text, (), (step.source,)), tie=Tie.TIME)
+        else:
+            yield from _address_links(step, moving, holders)
+
+
+def _address_links(listing: ShownAddresses, moving: set[str], holders: dict[str, str]) -> Iterator[AccountLink]:
+    """Yield a link if floating addresses are new on a host, and record that host in `holders`."""
+    arrived = []
+    for address in listing.addresses:
+        is_new_here = holders.get(address) != listing.host
+        if address in moving and is_new_here:
+            arrived.append(address)
+    if arrived:
+        holders.update(dict.fromkeys(arrived, listing.host))
+        text = Phrase("{host} had {addresses}", host=listing.host, addresses=abbreviated_list(arrived))
+        yield AccountLink(LinkRole.RESPONSE, Bounds(), Statement(text, (), (listing.source,)), tie=Tie.TIME)
 
 
 def _side_link(command: SideCommand) -> AccountLink:
@@ -148,7 +166,7 @@ def _precedes(fencing: _ListedFencing, status: ShownStatus) -> bool:
 
 
 def _fencing_links(untold: deque[_ListedFencing], status: ShownStatus, since_us: int) -> Iterator[AccountLink]:
-    """Take the fencings that precede a status, even if only a later one lists them.  Yield those since `since_us`."""
+    """Remove from `untold` the fencings before a status, whichever status lists them.  Yield those since `since_us`."""
     while untold and _precedes(untold[0], status):
         fact, source, _ = untold.popleft()
         if order_of(fact) >= since_us:
@@ -157,7 +175,7 @@ def _fencing_links(untold: deque[_ListedFencing], status: ShownStatus, since_us:
 
 
 class _LastShown:
-    """Remembers each node and resource as the last status that listed it had it."""
+    """Remembers the state of each node and resource from the last status that listed it."""
 
     def __init__(self) -> None:
         self._status: Snapshot | None = None
@@ -167,24 +185,25 @@ class _LastShown:
     def add(self, status: Snapshot) -> None:
         self._status = status
         self._nodes |= {node.name: node for node in status.nodes if node.state}
-        for instance, rows in grouped(status.resources, lambda row: row.id).items():
+        for instance, rows in grouped(status.resources, attrgetter("id")).items():
             self._rows[base_name(instance)][instance] = rows
 
     def before(self, status: Snapshot) -> Snapshot | None:
-        """Return the last status, with what is known of just the things that the next one lists."""
+        """Return the previous status, with the last known state of just the resources and nodes that `status` lists."""
         if self._status is None:
             return None
         resources: list[ResourceState] = []
         for name in dict.fromkeys(base_name(row.id) for row in status.resources):
             for rows in self._rows[name].values():
                 resources += rows
-        names = dict.fromkeys([*(node.name for node in status.nodes), *(row.node for row in resources if row.node)])
-        nodes = [self._nodes[name] for name in names if name in self._nodes]
+        names = [node.name for node in status.nodes]
+        names += [row.node for row in resources if row.node]
+        nodes = [self._nodes[name] for name in dict.fromkeys(names) if name in self._nodes]
         return replace(self._status, nodes=nodes, resources=resources)
 
 
 def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
-    """Return the time before which a failure that a status lists is older than the steps above that status."""
+    """Return the time from which a failure in a status counts as new.  Earlier ones predate the steps above it."""
     if previous is None and status.time_us:
         return status.time_us - CAUSE_TO_EFFECT
     if previous and previous.time_us:
@@ -201,7 +220,9 @@ def _failure_links(
         if attempt is None or attempt in seen:
             continue
         seen.add(attempt)
-        is_new = not is_first if attempt.time_us is None else attempt.time_us >= since_us
+        is_new = not is_first
+        if attempt.time_us is not None:
+            is_new = attempt.time_us >= since_us
         if is_new:
             statement = describe_start([attempt], None)._replace(sources=(source,))
             yield link_of(LinkRole.FAULT, attempt.begin, statement, [attempt])
@@ -242,7 +263,7 @@ def _facts_by_line(data: ClusterData, *kinds: FactKind) -> dict[Source, list[Fac
 
 
 def _moving_addresses(transcript: Transcript) -> set[str]:
-    """Return the addresses that several hosts listed, one of them not always.  Each host may have a bridge's."""
+    """Return the floating addresses: those that several hosts listed, but not all of them always, as for a bridge."""
     listings = [step for step in transcript.steps if isinstance(step, ShownAddresses)]
     hosts: dict[str, set[str]] = defaultdict(set)
     permanent: dict[str, set[str]] = {}
@@ -250,8 +271,9 @@ def _moving_addresses(transcript: Transcript) -> set[str]:
         permanent[listing.host] = permanent.get(listing.host, set(listing.addresses)).intersection(listing.addresses)
         for address in listing.addresses:
             hosts[address].add(listing.host)
-    return {
-        address
-        for address, holders in hosts.items()
-        if len(holders) > 1 and any(address not in permanent[host] for host in holders)
-    }
+    moving = set()
+    for address, holders in hosts.items():
+        is_permanent = all(address in permanent[host] for host in holders)
+        if len(holders) > 1 and not is_permanent:
+            moving.add(address)
+    return moving

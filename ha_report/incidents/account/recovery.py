@@ -12,7 +12,7 @@ from ha_report.facts.specifics import StopCause
 from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Recovery, Tie
 from ha_report.incidents.course_model import PhaseKind
-from ha_report.incidents.model import Incident
+from ha_report.incidents.model import Incident, of_kind
 from ha_report.incidents.recorded_reasons import aborting_failure
 
 _FENCING_KINDS = (*FENCING_RESULTS, FactKind.FENCING_REQUESTED, FactKind.ABSENT)
@@ -21,17 +21,34 @@ _FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
 
 def response_of(data: ClusterData, account: IncidentAccount) -> str:
     """Say in a few words whom the cluster fenced, and where it brought the main service back."""
-    ids = (fact for link in account.links if link.kind in _FENCING_KINDS for fact in link.statement.facts)
-    facts = [fact_with_id(data, fact_id) for fact_id in ids]
-    fenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCED]
-    unfenced = [str(fact.node) for fact in facts if fact.kind is FactKind.FENCING_FAILED]
-    words = []
+    facts: list[Fact] = []
+    for link in account.links:
+        if link.kind in _FENCING_KINDS:
+            facts += [fact_with_id(data, fact_id) for fact_id in link.statement.facts]
+    fenced = [str(fact.node) for fact in of_kind(facts, FactKind.FENCED)]
+    unfenced = [str(fact.node) for fact in of_kind(facts, FactKind.FENCING_FAILED)]
+    words: list[str] = []
     if fenced:
         words.append(Phrase("fenced {nodes}", nodes=listed(fenced)))
     elif unfenced:
         words.append(Phrase("could not fence {nodes}", nodes=listed(unfenced)))
-    by_cluster = (link for link in account.links if lines_of_restarts_by_hand(data).isdisjoint(link.statement.sources))
-    return Phrase.joined([*words, *(link.brief for link in by_cluster if link.brief)], ", ")
+    for link in account.links:
+        if not link.brief or _is_restart_by_hand(data, link):
+            continue
+        words.append(link.brief)
+    return Phrase.joined(words, ", ")
+
+
+def _is_restart_by_hand(data: ClusterData, link: AccountLink) -> bool:
+    return not lines_of_restarts_by_hand(data).isdisjoint(link.statement.sources)
+
+
+def _arrival_in(account: IncidentAccount) -> AccountLink | None:
+    """Return the link in which the main service came back."""
+    for link in account.links:
+        if link.brief:
+            return link
+    return None
 
 
 def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> Recovery | None:
@@ -39,12 +56,13 @@ def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount)
     outage = incident.main_outage
     if outage is None or not outage.has_logged_end:
         return None
-    arrival = next((link for link in account.links if link.brief), None)
+    arrival = _arrival_in(account)
     arrived_us = arrival.time.time_us if arrival else None
     back_us = min(outage.span[1], arrived_us or END_OF_TIME)
-    if repair := _effective_repair(incident, account, back_us):
+    repair = _effective_repair(incident, account, back_us)
+    if repair:
         return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
-    if arrival is None or not lines_of_restarts_by_hand(data).isdisjoint(arrival.statement.sources):
+    if arrival is None or _is_restart_by_hand(data, arrival):
         return None
     follows_fault = bool(incident.troubles) and any(_is_due_to_fault(data, fact) for fact in outage.facts)
     if follows_fault and not _was_stuck(incident, account):
@@ -57,7 +75,7 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
 
 
 def _is_recorded_repair(link: AccountLink) -> bool:
-    """Say whether a link is a repair that more than its time ties, and that somebody must have made."""
+    """Say whether a link is a repair that somebody must have made, and that is connected by more than its time."""
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
     return link.role is LinkRole.REPAIR and not (link.tie is Tie.TIME or may_have_expired)
 
@@ -65,13 +83,19 @@ def _is_recorded_repair(link: AccountLink) -> bool:
 def _effective_repair(incident: Incident, account: IncidentAccount, back_us: int) -> AccountLink | None:
     """Return the action that released the service, or else the last repair before it came back from being stuck."""
     repairs = [link for link in account.links if _is_recorded_repair(link) and not link.was_in_vain]
-    if decisive := next((link for link in repairs if link.is_decisive), None):
-        return decisive
+    for repair in repairs:
+        if repair.is_decisive:
+            return repair
     if not _was_stuck(incident, account):
         return None
-    failures_us = (order_of(fact) for fact in incident.troubles if fact.kind is FactKind.FAILED)
-    failed_us = max((time_us for time_us in failures_us if time_us < back_us), default=0)
-    return next((link for link in reversed(repairs) if failed_us < (link.time.time_us or 0) <= back_us), None)
+    failed_us = 0
+    for failure in of_kind(incident.troubles, FactKind.FAILED):
+        if order_of(failure) < back_us:
+            failed_us = max(failed_us, order_of(failure))
+    for repair in reversed(repairs):
+        if failed_us < (repair.time.time_us or 0) <= back_us:
+            return repair
+    return None
 
 
 def _was_stuck(incident: Incident, account: IncidentAccount) -> bool:

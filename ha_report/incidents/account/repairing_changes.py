@@ -29,8 +29,12 @@ def repairing_changes(
     troubles = [fact for fact in incident.troubles if order_of(fact) < recovered_us]
     if not troubles:
         return []
-    culprits = set(filter(None, (finding.claim.reasoning.faulty_object for finding in findings)))
-    said = [line.text for finding in findings for line in finding.evidence]
+    culprits = set()
+    messages: list[str] = []
+    for finding in findings:
+        if finding.claim.reasoning.faulty_object:
+            culprits.add(finding.claim.reasoning.faulty_object)
+        messages += [line.text for line in finding.evidence]
     latest = {(fact.resource, fact.node): fact for fact in troubles}.values()
     repairs = []
     for fact in facts_during(data, (order_of(troubles[-1]), recovered_us), FactKind.CHANGED):
@@ -38,7 +42,7 @@ def repairing_changes(
         near = [trouble for trouble in latest if _is_near(data, fact, trouble)]
         if near and any(touches(change, culprit) for culprit in culprits):
             repairs.append((fact, Tie.OBJECT))
-        elif any(_touches_subject(data, change, trouble, said) for trouble in near):
+        elif any(_touches_subject(data, change, trouble, messages) for trouble in near):
             repairs.append((fact, Tie.TIME if change.kind in NODE_KINDS else Tie.OBJECT))
     return repairs
 
@@ -48,23 +52,38 @@ def with_commands_before(
 ) -> list[tuple[Fact, Tie]]:
     """If no repair has a known author, add what the person who ended the outage had run since the fault.
 
-    Only their time ties these commands.  They stand for the files that changed as they ran.
+    These commands are connected only by their time.  They replace the files that changed while they ran.
     """
     if ending is None or not incident.troubles:
         return repairs
-    person = change_of(data, ending).user if ending.kind is FactKind.CHANGED else None
+    if ending.kind is not FactKind.CHANGED:
+        return repairs
+    person = change_of(data, ending).user
     if person is None or any(change_of(data, fact).user for fact, _ in repairs):
         return repairs
-    changes = facts_during(data, (order_of(incident.troubles[0]), order_of(ending)), FactKind.CHANGED)
-    own = (fact for fact in changes if fact.change_kind == COMMAND and change_of(data, fact).user == person)
-    commands = [fact for fact in own if not is_cluster_command(data, fact)][-_MAX_COMMANDS:]
-    kept = [(fact, tie) for fact, tie in repairs if tie is not Tie.TIME or not _changed_during(fact, commands)]
-    return sorted([*kept, *((fact, Tie.TIME) for fact in commands)], key=lambda repair: order_of(repair[0]))
+    commands = []
+    for fact in facts_during(data, (order_of(incident.troubles[0]), order_of(ending)), FactKind.CHANGED):
+        is_own_command = fact.change_kind == COMMAND and change_of(data, fact).user == person
+        if is_own_command and not is_cluster_command(data, fact):
+            commands.append(fact)
+    commands = commands[-_MAX_COMMANDS:]
+    kept = []
+    for fact, tie in repairs:
+        is_replaced = tie is Tie.TIME and _changed_during(fact, commands)
+        if not is_replaced:
+            kept.append((fact, tie))
+    kept += [(command, Tie.TIME) for command in commands]
+    return sorted(kept, key=lambda repair: order_of(repair[0]))
 
 
 def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
-    delays_us = (order_of(change) - order_of(command) for command in commands if command.node == change.node)
-    return change.change_kind == FILE and any(0 <= delay_us <= SLOW_COMMAND for delay_us in delays_us)
+    if change.change_kind != FILE:
+        return False
+    for command in commands:
+        delay_us = order_of(change) - order_of(command)
+        if command.node == change.node and 0 <= delay_us <= SLOW_COMMAND:
+            return True
+    return False
 
 
 def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
@@ -79,11 +98,12 @@ def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
     return family_of(data, change.resource) == family_of(data, trouble.resource)
 
 
-def _touches_subject(data: ClusterData, change: Change, trouble: Fact, said: Sequence[str]) -> bool:
+def _touches_subject(data: ClusterData, change: Change, trouble: Fact, messages: Sequence[str]) -> bool:
     if change.kind in (BOOT, KERNEL):
         return True
-    if failure := failures_by_fact(data).get(trouble.id):
-        return can_repair(data, change, failure, said)
+    failure = failures_by_fact(data).get(trouble.id)
+    if failure:
+        return can_repair(data, change, failure, messages)
     if change.kind not in NODE_KINDS:
         return trouble.resource in change.resources
     words = f"{change.subject} {change.command_text}"

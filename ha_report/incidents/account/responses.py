@@ -1,6 +1,7 @@
-"""The links for what the cluster did: fencing, giving up quorum, bringing services back, and taking nodes in again."""
+"""The links for what the cluster did: fencing, losing quorum, restarting services, and readmitting nodes."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, logged_about
@@ -18,7 +19,7 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of, recurrence_link
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.model import Incident, ServiceOutage, facts_of_outages, of_kind
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.wording.response_summaries import response_summary
 from ha_report.wording.statements import (
@@ -35,7 +36,7 @@ _SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PI
 
 
 def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the responses, not by time.  Arrivals are in the order of their lines, which decides within a second."""
+    """Yield the responses, grouped by kind.  Arrivals are in the order of their log lines, which breaks ties in time."""
     yield from _fencing_links(data, incident)
     yield from _quorum_links(incident)
     yield from sorted(_arrival_links(data, incident), key=lambda link: link.statement.sources[:1])
@@ -46,20 +47,26 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 
 def _arrival_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     main_service = incident.main_outage.service if incident.main_outage else None
-    transfers = {fact.follows: fact for fact in incident.facts if fact.kind in TRANSFERS}
-    for service, outages in grouped(incident.outages, lambda outage: outage.service).items():
+    transfers = {fact.follows: fact for fact in of_kind(incident.facts, *TRANSFERS)}
+    for service, outages in grouped(incident.outages, attrgetter("service")).items():
         ended = [outage for outage in outages if outage.end]
         recovery = _recovery_among(outages)
-        shown = (each for each in ended if each in (ended[0], recovery, ended[-1]))
-        for outage in shown:  # the failures in between are counted in their own link
-            if link := _arrival_link(data, outage, transfers):
-                is_outcome = service == main_service and outage is recovery
-                yield link if is_outcome else link._replace(brief=None)
+        for outage in ended:
+            if outage not in (ended[0], recovery, ended[-1]):
+                continue  # the failures in between are counted in their own link
+            link = _arrival_link(data, outage, transfers)
+            if link is None:
+                continue
+            is_outcome = service == main_service and outage is recovery
+            yield link if is_outcome else link._replace(brief=None)
 
 
 def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:
-    """Return the first outage of a service after which it stayed up, except for orderly moves such as the way back."""
-    return next((outage for outage in reversed(outages) if not _is_orderly_move(outage)), outages[0])
+    """Return the outage after which a service stayed up, ignoring orderly moves such as a failback."""
+    for outage in reversed(outages):
+        if not _is_orderly_move(outage):
+            return outage
+    return outages[0]
 
 
 def _is_orderly_move(outage: ServiceOutage) -> bool:
@@ -71,14 +78,17 @@ def _is_orderly_move(outage: ServiceOutage) -> bool:
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the fencings of each node, or the request if no file has its result."""
-    answered = {fact.node for fact in incident.troubles if fact.kind in FENCING_RESULTS}
-    answered.update(node for fact in incident.troubles if fact.kind is FactKind.FENCED for node in fact.others)
-
-    def is_worth_a_link(fact: Fact) -> bool:
+    answered = set()
+    for fact in of_kind(incident.troubles, *FENCING_RESULTS):
+        answered.add(fact.node)
+        if fact.kind is FactKind.FENCED:
+            answered.update(fact.others)
+    by_node: dict[str | None, list[Fact]] = {}
+    for fact in incident.troubles:
         is_unanswered_request = fact.kind is FactKind.FENCING_REQUESTED and fact.node not in answered
-        return fact.kind is FactKind.FENCED or is_unanswered_request
-
-    for facts in grouped(filter(is_worth_a_link, incident.troubles), lambda fact: fact.node).values():
+        if fact.kind is FactKind.FENCED or is_unanswered_request:
+            by_node.setdefault(fact.node, []).append(fact)
+    for facts in by_node.values():
         if len(facts) == 1:
             yield link_of(LinkRole.RESPONSE, facts[0].begin, _fencing_statement(data, incident, facts[0]), facts)
         else:
@@ -98,32 +108,42 @@ def _fencing_statement(data: ClusterData, incident: Incident, fencing: Fact) -> 
 
 def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield a past loss of quorum, if it made nodes stop their services."""
-    causes = grouped((fact for outage in incident.outages for fact in outage.facts), lambda fact: fact.follows)
-    past_losses = (fact for fact in incident.facts if fact.kind is FactKind.NO_QUORUM and not fact.lasts)
-    for fact in past_losses:
-        if fact.id in causes and fact not in incident.troubles:
-            statement = describe_start([fact], None)
-            stops = (stop for stop in causes[fact.id] if stop.kind is FactKind.DOWN and stop.node in fact.others)
-            if names := [*dict.fromkeys(str(stop.resource) for stop in stops)]:
-                text = Phrase("{what}, and stopped {resources}", what=statement.text, resources=abbreviated_list(names))
-                statement = statement._replace(text=text)
-            yield link_of(LinkRole.RESPONSE, fact.begin, statement, [fact])
+    effects = grouped(facts_of_outages(incident.outages), attrgetter("follows"))
+    for loss in of_kind(incident.facts, FactKind.NO_QUORUM):
+        if loss.lasts or loss.id not in effects:
+            continue
+        if loss in incident.troubles:
+            continue
+        statement = describe_start([loss], None)
+        names = []
+        for stop in of_kind(effects[loss.id], FactKind.DOWN):
+            name = str(stop.resource)
+            if stop.node in loss.others and name not in names:
+                names.append(name)
+        if names:
+            text = Phrase("{what}, and stopped {resources}", what=statement.text, resources=abbreviated_list(names))
+            statement = statement._replace(text=text)
+        yield link_of(LinkRole.RESPONSE, loss.begin, statement, [loss])
+
+
+def _end_us(fact: Fact) -> int:
+    return fact.span[1]
 
 
 def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
     """Return the link for the end of an outage: the promotion, or the start of the part that came up last."""
-    last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
+    last = max(of_kind(outage.facts, FactKind.NOT_PROMOTED) or outage.facts, key=_end_us)
     arrival = transfers.get(last.id) or run_after(data, last)
     if arrival is None:
         return None
-    # The service was only out of sight, and a status then lists a copy that may have been running all along.
+    # The service's state was merely unknown, and a status then lists an instance that may have run all along.
     may_be_old_copy = (
         last.kind is FactKind.UNSEEN and arrival.kind is FactKind.RAN and arrival.begin.earliest_us is None
     )
     if may_be_old_copy:
         return None
     moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
-    arrivals = [arrival] if arrival.kind is FactKind.PROMOTED else _arrived_together(data, outage, arrival, moves)
+    arrivals = _arrived_together(data, outage, arrival, moves)
     text = describe_start(_without_early_parts(arrival, moves) or arrivals, None).text
     statement = statement_of(text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
     link = link_of(LinkRole.RESPONSE, displayed_time(arrival), statement, [arrival._replace(resource=outage.service)])
@@ -132,24 +152,34 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
     if outage.seen_until_us:  # the service may have been back, on any node, long before
         return link._replace(tie=Tie.TIME)
     is_whole_group = arrivals[0].resource not in {fact.resource for fact in outage.facts}
-    names = [outage.service] if is_whole_group else [str(fact.resource) for fact in arrivals]
+    if is_whole_group:
+        return link._replace(brief=response_summary(arrival, [outage.service]))
+    names = [str(fact.resource) for fact in arrivals]
     return link._replace(brief=response_summary(arrival, list(dict.fromkeys(names))))
 
 
+def _moves_like(arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
+    """Return the moves of the same kind and between the same nodes as an arrival, in the order in which they ended."""
+    alike = []
+    for move in moves:
+        has_same_nodes = move.node == arrival.node and move.others == arrival.others
+        if move.kind is arrival.kind and has_same_nodes:
+            alike.append(move)
+    return sorted(alike, key=_end_us)
+
+
 def _without_early_parts(arrival: Fact, moves: Sequence[Fact]) -> list[Fact] | None:
-    """Return the parts that came with the last one, if others had gone the same way long before."""
-    alike = [
-        move for move in moves if (move.kind, move.node, move.others) == (arrival.kind, arrival.node, arrival.others)
-    ]
-    late = [move for move in alike if arrival.span[1] - move.span[1] <= LASTING_STATE]
-    return sorted(late, key=lambda move: move.span[1]) if len(late) < len(alike) else None
+    """Return the parts that moved with the last one, if others had made the same move long before."""
+    alike = _moves_like(arrival, moves)
+    late = [move for move in alike if _end_us(arrival) - _end_us(move) <= LASTING_STATE]
+    return late if len(late) < len(alike) else None
 
 
 def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
-    """Return the parts that went the same way; if all did, the service stands for them."""
-    way = arrival.kind, arrival.node, arrival.others
-    parts = [move for move in moves if (move.kind, move.node, move.others) == way] or [arrival]
-    parts.sort(key=lambda part: part.span[1])
+    """Return the parts that made the same move.  If all did, return one fact that names the whole service."""
+    if arrival.kind is FactKind.PROMOTED:
+        return [arrival]
+    parts = _moves_like(arrival, moves) or [arrival]
     service = service_of(data, str(arrival.resource))
     if service is None:
         return parts
@@ -169,14 +199,17 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
 
 def _all_came_up_on(data: ClusterData, outage: ServiceOutage, parts: Sequence[str], node: str | None) -> bool:
     """Say whether all parts of a service left one node and came up on `node`, some perhaps by a detour."""
-    by_part = grouped(outage.facts, lambda fact: fact.resource)
+    by_part = grouped(outage.facts, attrgetter("resource"))
     if outage.service in parts or by_part.keys() != set(parts):
         return False
     former_nodes = {facts[0].node for facts in by_part.values()}
     if len(former_nodes) > 1:
         return False
-    runs = (run_after(data, facts[-1]) for facts in by_part.values())
-    return all(run is not None and run.node == node for run in runs)
+    for facts in by_part.values():
+        run = run_after(data, facts[-1])
+        if run is None or run.node != node:
+            return False
+    return True
 
 
 def run_after(data: ClusterData, outage: Fact) -> Fact | None:
@@ -192,46 +225,73 @@ def _runs_by_begin(data: ClusterData, kind: FactKind) -> dict[tuple[str | None, 
 
 def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the last return of each node, then the end of a split or of broken links that no such return implies."""
-    separations = [fact for fact in incident.facts if fact.kind in _SEPARATIONS]
+    separations = of_kind(incident.facts, *_SEPARATIONS)
     if not separations:
         return
-    left_again = {fact.node: fact.span[0] for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
+    left_again_us = {fact.node: fact.span[0] for fact in of_kind(incident.troubles, FactKind.FENCING_NOTIFIED)}
     reunited_us = START_OF_TIME
     for kind in _SEPARATIONS:
-        latest = {fact.node: fact for fact in separations if fact.kind is kind and fact.span[0] >= reunited_us}.values()
-        ended = [fact for fact in latest if is_recovery(data, fact) and fact.span[1] > left_again.get(fact.node, 0)]
-        for facts in group_similar(ended, by_end=True)[: None if kind is FactKind.ABSENT else 1]:
-            if link := end_link(LinkRole.RESPONSE, facts):
+        ended = []
+        for fact in _last_of_each_node(of_kind(separations, kind), reunited_us):
+            has_stayed = fact.span[1] > left_again_us.get(fact.node, 0)
+            if is_recovery(data, fact) and has_stayed:
+                ended.append(fact)
+        groups = group_similar(ended, by_end=True)
+        if kind is not FactKind.ABSENT:
+            groups = groups[:1]
+        for facts in groups:
+            link = end_link(LinkRole.RESPONSE, facts)
+            if link:
                 yield link
-        reunited_us = max((fact.span[1] for fact in ended), default=reunited_us)
+        reunited_us = max(map(_end_us, ended), default=reunited_us)
+
+
+def _last_of_each_node(facts: Sequence[Fact], since_us: int) -> list[Fact]:
+    latest = {}
+    for fact in facts:
+        began_us = fact.span[0]
+        if began_us >= since_us:
+            latest[fact.node] = fact
+    return list(latest.values())
 
 
 def _boot_links(incident: Incident) -> Iterator[AccountLink]:
     """Yield the last boot of each node that has not rejoined the cluster."""
-    apart = [fact for fact in incident.troubles if fact.lasts and fact.kind in (FactKind.ABSENT, FactKind.SPLIT)]
-    outside = {node for fact in apart for side in (*fact.sides, [fact.node]) for node in side}
+    outside: set[str | None] = set()
+    for fact in of_kind(incident.troubles, FactKind.ABSENT, FactKind.SPLIT):
+        if fact.lasts:
+            outside.add(fact.node)
+            outside.update(*fact.sides)
     # The link for a node that learnt of its own fencing already mentions its boot.
-    outside -= {fact.node for fact in incident.troubles if fact.kind is FactKind.FENCING_NOTIFIED}
-    boots = {fact.node: fact for fact in incident.facts if fact.kind is FactKind.BOOTED and fact.node in outside}
-    for boot in boots.values():
-        statement = describe_start([boot], None)
-        yield link_of(LinkRole.RESPONSE, boot.begin, statement, [boot])
+    outside -= {fact.node for fact in of_kind(incident.troubles, FactKind.FENCING_NOTIFIED)}
+    last_boots = {fact.node: fact for fact in of_kind(incident.facts, FactKind.BOOTED)}
+    for node, boot in last_boots.items():
+        if node in outside:
+            yield link_of(LinkRole.RESPONSE, boot.begin, describe_start([boot], None), [boot])
 
 
 def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the end of a ban that neither a logged clean-up nor the restart of its node explains."""
-    restarted = {fact.node for fact in incident.facts if fact.kind in (FactKind.ABSENT, FactKind.FENCED)}
-    failures = (fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.node not in restarted)
-    latest = {(fact.resource, fact.node): fact for fact in failures}
-    uncleared = (fact for fact in latest.values() if not facts_following(data, fact, FactKind.CLEANED_UP))
-    bans = (ban for fact in uncleared for ban in facts_following(data, fact, FactKind.BANNED))
-    ended = (ban for ban in bans if ban.end and ban.end.latest_us)
-    expired = [ban for ban in ended if not _may_have_gone_with_resource(data, ban)]
-    for facts in group_similar(expired, by_end=True):
-        if command := clearing_command(data, facts[0]):
-            yield _clearing_link(command, fact_with_id(data, str(facts[0].follows)))
-        elif not _ended_with_clean_up(data, facts[0]) and (link := end_link(LinkRole.RESPONSE, facts)):
-            yield link
+    for bans in group_similar(_expired_bans(data, incident), by_end=True):
+        command = clearing_command(data, bans[0])
+        if command:
+            yield _clearing_link(command, fact_with_id(data, str(bans[0].follows)))
+        elif not _ended_with_clean_up(data, bans[0]):
+            link = end_link(LinkRole.RESPONSE, bans)
+            if link:
+                yield link
+
+
+def _expired_bans(data: ClusterData, incident: Incident) -> Iterator[Fact]:
+    restarted = {fact.node for fact in of_kind(incident.facts, FactKind.ABSENT, FactKind.FENCED)}
+    last_failures = {(fact.resource, fact.node): fact for fact in of_kind(incident.troubles, FactKind.FAILED)}
+    for failure in last_failures.values():
+        if failure.node in restarted or facts_following(data, failure, FactKind.CLEANED_UP):
+            continue
+        for ban in facts_following(data, failure, FactKind.BANNED):
+            has_ended = ban.end and ban.end.latest_us
+            if has_ended and not _may_have_gone_with_resource(data, ban):
+                yield ban
 
 
 def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:
@@ -239,7 +299,8 @@ def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:
     name = str(ban.resource)
     if history_of(data).disabled_or_removed(name) != "removed":
         return False
-    return all(order_of(run) < ban.span[1] for run in facts_of_resource(data, name, FactKind.RAN)[-1:])
+    runs = facts_of_resource(data, name, FactKind.RAN)
+    return not runs or order_of(runs[-1]) < ban.span[1]
 
 
 def _ended_with_clean_up(data: ClusterData, ban: Fact) -> bool:

@@ -1,6 +1,7 @@
 """The links for what went wrong: the fault, and the later troubles as obstacles or aftermath."""
 
 from collections.abc import Collection, Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
@@ -32,7 +33,7 @@ from ha_report.incidents.account.model import (
     recurrence_link,
 )
 from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.model import Incident, ServiceOutage, of_kind
 from ha_report.results.finding import Finding, Topic
 from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
@@ -43,11 +44,9 @@ _IMPLIED_ABSENCES = (Onset.FENCED, Onset.UNKNOWN, Onset.LEFT)
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
     """Yield the fault, then the other troubles.  Repeats share a link, and a cause is attached only to its first."""
-    explanatory, fault, onset = (
-        explanatory_findings(findings),
-        fault_finding(data, incident, findings),
-        onset_of(incident),
-    )
+    explanatory = explanatory_findings(findings)
+    fault = fault_finding(data, incident, findings)
+    onset = onset_of(incident)
     owners = _findings_by_trouble(incident, explanatory)
 
     def repeat_key(fact: Fact) -> tuple[object, ...]:
@@ -79,14 +78,14 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 
 def _explains_onset(finding: Finding, onset: Sequence[Fact]) -> bool:
-    """Say whether a finding is a second opinion on the first trouble, whose link has a cause already."""
+    """Say whether a finding is another explanation of the first trouble, whose link already has a cause."""
     return bool(onset) and onset[0].id in finding.claim.facts and can_explain(finding, onset[0])
 
 
 def double_run_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
     """Yield the times at which resources ran on two nodes as a result of the fault."""
     runs = filter(_is_past_double_run, incident.troubles[1:])
-    repeats = grouped(runs, lambda fact: (fact.resource, fact.node, fact.others))
+    repeats = grouped(runs, attrgetter("resource", "node", "others"))
     for facts in _with_similar_joined(list(repeats.values())):
         is_repeated = len(facts) > 1 and facts[0].resource == facts[1].resource
         describe = describe_recurrence if is_repeated else describe_start
@@ -102,24 +101,25 @@ def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dic
     troubles = {fact.id: fact for fact in incident.troubles}
     if len(troubles) == 1:
         return {}  # it is the fault
-    return {
-        fact_id: finding
-        for finding in reversed(findings)
-        for fact_id in finding.claim.facts
-        if fact_id in troubles and can_explain(finding, troubles[fact_id])
-    }
+    owners = {}
+    for finding in findings:
+        for fact_id in finding.claim.facts:
+            is_unexplained_trouble = fact_id in troubles and fact_id not in owners
+            if is_unexplained_trouble and can_explain(finding, troubles[fact_id]):
+                owners[fact_id] = finding
+    return owners
 
 
 def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]:
     """Yield the troubles after the onset, without the absences that a fencing implies."""
-    fenced = {fact.node for fact in incident.troubles if fact.kind in (FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
+    fenced = {fact.node for fact in of_kind(incident.troubles, FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
     first = set(ids_of(*onset))
     failed_stops_us: dict[str | None, int] = {}
     for fact in incident.troubles:
         if fact.operation is Operation.STOP:
             failed_stops_us[fact.node] = order_of(fact)
-        stops_us = (failed_stops_us.get(node, 0) for node in silent_nodes(fact) if node in fenced)
-        is_reset = any(order_of(fact) - stop_us <= SETTLED for stop_us in stops_us)
+        fenced_nodes = fenced.intersection(silent_nodes(fact))
+        is_reset = any(order_of(fact) - failed_stops_us.get(node, 0) <= SETTLED for node in fenced_nodes)
         # A node that is fenced after a failed stop falls silent or leaves, and a later status lists it as offline.
         is_implied = is_reset or _is_implied_absence(fact, fenced)
         has_other_link = fact.id in first or _has_link_as_consequence(fact)
@@ -138,16 +138,17 @@ def _has_link_as_consequence(trouble: Fact) -> bool:
 
 
 def _without_lesser_signs(troubles: Sequence[Fact]) -> Sequence[Fact]:
-    """Leave out the broken links that a split in the same moment stands for."""
-    splits = [fact for fact in troubles if fact.kind is FactKind.SPLIT]
+    """Leave out the broken links that a simultaneous split already implies."""
+    splits = of_kind(troubles, FactKind.SPLIT)
     if not splits:
         return troubles
     index = TimeIndex(splits, lambda split: (order_of(split) - CLOCK_SKEW, order_of(split) + CLOCK_SKEW))
-    return [
-        fact
-        for fact in troubles
-        if not (fact.kind is FactKind.LINK_DOWN and index.overlapping(order_of(fact), order_of(fact)))
-    ]
+    kept = []
+    for fact in troubles:
+        is_implied = fact.kind is FactKind.LINK_DOWN and index.overlapping(order_of(fact), order_of(fact))
+        if not is_implied:
+            kept.append(fact)
+    return kept
 
 
 def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fact]]) -> list[AccountLink]:
@@ -159,45 +160,71 @@ def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fa
 
 def links_for_failures(data: ClusterData, failures: Sequence[Fact]) -> list[AccountLink]:
     """Return links for failures of any incidents.  Repeats share one, and so do those of several resources at once."""
-    repeats = grouped(failures, lambda fact: (fact.resource, fact.node, fact.initial_specifics))
+    repeats = grouped(failures, attrgetter("resource", "node", "initial_specifics"))
     return [_trouble_link(data, LinkRole.FAULT, facts) for facts in _with_similar_joined(list(repeats.values()))]
 
 
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
     """Join the single troubles that hit several resources or nodes at once."""
-    similar = group_similar(group[0] for group in groups if len(group) == 1)
-    return sorted([*similar, *(group for group in groups if len(group) > 1)], key=lambda group: order_of(group[0]))
+    singles = []
+    repeated = []
+    for group in groups:
+        if len(group) == 1:
+            singles.append(group[0])
+        else:
+            repeated.append(group)
+    return sorted([*group_similar(singles), *repeated], key=lambda group: order_of(group[0]))
 
 
 def _fault_link(
     data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact], finding: Finding | None
 ) -> AccountLink:
-    """Return the link for the first trouble, a like one if the finding is about that, and the gravest other sign of it."""
-    results = [fact for fact in onset if fact.kind in FENCING_RESULTS]
-    first, *signs = group_similar(results if results and not _is_request_of_client(onset[0]) else onset)
+    """Return the link for the first trouble.
+
+    It also mentions the gravest other sign of the same fault, and a similar trouble if the finding is about that one.
+    """
+    results = of_kind(onset, *FENCING_RESULTS)
+    shows_results = results and not _is_request_of_client(onset[0])
+    first, *signs = group_similar(results if shows_results else onset)
     if first[0].onset is Onset.ABRUPT:  # they went down together, even if only some have come back
         first = [fact for fact in onset if fact.onset is Onset.ABRUPT]
     link = _trouble_link(data, LinkRole.FAULT, [first[0], *repeats] if repeats else first)
-    graver = [
-        facts
-        for facts in signs
-        if facts[0].kind not in (FactKind.LINK_DOWN, first[0].kind) and facts[0].onset not in _IMPLIED_ABSENCES
-    ]
     text = link.statement.text
     if len(first) == 1 and not repeats:
         text = with_fatal_signal(data, text, first[0])
     if first[0].kind is FactKind.PING_LOST and not repeats:
-        nodes = sorted({str(fact.node) for fact in onset if fact.kind is FactKind.PING_LOST})
+        nodes = sorted({str(fact.node) for fact in of_kind(onset, FactKind.PING_LOST)})
         if len(nodes) > 1:
             text = Phrase("{nodes} lost their connection to the ping target", nodes=listed(nodes))
-    titled = finding.claim.facts[:1] if finding and first[0].kind in (FactKind.FAILED, FactKind.DAEMON_DIED) else ()
-    alike = [facts for facts in signs if facts[0].kind is first[0].kind and facts[0].id in titled]
-    if graver and first[0].kind is FactKind.LINK_DOWN:  # the loss of contact says as much
-        text, graver = describe_start(graver[-1], None).text, []
-    for facts in alike + graver[-1:]:
+    mentioned = _signs_named_by(finding, first[0], signs)
+    gravest = _gravest_sign(first[0], signs)
+    if gravest and first[0].kind is FactKind.LINK_DOWN:  # the loss of contact implies the broken link
+        text = describe_start(gravest, None).text
+    elif gravest:
+        mentioned.append(gravest)
+    for facts in mentioned:
         text = Phrase.joined([Phrase("{sentence}.", sentence=text), describe_start(facts, time_formatter(data)).text])
     statement = link.statement._replace(text=text, facts=ids_of(*first, *onset, *repeats))
-    return link._replace(statement=statement, row_text=link.row_text if text is link.statement.text else None)
+    row_text = link.row_text if text is link.statement.text else None
+    return link._replace(statement=statement, row_text=row_text)
+
+
+def _signs_named_by(finding: Finding | None, first: Fact, signs: Sequence[list[Fact]]) -> list[list[Fact]]:
+    """Return the further failure, or death of a daemon, that the finding's title is about."""
+    if finding is None or first.kind not in (FactKind.FAILED, FactKind.DAEMON_DIED):
+        return []
+    titled = finding.claim.facts[:1]
+    alike = [facts for facts in signs if facts[0].kind is first.kind]
+    return [facts for facts in alike if facts[0].id in titled]
+
+
+def _gravest_sign(first: Fact, signs: Sequence[list[Fact]]) -> list[Fact] | None:
+    """Return the last group of signs that adds something to the first trouble."""
+    for facts in reversed(signs):
+        sign = facts[0]
+        if sign.kind not in (FactKind.LINK_DOWN, first.kind) and sign.onset not in _IMPLIED_ABSENCES:
+            return facts
+    return None
 
 
 def _is_request_of_client(fact: Fact) -> bool:
@@ -207,8 +234,11 @@ def _is_request_of_client(fact: Fact) -> bool:
 
 def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
     """Add to a failed health check since when the resource is known to have been down, if that was much earlier."""
-    check, outage = incident.troubles[0], incident.outages[0].facts[0] if incident.outages else None
-    if outage is None or outage.kind is not FactKind.DOWN:
+    if not incident.outages:
+        return link
+    check = incident.troubles[0]
+    outage = incident.outages[0].facts[0]
+    if outage.kind is not FactKind.DOWN:
         return link
     was_found_by_monitor = outage.follows == check.id and check.operation is Operation.MONITOR
     if not was_found_by_monitor:
@@ -244,12 +274,12 @@ def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
     holds = claim.over_us is None and (incident.lasts or bool(claim.outages))
     is_obstacle = bool(claim.outages) or claim.topic in (Topic.HELD_BACK, Topic.FENCING)
     time = Bounds()
-    time_us = microseconds(finding.time) if finding.time and not holds else None
-    if time_us is not None and time_us >= incident.span[0]:
-        time = at(time_us)
+    if finding.time and not holds:
+        time_us = microseconds(finding.time)
+        if time_us >= incident.span[0]:
+            time = at(time_us)
     sources = tuple(Source(line.file, line.line) for line in finding.evidence[:1])
-    statement = Statement(
-        Phrase.joined([finding.title]), (*claim.facts, *claim.stated) or ids_of(*incident.facts[:1]), sources
-    )
+    fact_ids = (*claim.facts, *claim.stated) or ids_of(*incident.facts[:1])
+    statement = Statement(Phrase.joined([finding.title]), fact_ids, sources)
     role = LinkRole.OBSTACLE if is_obstacle else LinkRole.AFTERMATH
     return AccountLink(role, time, statement, node=finding.node, holds=holds)

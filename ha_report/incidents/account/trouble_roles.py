@@ -14,31 +14,29 @@ from ha_report.incidents.account.fault import is_spontaneous
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.client_services import service_of
-from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.model import Incident, ServiceOutage, facts_of_outages, last_end_us, of_kind
 from ha_report.incidents.trouble_pieces import onset_us
 
 
 class TroubleRoles:
-    """The roles of the troubles of one incident, which may have thousands of them and of outages."""
+    """Gives each trouble of one incident its role.  It uses indexes, as there may be thousands of troubles and outages."""
 
     def __init__(self, data: ClusterData, incident: Incident) -> None:
         self._data = data
         self._devices = fence_devices(data)
         self._troubles = TimeIndex(incident.troubles, lambda fact: (order_of(fact), order_of(fact)))
-        down = (fact for outage in incident.outages for fact in outage.facts if fact.kind is not FactKind.UNSEEN)
+        down = [fact for fact in facts_of_outages(incident.outages) if fact.kind is not FactKind.UNSEEN]
         self._down = TimeIndex(down, lambda fact: (order_of(fact), fact.span[1]))
-        by_end = sorted(incident.outages, key=_end_us)
-        self._last_outages: dict[str | None, ServiceOutage] = {
-            key: outage
-            for outage in by_end
-            for key in (outage.service, None)  # None: of any service
-        }
+        self._last_outages: dict[str | None, ServiceOutage] = {}  # by service; under None, the last of all
+        for outage in sorted(incident.outages, key=last_end_us):
+            self._last_outages[outage.service] = outage
+            self._last_outages[None] = outage
         self._first_failures = {fact.resource: fact for fact in reversed(incident.troubles)}
-        results = (fact.span[1] for fact in incident.troubles if fact.kind in FENCING_RESULTS)
-        self._fencing_settled_us = max(results, default=None)
+        results = of_kind(incident.troubles, *FENCING_RESULTS)
+        self._fencing_settled_us = max((fact.span[1] for fact in results), default=None)
 
     def of(self, trouble: Fact) -> LinkRole:
-        """A trouble held the recovery up if a service was waiting for what failed.  A new one is a further fault."""
+        """Return a trouble's role: an obstacle if a service was waiting for what failed, a fault if it is new."""
         if trouble.kind is FactKind.FENCING_FAILED:
             return LinkRole.OBSTACLE
         if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE) or self._is_of_idle_device(trouble):
@@ -54,7 +52,7 @@ class TroubleRoles:
             return LinkRole.FAULT
         service = service_of(self._data, trouble.resource) if trouble.resource else None
         outage = self._last_outages.get(service.name if service else None)
-        if outage and order_of(trouble) <= _end_us(outage):
+        if outage and order_of(trouble) <= last_end_us(outage):
             return LinkRole.AFTERMATH if _is_of_spare_copy(self._data, trouble, outage) else LinkRole.OBSTACLE
         if service and _was_awaited(self._data, trouble):
             return LinkRole.OBSTACLE
@@ -71,9 +69,12 @@ class TroubleRoles:
 
     def _awaited_fencing(self, trouble: Fact) -> bool:
         """Say whether a trouble's node had been cut off and was about to be fenced, so that nothing waited for it."""
-        absences = facts_during(self._data, (order_of(trouble), order_of(trouble)), FactKind.ABSENT)
-        cut_off = (fact for fact in absences if fact.node == trouble.node and fact.onset is Onset.CUT_OFF)
-        return any(facts_following(self._data, fact, FactKind.FENCED) for fact in cut_off)
+        time_us = order_of(trouble)
+        for absence in facts_during(self._data, (time_us, time_us), FactKind.ABSENT):
+            was_cut_off = absence.node == trouble.node and absence.onset is Onset.CUT_OFF
+            if was_cut_off and facts_following(self._data, absence, FactKind.FENCED):
+                return True
+        return False
 
     def _is_of_idle_device(self, trouble: Fact) -> bool:
         """Say whether a fence device failed when no fencing was waiting for it any more."""
@@ -106,12 +107,13 @@ def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
     if was_fencing_off(data, trouble.time_us):
         return False
     resource = resource_at(data, trouble.resource, trouble.time_us)
-    stops = [operation for operation in resource.operations if operation.name == "stop"] if resource else []
-    return all(stop.on_fail in (None, "fence") for stop in stops)
-
-
-def _end_us(outage: ServiceOutage) -> int:
-    return max(fact.span[1] for fact in outage.facts)
+    if resource is None:
+        return True
+    for operation in resource.operations:
+        is_fenced = operation.on_fail in (None, "fence")
+        if operation.name == "stop" and not is_fenced:
+            return False
+    return True
 
 
 def _was_awaited(data: ClusterData, failure: Fact) -> bool:
@@ -124,7 +126,13 @@ def _was_awaited(data: ClusterData, failure: Fact) -> bool:
 
 
 def _is_of_spare_copy(data: ClusterData, trouble: Fact, outage: ServiceOutage) -> bool:
-    """Say whether a copy failed to start while that on another node was being promoted."""
-    lost = (fact for fact in outage.facts if fact.kind is FactKind.NOT_PROMOTED and fact.resource == trouble.resource)
-    promotions = filter(None, (run_after(data, fact) for fact in lost))
-    return trouble.operation is Operation.START and any(promotion.node != trouble.node for promotion in promotions)
+    """Say whether an instance failed to start while the one on another node was being promoted."""
+    if trouble.operation is not Operation.START:
+        return False
+    for unpromoted in of_kind(outage.facts, FactKind.NOT_PROMOTED):
+        if unpromoted.resource != trouble.resource:
+            continue
+        promotion = run_after(data, unpromoted)
+        if promotion and promotion.node != trouble.node:
+            return True
+    return False

@@ -1,7 +1,6 @@
 """Decides which outages of resources interrupt their service, and from when."""
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of, multi_node_resources, parents_of, primitives_in, resource_of
@@ -23,7 +22,7 @@ from ha_report.placement.intended_stops import stopped_as_configured
 
 
 def counted_outages(data: ClusterData) -> Iterator[tuple[str, Fact]]:
-    """Yield the outages that interrupt a service, each after the name of that."""
+    """Yield each outage that interrupts a service, as the name of the service and the fact."""
     for fact in facts_of(data, *OUTAGES):
         service = service_of(data, str(fact.resource))
         if service is None or is_beside_service(data, service, fact):
@@ -42,25 +41,29 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
     is_orderly_stop = stop.kind is FactKind.DOWN and stop.follows is None
     if group is None or not is_orderly_stop:
         return False
-    holds = facts_during(data, (order_of(stop), order_of(stop)), FactKind.HELD)
-    disabled = {
-        hold.resource: hold for hold in holds if hold.hold_cause is HoldCause.DISABLED and hold.begin.earliest_us
-    }
-    earlier = takewhile(lambda name: name != stop.resource, primitives_in(data, group.id) if disabled else ())
+    disabled_until_us = {}
+    for hold in facts_during(data, (order_of(stop), order_of(stop)), FactKind.HELD):
+        if hold.hold_cause is HoldCause.DISABLED and hold.begin.earliest_us:
+            disabled_until_us[hold.resource] = hold.span[1]
+    if not disabled_until_us:
+        return False
     # If it stays down when that member is back, or fails to start, it has a trouble of its own.
-    came_back_with_it = any(
-        name in disabled and stop.span[1] <= disabled[name].span[1] + ONE_TRANSITION for name in earlier
-    )
-    return came_back_with_it and all(
-        fact.resource != stop.resource for fact in facts_during(data, stop.span, FactKind.FAILED)
-    )
+    for member in primitives_in(data, group.id):
+        if member == stop.resource:
+            break
+        if member in disabled_until_us and stop.span[1] <= disabled_until_us[member] + ONE_TRANSITION:
+            failures = facts_during(data, stop.span, FactKind.FAILED)
+            return not any(failure.resource == stop.resource for failure in failures)
+    return False
 
 
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outages that make up one interruption, each beginning when its resource stopped serving."""
     counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
-    if failure := _failure_without_outage(data, facts):
-        begin, first = within(last_healthy_us(data, failure), order_of(failure)), counted[0]
+    failure = _failure_without_outage(data, facts)
+    if failure:
+        begin = within(last_healthy_us(data, failure), order_of(failure))
+        first = counted[0]
         counted.insert(0, first._replace(resource=failure.resource, begin=begin, end=at(first.time_us)))
     return counted
 
@@ -69,9 +72,9 @@ def _since_creation(data: ClusterData, outage: Fact) -> Fact:
     """Limit the outage of a resource that was added, and failed its very first start."""
     # No run precedes it, but a failure belongs to it.
     has_never_run = outage.begin.earliest_us is None and outage.node is None and outage.follows
-    return (
-        outage._replace(begin=outage.begin._replace(earliest_us=_created_us(data, outage))) if has_never_run else outage
-    )
+    if not has_never_run:
+        return outage
+    return outage._replace(begin=outage.begin._replace(earliest_us=_created_us(data, outage)))
 
 
 def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
@@ -92,14 +95,16 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
 
 
 def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | None:
-    """Return the first failed start in a past outage that began before the logs.  It proves the wish to run."""
+    """Return the first failed start in a past outage that began before the logs.  It proves that it was meant to run."""
     has_known_origin = any((outage.begin.earliest_us, outage.node, outage.follows, outage.stop_cause))
     is_past_downtime = outage.kind is FactKind.DOWN and not outage.lasts
     if has_known_origin or not is_past_downtime:
         return None
-    failures = facts_of_resource(data, str(outage.resource), FactKind.FAILED)
-    starts = (fact for fact in failures if fact.operation is Operation.START)
-    return next((fact for fact in starts if order_of(outage) <= order_of(fact) < outage.span[1]), None)
+    for failure in facts_of_resource(data, str(outage.resource), FactKind.FAILED):
+        is_in_outage = order_of(outage) <= order_of(failure) < outage.span[1]
+        if failure.operation is Operation.START and is_in_outage:
+            return failure
+    return None
 
 
 def _since_failed_start(data: ClusterData, outage: Fact) -> Fact:
@@ -112,11 +117,13 @@ def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
     """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
     if outage.stop_cause is not StopCause.DISABLED or outage.lasts:
         return False
-    unpromoted = (
-        fact for fact in facts_during(data, outage.span, FactKind.NOT_PROMOTED) if fact.resource == outage.resource
-    )
-    around = (fact for fact in unpromoted if fact.span[0] <= outage.span[0] and outage.span[1] <= fact.span[1])
-    return any(_is_orderly_switch(data, fact) for fact in around)
+    for unpromoted in facts_during(data, outage.span, FactKind.NOT_PROMOTED):
+        if unpromoted.resource != outage.resource:
+            continue
+        contains_outage = unpromoted.span[0] <= outage.span[0] and outage.span[1] <= unpromoted.span[1]
+        if contains_outage and _is_orderly_switch(data, unpromoted):
+            return True
+    return False
 
 
 def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
@@ -160,7 +167,9 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
     needed = {name for name in others if _promotes_several(data, name)}
     if first.stop_cause is StopCause.DEPENDENCY:
         needed |= others - multi_node_resources(data)
-    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED) if needed else ():
+    if not needed:
+        return None
+    for failure in facts_during(data, (stop_us - SETTLED, stop_us), FactKind.FAILED):
         is_local = failure.resource in needed and failure.node == first.node
         is_recent_check = failure.operation is Operation.MONITOR and stop_us - SETTLED <= order_of(failure) <= stop_us
         if is_local and is_recent_check:
@@ -169,8 +178,11 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
 
 
 def _promotes_several(data: ClusterData, name: str) -> bool:
-    limits = (parent.meta.get("promoted-max", parent.meta.get("master-max")) for parent in parents_of(data, name))
-    return any(limit not in (None, "0", "1") for limit in limits)
+    for parent in parents_of(data, name):
+        limit = parent.meta.get("promoted-max", parent.meta.get("master-max"))
+        if limit not in (None, "0", "1"):
+            return True
+    return False
 
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:
@@ -197,6 +209,10 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
 def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | None:
     """Return the failed monitor that made the cluster try a stop."""
     since_us = outage.begin.earliest_us
-    failures = facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED) if since_us else []
-    wanted = failed_stop.resource, failed_stop.node, Operation.MONITOR
-    return next((fact for fact in failures if (fact.resource, fact.node, fact.operation) == wanted), None)
+    if not since_us:
+        return None
+    for failure in facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED):
+        is_same_instance = failure.resource == failed_stop.resource and failure.node == failed_stop.node
+        if is_same_instance and failure.operation is Operation.MONITOR:
+            return failure
+    return None

@@ -1,7 +1,6 @@
 """Finds the times next to an outage in which a part of its service may have been down, too."""
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
@@ -20,8 +19,8 @@ from ha_report.history.unlogged_operations import blind_spans, nodes_with_blind_
 from ha_report.incidents.client_services import service_of
 
 
-def unlogged_doubts(data: ClusterData, first: Fact, until_us: int) -> tuple[list[SpanUs], list[SpanUs]]:
-    """Return the gaps in which an outage may have begun, and those that meet it and follow a stop of any part.
+def unlogged_gaps(data: ClusterData, first: Fact, until_us: int) -> tuple[list[SpanUs], list[SpanUs]]:
+    """Return the gaps in which an outage may have begun, and the gaps that overlap it and follow a stop of any part.
 
     The logs show the outage from its `first` fact until `until_us`.
     """
@@ -31,7 +30,7 @@ def unlogged_doubts(data: ClusterData, first: Fact, until_us: int) -> tuple[list
     if service is None or not may_hide_more:
         return [], []
     beginnings = list(_unseen_beginnings(data, first, service.resources, until_us))
-    return beginnings, _doubts(data, service.resources).overlapping(order_of(first), until_us)
+    return beginnings, _unlogged_stops(data, service.resources).overlapping(order_of(first), until_us)
 
 
 def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], until_us: int) -> Iterator[SpanUs]:
@@ -48,15 +47,22 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
     if first.node and may_have_been_down:
         # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
-        yield from ((begin_us, stopped_us) for begin_us, end_us in gaps if end_us - begin_us > SETTLED)
+        for begin_us, end_us in gaps:
+            if end_us - begin_us > SETTLED:
+                yield begin_us, stopped_us
 
 
 def _follows_start_before_logs(data: ClusterData, stop: Fact) -> bool:
     """Say whether the logs begin between a failed start, which the scheduler repeats, and the stop that follows it."""
-    since_us, logged_us = order_of(stop) - SETTLED, coverage_of(data).begin_us
-    failures = facts_during(data, (since_us, logged_us - 1), FactKind.FAILED) if since_us < logged_us else []
-    wanted = stop.resource, stop.node, Operation.START
-    return any((fact.resource, fact.node, fact.operation) == wanted for fact in failures)
+    since_us = order_of(stop) - SETTLED
+    logged_us = coverage_of(data).begin_us
+    if since_us >= logged_us:
+        return False
+    for failure in facts_during(data, (since_us, logged_us - 1), FactKind.FAILED):
+        is_same_instance = failure.resource == stop.resource and failure.node == stop.node
+        if is_same_instance and failure.operation is Operation.START:
+            return True
+    return False
 
 
 @per_cluster
@@ -70,47 +76,56 @@ def _starts_without_stop(data: ClusterData, name: str) -> TimeIndex[SpanUs]:
         lacks_stop = run.was_started and run.begin not in explained
         if lacks_stop and run.time_us:
             ran_us = before.end.earliest_us if before and before.end else None
-            spans.append((last_of(configured_after_us(data, name), ran_us), run.time_us))
-    return TimeIndex((span for span in spans if unlogged_spans(data, *span)), lambda span: (span[1], span[1]))
+            begin_us = last_of(configured_after_us(data, name), ran_us)
+            if unlogged_spans(data, begin_us, run.time_us):
+                spans.append((begin_us, run.time_us))
+    return TimeIndex(spans, lambda span: (span[1], span[1]))
 
 
 @per_cluster
-def _doubts(data: ClusterData, parts: tuple[str, ...]) -> TimeIndex[SpanUs]:
+def _unlogged_stops(data: ClusterData, parts: tuple[str, ...]) -> TimeIndex[SpanUs]:
     """Return the times between a stop and a start of any part, where logs are missing."""
-    spans = (span for name in parts for span in _times_without_run(data, name))
-    return TimeIndex(merge_spans(span for span in spans if unlogged_spans(data, *span)), lambda span: span)
+    spans: list[SpanUs] = []
+    for name in parts:
+        spans += [span for span in _times_without_run(data, name) if unlogged_spans(data, *span)]
+    return TimeIndex(merge_spans(spans), lambda span: span)
 
 
 def _times_without_run(data: ClusterData, name: str) -> Iterator[SpanUs]:
     for fact in facts_of_resource(data, name, FactKind.UNSEEN, FactKind.DOWN):
         if fact.time_us is None or fact.is_intended:
             continue
-        # It was out of sight after a stop, and was then seen to be down for a while.
-        continues_doubt = fact.begin.earliest_us and fact.node is None and not fact.lasts
-        if fact.kind is FactKind.UNSEEN or continues_doubt:
+        # Its state was unknown after a stop, and it was then seen to be down for a while.
+        follows_unseen_time = fact.begin.earliest_us and fact.node is None and not fact.lasts
+        if fact.kind is FactKind.UNSEEN or follows_unseen_time:
             yield fact.begin.earliest_us or min(configured_after_us(data, name), fact.time_us), fact.span[1]
 
 
 @per_cluster
 def configured_after_us(data: ClusterData, name: str) -> int:
     """Return until when the files show that a resource did not exist yet; START_OF_TIME if they do not."""
-    cibs = (status for status in statuses(data) if status.is_cib and status.snapshot.revision)
-    without = takewhile(lambda status: name not in status.snapshot.agents, cibs)
+    times_us = []
+    for status in statuses(data):
+        if not (status.is_cib and status.snapshot.revision):
+            continue
+        if name in status.snapshot.agents:
+            break
+        times_us.append(status.time_us)
     # A resource that moves into a group is deleted, and then added.
-    edits = events_about(data, [name], "resource-added", "resource-deleted")[:1]
-    added = [event for event in edits if event.kind == "resource-added"]
-    times_us = [*(status.time_us for status in without), *(event.time_us for event in added)]
-    known_us = min(
-        (order_of(fact) for fact in facts_of_resource(data, name, FactKind.RAN, FactKind.FAILED)), default=END_OF_TIME
-    )
-    return max((time_us for time_us in times_us if time_us and time_us <= known_us), default=START_OF_TIME)
+    edits = events_about(data, [name], "resource-added", "resource-deleted")
+    if edits and edits[0].kind == "resource-added":
+        times_us.append(edits[0].time_us)
+    signs_of_life = facts_of_resource(data, name, FactKind.RAN, FactKind.FAILED)
+    known_us = min(map(order_of, signs_of_life), default=END_OF_TIME)
+    earlier_us = [time_us for time_us in times_us if time_us and time_us <= known_us]
+    return max(earlier_us, default=START_OF_TIME)
 
 
 def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: Sequence[Fact], begin: Bounds) -> int:
-    """Return for how long the restart that ends an outage proves nothing; 0 if it does.
+    """Return for how long after the restart that ends an outage the service may still have hung; 0 if it did not.
 
-    If a service hung again right after the restart `before`, it is known to work only once another monitor has had the
-    time to run out.
+    If a service hung again right after the restart that ended the outage `before`, it is known to work only once
+    another monitor has had the time to run into its timeout.
     """
     if not _hung_monitors(data):
         return 0
@@ -126,7 +141,7 @@ def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: 
 
 
 def _restarted_hang(data: ClusterData, outages: Sequence[Fact]) -> Fact | None:
-    """Return the monitor that timed out, if an outage came of one and ended with a restart in place."""
+    """Return the monitor that timed out, if it caused an outage that ended with a restart in place."""
     for fact in sorted(outages, key=order_of):
         cause = _hung_monitors(data).get(fact.follows)
         if cause and facts_following(data, fact, FactKind.RESTARTED):
@@ -136,5 +151,8 @@ def _restarted_hang(data: ClusterData, outages: Sequence[Fact]) -> Fact | None:
 
 @per_cluster
 def _hung_monitors(data: ClusterData) -> dict[str | None, Fact]:
-    timeouts = (fact for fact in facts_of(data, FactKind.FAILED) if fact.failure_mode is FailureMode.TIMED_OUT)
-    return {fact.id: fact for fact in timeouts if fact.operation is Operation.MONITOR}
+    monitors: dict[str | None, Fact] = {}
+    for failure in facts_of(data, FactKind.FAILED):
+        if failure.operation is Operation.MONITOR and failure.failure_mode is FailureMode.TIMED_OUT:
+            monitors[failure.id] = failure
+    return monitors

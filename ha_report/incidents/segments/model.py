@@ -25,7 +25,7 @@ class Served(Enum):
 
 
 class Wanted(Enum):
-    """Whether the configuration asked for that."""
+    """Whether the configuration asked for the resource to run."""
 
     YES = "yes"
     DISABLED = "disabled"
@@ -51,7 +51,7 @@ class Why(Enum):
 
 
 class Segment(NamedTuple):
-    """A time in which nothing changed.  As a *claim*, it is what one piece of evidence says, and may overlap others."""
+    """A time in which nothing changed.  A *candidate* segment is what one source of evidence says, and may overlap others."""
 
     begin_us: int
     end_us: int
@@ -93,18 +93,20 @@ def wanted_in(outage: Fact) -> Wanted:
 
 def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
     """Return the period in which something surely held; None if its bounds leave none."""
-    begin_us, end_us = evidence.begin.latest_us, evidence.end.earliest_us if evidence.end else END_OF_TIME
+    begin_us = evidence.begin.latest_us
+    end_us = evidence.end.earliest_us if evidence.end else END_OF_TIME
     if begin_us is None or end_us is None:
         return None
     return (begin_us, end_us) if begin_us < end_us else None
 
 
-def overlay(claims: Iterable[Segment]) -> list[Segment]:
-    """Return segments in order and without overlaps.  Of the claims on a time, the one that is given first holds."""
-    ranked = [claim for claim in claims if claim.begin_us < claim.end_us]
+def overlay(candidates: Iterable[Segment]) -> list[Segment]:
+    """Return segments in order and without overlaps.  Where candidates overlap, the one that is given first wins."""
+    ranked = [segment for segment in candidates if segment.begin_us < segment.end_us]
     if len(ranked) <= 1:
         return ranked
-    begins_us, ends_us = [claim.begin_us for claim in ranked], [claim.end_us for claim in ranked]
+    begins_us = [segment.begin_us for segment in ranked]
+    ends_us = [segment.end_us for segment in ranked]
     waiting = sorted(range(len(ranked)), key=begins_us.__getitem__, reverse=True)
     active: list[int] = []
     segments = []
@@ -123,7 +125,7 @@ def overlay(claims: Iterable[Segment]) -> list[Segment]:
 
 
 def clipped(segments: Sequence[Segment], period: SpanUs = (START_OF_TIME, END_OF_TIME)) -> list[Segment]:
-    """Return the parts that lie in a period, of segments that are in order and do not overlap."""
+    """Return the parts of `segments` that lie in a period.  The segments must be in order, and must not overlap."""
     if not segments or period[0] >= period[1]:
         return []
     if period[0] <= segments[0].begin_us < segments[-1].end_us <= period[1]:
@@ -137,7 +139,7 @@ def clipped(segments: Sequence[Segment], period: SpanUs = (START_OF_TIME, END_OF
 
 
 def downtime_of(segments: Sequence[Segment]) -> tuple[int, int]:
-    """Return the least and the most downtime: the sum of "no", and that with "unknown".  Both allow for clock steps."""
+    """Return the certain downtime, and the downtime including unknown time.  Both allow for steps of the clock."""
     down = [segment for segment in segments if segment.served is Served.NO]
     possibly_down = [segment for segment in segments if segment.served is not Served.YES]
     if any(segment.fact and segment.fact.stopwatch.steps for segment in possibly_down):

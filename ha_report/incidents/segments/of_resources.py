@@ -1,7 +1,11 @@
-"""Divides all time into the segments of a resource."""
+"""Divides all time into the segments of a resource.
+
+Each source of evidence gives candidate segments, which may overlap.  `overlay` keeps the first for each moment.
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_promotable
@@ -37,103 +41,131 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
 
     A clone serves while any instance runs, or is promoted if it has that role.
     """
-    lapses = [claim for lapse in _lapses(data).get(name, ()) for claim in _lapse_claims(data, lapse)]
-    return _segments(data, name, *_stop_claims(data, name, OUTAGES), lapses)
+    lapses: list[Segment] = []
+    for lapse in _lapses(data).get(name, ()):
+        lapses += _lapse_candidates(data, lapse)
+    outages, rests = _stop_candidates(data, name, OUTAGES)
+    return _segments(data, name, outages, rests, lapses)
 
 
 def run_segments(data: ClusterData, name: str) -> list[Segment]:
-    """Return the segments of a primitive without its lapses and its waits for a promotion: whether it ran at all.
+    """Return the segments that say whether a primitive ran at all, ignoring lapses and waits for a promotion.
 
-    Unknown time has the fact that says most about it, where `resource_segments` has the one by which it is booked.
+    An unknown segment carries the most informative fact here.  In `resource_segments`, it carries the fact under which
+    its downtime is counted.
     """
-    outages, rests = _stop_claims(data, name, STOPS)
-    has_only_stops = name not in _lapses(data) and (outages, rests) == _stop_claims(data, name, OUTAGES)
+    outages, rests = _stop_candidates(data, name, STOPS)
+    has_only_stops = name not in _lapses(data) and (outages, rests) == _stop_candidates(data, name, OUTAGES)
     segments = resource_segments(data, name) if has_only_stops else _segments(data, name, outages, rests, [])
-    unseen = (part for claim in outages for part in _dated_doubt(claim))
-    evidence = overlay([*(claim for claim in rests if claim.served is Served.NO), *unseen, *rests])
+    candidates = _having(rests, Served.NO)
+    for outage in outages:
+        candidates += _dated_part_of_unseen(outage)
+    evidence = overlay(candidates + rests)
     if not evidence:
         return segments
-    unknown = [segment for segment in segments if segment.served is Served.UNKNOWN]
-    explained = (part._replace(fact=claim.fact) for claim in evidence for part in clipped(unknown, claim.span))
-    return overlay([*explained, *segments])
+    unknown = _having(segments, Served.UNKNOWN)
+    explained: list[Segment] = []
+    for known in evidence:
+        explained += [part._replace(fact=known.fact) for part in clipped(unknown, known.span)]
+    return overlay(explained + segments)
 
 
-def _dated_doubt(claim: Segment) -> list[Segment]:
-    """Return the claim of an UNSEEN fact from its first known time on: before that, another fact may say more."""
-    if claim.fact is None or claim.fact.kind is not FactKind.UNSEEN:
+def _having(segments: list[Segment], served: Served) -> list[Segment]:
+    return [segment for segment in segments if segment.served is served]
+
+
+def _dated_part_of_unseen(candidate: Segment) -> list[Segment]:
+    """Return the segment of an UNSEEN fact from its first known time on.  Before that, another fact may say more."""
+    if candidate.fact is None or candidate.fact.kind is not FactKind.UNSEEN:
         return []
-    return clipped([claim], (first_of(*claim.fact.begin) or START_OF_TIME, END_OF_TIME))
+    return clipped([candidate], (first_of(*candidate.fact.begin) or START_OF_TIME, END_OF_TIME))
 
 
 @per_cluster
-def _stop_claims(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
-    """Return the claims of the facts of `kinds`: those that interrupt a service, and the others."""
-    outages = [claim for claim in _outage_claims(data).get(name, ()) if claim.fact and claim.fact.kind in kinds]
-    counted = {claim.fact.id for claim in outages if claim.fact}
-    stops = [fact for fact in facts_of_resource(data, name, *kinds) if fact.id not in counted]
-    return outages, [claim for fact in stops for claim in _rest_claims(data, fact)]
+def _stop_candidates(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
+    """Return the candidate segments for the facts of `kinds`: those that interrupt a service, and the others."""
+    outages = []
+    counted = set()
+    for candidate in _outage_candidates(data).get(name, ()):
+        if candidate.fact and candidate.fact.kind in kinds:
+            outages.append(candidate)
+            counted.add(candidate.fact.id)
+    rests: list[Segment] = []
+    for stop in facts_of_resource(data, name, *kinds):
+        if stop.id not in counted:
+            rests += _rest_candidates(data, stop)
+    return outages, rests
 
 
 def _segments(
     data: ClusterData, name: str, outages: list[Segment], rests: list[Segment], lapses: list[Segment]
 ) -> list[Segment]:
+    """Overlay the candidate segments, which are listed here from the strongest evidence to the weakest."""
     runs = _serving_runs(data, name)
-
-    def claim(span: SpanUs, served: Served, why: Why, fact: Fact | None = None) -> Segment:
-        return Segment(*span, served, why, name, fact=fact)
-
-    certain_runs = [(span, run) for run in runs if (span := certain_span(run))]
-    return overlay(
-        [
-            *(each for each in (*outages, *lapses) if each.served is Served.NO),
-            _before_creation(data, name),
-            *(each for each in (*outages, *lapses) if each.served is Served.UNKNOWN),
-            *(each for each in rests if each.served is Served.NO),
-            *(claim(stall.span, Served.UNKNOWN, Why.FROZEN, stall) for stall in _freezes(data, name)),
-            *(claim(span, Served.UNKNOWN, why) for span, why in _unmonitored_spans(data, name, runs)),
-            *(claim(span, Served.YES, Why.RUNNING, run) for span, run in certain_runs),
-            *(claim(span, Served.UNKNOWN, Why.UNLOGGED) for span in _unlogged_spans(data)),
-            *(each for each in rests if each.served is Served.UNKNOWN),
-            *_remaining_claims(data, name),
-        ]
-    )
+    interruptions = outages + lapses
+    candidates = _having(interruptions, Served.NO)
+    candidates.append(_before_creation(data, name))
+    candidates += _having(interruptions, Served.UNKNOWN)
+    candidates += _having(rests, Served.NO)
+    for stall in _freezes(data, name):
+        candidates.append(Segment(*stall.span, Served.UNKNOWN, Why.FROZEN, name, fact=stall))
+    for span, why in _unmonitored_spans(data, name, runs):
+        candidates.append(Segment(*span, Served.UNKNOWN, why, name))
+    for run in runs:
+        running = certain_span(run)
+        if running:
+            candidates.append(Segment(*running, Served.YES, Why.RUNNING, name, fact=run))
+    candidates += [Segment(*gap, Served.UNKNOWN, Why.UNLOGGED, name) for gap in _unlogged_spans(data)]
+    candidates += _having(rests, Served.UNKNOWN)
+    candidates += _fallback_candidates(data, name)
+    return overlay(candidates)
 
 
 @per_cluster
 def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
-    """Return when a resource had the role in which it serves, with a run of which the logs show only the end."""
+    """Return the runs in the role in which a resource serves, including one of which the logs show only the end."""
     kind = FactKind.PROMOTED if _has_promoted_role(data, name) else FactKind.RAN
-    earlier = [run.fact for run in with_run_before_logs(data, kind, name)[:1] if run.first.begin_us is None]
-    return [*earlier, *facts_of_resource(data, name, kind)]
+    runs = list(facts_of_resource(data, name, kind))
+    all_runs = with_run_before_logs(data, kind, name)
+    if all_runs and all_runs[0].first.begin_us is None:
+        runs.insert(0, all_runs[0].fact)
+    return runs
 
 
 def _has_promoted_role(data: ClusterData, name: str) -> bool:
     """Say whether a resource serves only while promoted.  Without a configuration, its operations and roles show that."""
     if is_promotable(data, name) or facts_of_resource(data, name, FactKind.NOT_PROMOTED):
         return True
-    periods = (period for own in history_of(data).periods.get(name, {}).values() for period in own)
-    return any(period.role in ("Promoted", "Unpromoted") or period.operation == "demote" for period in periods)
+    for periods in history_of(data).periods.get(name, {}).values():
+        for period in periods:
+            if period.role in ("Promoted", "Unpromoted") or period.operation == "demote":
+                return True
+    return False
 
 
 def _before_creation(data: ClusterData, name: str) -> Segment:
-    """Return the claim on the time before a resource existed.  A node that joins logs all it had missed as added."""
+    """Return the segment before a resource existed.  A node that joins logs every resource that it missed as added."""
     created_us = configured_after_us(data, name)
     served = Served.UNKNOWN if unlogged_spans(data, created_us - SETTLED, created_us) else Served.NO
     return Segment(START_OF_TIME, created_us, served, Why.MISSING, name, Wanted.NOT_CONFIGURED)
 
 
-def _remaining_claims(data: ClusterData, name: str) -> Iterator[Segment]:
-    """Yield the claims on the time that no fact is certain about."""
+def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
+    """Yield the candidate segments for the time that no fact is certain about."""
     runs = _serving_runs(data, name)
-    gap_ends_us = [START_OF_TIME, *(end_us for _, end_us in _unlogged_spans(data))]
-    for run in (run for run in runs if run.begin.earliest_us is None):
+    gap_ends_us = [START_OF_TIME] + [end_us for _, end_us in _unlogged_spans(data)]
+    for run in runs:
+        if run.begin.earliest_us is not None:
+            continue
         seen_us = run.begin.latest_us or (run.end or Bounds()).earliest_us
         since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
         # Since the last gap, a log would have shown its start, unless that of an earlier run is known.
         was_running = seen_us and (run is runs[0] or since_us > runs[0].span[0])
         if seen_us and was_running:
             yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
-    for first in (facts_of_resource(data, name, FactKind.RAN) or runs)[:1]:
+    all_runs = facts_of_resource(data, name, FactKind.RAN) or runs
+    if all_runs:
+        first = all_runs[0]
         serves_us = order_of(runs[0] if runs else first)
         if first.was_started:  # the members of a group start one after the other
             yield Segment(first.span[0] - SERVICE_STARTUP, serves_us, Served.UNKNOWN, Why.NOT_STARTED, name, fact=first)
@@ -142,35 +174,38 @@ def _remaining_claims(data: ClusterData, name: str) -> Iterator[Segment]:
 
 
 @per_cluster
-def _outage_claims(data: ClusterData) -> dict[str | None, list[Segment]]:
-    """Return by resource what the outages of services claim, those that somebody intended last."""
-    outages = sorted(service_outages(data), key=lambda outage: outage.is_intended)
-    claims = (
-        claim._replace(why=Why.MISSING) if is_deletion(outage.facts[0]) else claim
-        for outage in outages
-        for claim in outage.claims
-    )
-    return grouped(sorted(claims, key=lambda claim: claim.why is Why.OUT_OF_SIGHT), lambda claim: claim.resource)
+def _outage_candidates(data: ClusterData) -> dict[str | None, list[Segment]]:
+    """Return by resource the candidate segments of the services' outages, with the intended outages last."""
+    candidates: list[Segment] = []
+    for outage in sorted(service_outages(data), key=attrgetter("is_intended")):
+        if is_deletion(outage.facts[0]):
+            candidates += [candidate._replace(why=Why.MISSING) for candidate in outage.candidate_segments]
+        else:
+            candidates += outage.candidate_segments
+    candidates.sort(key=lambda candidate: candidate.why is Why.OUT_OF_SIGHT)
+    return grouped(candidates, attrgetter("resource"))
 
 
 @per_cluster
 def _lapses(data: ClusterData) -> dict[str, list[Lapse]]:
-    return grouped(lapses_of(data), lambda lapse: lapse.resource)
+    return grouped(lapses_of(data), attrgetter("resource"))
 
 
-def _lapse_claims(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
-    """Yield the claims of a lapse.  Without an earliest time, it may have begun with the run in which it was found."""
-    if lapse.is_certain and (span := certain_span(lapse)):
+def _lapse_candidates(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
+    """Yield the segments of a lapse.  Without an earliest time, it may have begun with the run in which it was found."""
+    span = certain_span(lapse)
+    if lapse.is_certain and span:
         yield Segment(*span, Served.NO, Why.LAPSE, lapse.resource, lapse=lapse)
-    if found_us := lapse.begin.time_us:
+    found_us = lapse.begin.time_us
+    if found_us:
         runs = _run_index(data, lapse.resource).overlapping(found_us, found_us)
         begin_us = lapse.begin.earliest_us or max((run.span[0] for run in runs), default=found_us)
         end_us = (lapse.end or Bounds()).latest_us or END_OF_TIME
         yield Segment(begin_us, end_us, Served.UNKNOWN, Why.LAPSE, lapse.resource, lapse=lapse)
 
 
-def _rest_claims(data: ClusterData, stop: Fact) -> Iterator[Segment]:
-    """Yield the claims of a time without a run that is no outage of a service."""
+def _rest_candidates(data: ClusterData, stop: Fact) -> Iterator[Segment]:
+    """Yield the candidate segments for a time in which a resource was stopped without interrupting a service."""
     name, span = str(stop.resource), certain_span(stop)
     if stop.kind is FactKind.UNSEEN:
         yield Segment(*stop.span, Served.UNKNOWN, Why.UNLOGGED, name, fact=stop)
@@ -178,7 +213,12 @@ def _rest_claims(data: ClusterData, stop: Fact) -> Iterator[Segment]:
     service = service_of(data, name)
     # Its service does not wait for it.
     is_unused = stop.lasts or stop.is_intended or service is None or is_beside_service(data, service, stop)
-    why = Why.MISSING if is_deletion(stop) else Why.RESTING if is_unused else Why.NOT_STARTED
+    if is_deletion(stop):
+        why = Why.MISSING
+    elif is_unused:
+        why = Why.RESTING
+    else:
+        why = Why.NOT_STARTED
     if span:
         yield Segment(*span, Served.NO, why, name, wanted_in(stop), stop)
     yield Segment(
@@ -194,7 +234,7 @@ def _rest_claims(data: ClusterData, stop: Fact) -> Iterator[Segment]:
 
 @per_cluster
 def _run_index(data: ClusterData, name: str) -> TimeIndex[Fact]:
-    return TimeIndex(_serving_runs(data, name), lambda run: run.span)
+    return TimeIndex(_serving_runs(data, name), attrgetter("span"))
 
 
 def _freezes(data: ClusterData, name: str) -> Iterator[Fact]:
@@ -213,16 +253,20 @@ def _unmonitored_spans(data: ClusterData, name: str, runs: list[Fact]) -> Iterat
         return
     unwatched: list[SpanUs] = []
     monitored: list[SpanUs] = []
-    for node, own in grouped(runs, lambda run: run.node).items():
+    for node, own in grouped(runs, attrgetter("node")).items():
         periods = unwatched_periods(data, name, str(node))
         spans = [(begin_us or START_OF_TIME, end_us or END_OF_TIME) for begin_us, end_us in periods]
         unwatched += spans
         monitored += subtract_spans((run.span for run in own), spans)
     for span in subtract_spans(unwatched, monitored):
-        met = _run_index(data, name).overlapping(*span)
-        has_survived = any(end_us > span[1] for _, end_us in filter(None, map(certain_span, met)))
-        has_logged_stop = any(not unwatched_lines(data).isdisjoint(run.sources[1:]) for run in met)
-        yield span, Why.MAINTENANCE if has_survived or has_logged_stop else Why.UNMONITORED
+        why = Why.UNMONITORED
+        for run in _run_index(data, name).overlapping(*span):
+            running = certain_span(run)
+            has_survived = running is not None and running[1] > span[1]
+            if has_survived or not unwatched_lines(data).isdisjoint(run.sources[1:]):  # or its stop was logged
+                why = Why.MAINTENANCE
+                break
+        yield span, why
 
 
 @per_cluster

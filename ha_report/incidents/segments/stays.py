@@ -1,11 +1,10 @@
-"""Where resources were, node by node.  Whether they served there is for the segments to say."""
+"""The times that resources spent on each node.  Whether they served clients there is recorded in the segments."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
 
@@ -24,11 +23,11 @@ class Stay(NamedTuple):
 @per_cluster
 def stays_of(data: ClusterData) -> dict[str, list[Stay]]:
     """Return by resource when it was active on each node, from its start to its stop, in order of time."""
-    stays = (
-        Stay(run.resource, run.node, run.role, run.begin_us, run.end_us or END_OF_TIME, run.source)
-        for run in all_run_intervals(data)
-    )
-    return grouped(stays, lambda stay: stay.resource)
+    by_resource: dict[str, list[Stay]] = {}
+    for run in all_run_intervals(data):
+        stay = Stay(run.resource, run.node, run.role, run.begin_us, run.end_us or END_OF_TIME, run.source)
+        by_resource.setdefault(run.resource, []).append(stay)
+    return by_resource
 
 
 def second_stays(data: ClusterData) -> Iterator[Stay]:

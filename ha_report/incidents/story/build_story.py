@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.facts.model import Fact, FactKind
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
 from ha_report.incidents.story.selection import FactBoundary
@@ -28,7 +30,7 @@ _MAX_RESTARTS = 3  # more in a row are summarised in one step
 def fact_steps(data: ClusterData, accounts: Iterable[Sequence[AccountLink]] = ()) -> list[FactStep]:
     """Return the steps of the story in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
-    for (kind, is_end), run in groupby(ordered_boundaries(data, accounts), lambda item: (item.fact.kind, item.is_end)):
+    for (kind, is_end), run in groupby(ordered_boundaries(data, accounts), attrgetter("fact.kind", "is_end")):
         facts = [boundary.fact for boundary in run]
         if kind is FactKind.RESTARTED:
             new_steps = _restart_steps(data, facts)
@@ -40,7 +42,7 @@ def fact_steps(data: ClusterData, accounts: Iterable[Sequence[AccountLink]] = ()
 
 def _restart_steps(data: ClusterData, facts: Sequence[Fact]) -> Iterator[FactStep]:
     """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
-    by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
+    by_resource_and_node = grouped(facts, attrgetter("resource", "node"))
     for similar in by_resource_and_node.values():
         if len(similar) > _MAX_RESTARTS:
             yield FactStep(
@@ -58,17 +60,21 @@ def _boundary_steps(data: ClusterData, facts: Sequence[Fact], *, is_end: bool) -
     for similar in group_similar(facts, by_end=is_end):
         times = [FactBoundary(fact, is_end).time for fact in similar]
         first, time = similar[0], times[0]
-        is_exact = all(
-            bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
-        ) and not are_apart(times)
+        is_exact = all(map(_is_narrow, times)) and not are_apart(times)
         formatter = None if is_exact and first.occurrences == 1 else time_formatter(data)
         if not is_end:
             statement = describe_start([_without_end(fact) for fact in similar], formatter)
             yield FactStep(
                 time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(data, similar)
             )
-        elif end := describe_end(similar, formatter):
+            continue
+        end = describe_end(similar, formatter)
+        if end:
             yield FactStep(time.time_us, END_STEP_KINDS[first.kind], tuple(similar), end)
+
+
+def _is_narrow(bounds: Bounds) -> bool:
+    return bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME
 
 
 def _without_end(fact: Fact) -> Fact:

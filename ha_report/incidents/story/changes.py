@@ -19,7 +19,8 @@ from ha_report.history.changes.all_changes import changes_of
 from ha_report.incidents.story.model import FactStep
 from ha_report.wording.statements import statement_of
 
-_MAX_SEPARATE_STEPS, _MAX_NAMED = 3, 5
+_MAX_SEPARATE_STEPS = 3
+_MAX_NAMED = 5
 
 
 class _Batch(NamedTuple):
@@ -46,39 +47,48 @@ def with_change_steps(data: ClusterData, story: Sequence[FactStep]) -> list[Fact
 @per_cluster
 def change_steps(data: ClusterData) -> list[FactStep]:
     """Return the steps of the changes in order of time."""
-    batches = _batches(changes_of(data))
-    single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
-    summarised = (
-        (batch.changes, _summary_sentence(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS
-    )
-    steps = [
-        FactStep(changes[0].time_us, "changed", facts, statement_of(_with_earliest_time(changes[0], sentence), facts))
-        for changes, sentence in (*_merge_across_nodes(single), *summarised)
-        if (facts := tuple(fact for change in changes for fact in _facts_of_change(data, change)))
-    ]
+    single: list[Change] = []
+    summarised = []
+    for batch in _batches(changes_of(data)):
+        if len(batch.changes) <= _MAX_SEPARATE_STEPS:
+            single += batch.changes
+        else:
+            summarised.append((batch.changes, _summary_sentence(batch)))
+    steps = []
+    for changes, sentence in (*_merge_across_nodes(single), *summarised):
+        facts: list[Fact] = []
+        for change in changes:
+            facts += _facts_of_change(data, change)
+        if facts:
+            statement = statement_of(_with_earliest_time(changes[0], sentence), facts)
+            steps.append(FactStep(changes[0].time_us, "changed", tuple(facts), statement))
     return sorted(steps, key=time_or_end)
 
 
 def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
     """Yield each change with its sentence; the same change on several nodes at once shares one sentence."""
-    for equal_changes in grouped(
-        changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
-    ).values():
-        for run in in_runs(equal_changes, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
+    for equal_changes in grouped(changes, _key_across_nodes).values():
+        for run in in_runs(equal_changes, _is_simultaneous):
             nodes = listed(change.node for change in run if change.node)
             sentence = describe_change(run[0], nodes) if len(run) > 1 else run[0].sentence
             yield run, sentence
+
+
+def _key_across_nodes(change: Change) -> object:
+    """Return a key that is equal for the same file, package or command on different nodes."""
+    return change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
+
+
+def _is_simultaneous(run: list[Change], change: Change) -> bool:
+    return abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME
 
 
 def _facts_of_change(data: ClusterData, change: Change) -> list[Fact]:
     """Return the fact for a change; for a reboot, its BOOTED fact."""
     if change in change_facts(data):
         return [change_facts(data)[change]]
-    return [
-        boot
-        for boot in facts_during(data, (change.time_us, change.time_us), FactKind.BOOTED)
-        if boot.node == change.node
-    ]
+    boots = facts_during(data, (change.time_us, change.time_us), FactKind.BOOTED)
+    return [boot for boot in boots if boot.node == change.node]
 
 
 def _batches(changes: Sequence[Change]) -> list[_Batch]:
@@ -88,9 +98,11 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     for change in changes:
         kind = "configuration" if change.kind in CONFIGURATION_KINDS else change.kind
         max_gap_us = {PACKAGE: EFFECTS_APART, FILE: EFFECTS_APART, "configuration": 0}.get(kind, -1)
-        batch = latest.get(key := (kind, change.node, change.user, change.command))
+        key = kind, change.node, change.user, change.command
+        batch = latest.get(key)
         if batch is None or change.time_us - batch.changes[-1].time_us > max_gap_us:
-            batches.append(batch := _Batch(kind, []))
+            batch = _Batch(kind, [])
+            batches.append(batch)
             latest[key] = batch
         batch.changes.append(change)
     return batches

@@ -66,7 +66,8 @@ class FactStep(NamedTuple):
     @property
     def source(self) -> Source | None:
         """A line that shows it."""
-        return next(iter(self.statement.sources), None)
+        sources = self.statement.sources
+        return sources[0] if sources else None
 
     @property
     def sentence(self) -> Phrase:

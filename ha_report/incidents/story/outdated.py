@@ -18,17 +18,19 @@ def is_older_than_logs(data: ClusterData, time_us: int) -> bool:
 def _begin_of_logs(data: ClusterData) -> int | None:
     """Return the first time in the logs.  A file that is given beside a bundle does not extend the bundle's period."""
     status_files = {snapshot.file for snapshot in data.snapshots}
-    logs = (entry for entry in data.inputs if entry.path not in status_files)
-    begins = {entry.path: entry.first_time_us for entry in logs if entry.first_time_us is not None}
+    begins = {}
+    for entry in data.inputs:
+        if entry.path in status_files or entry.first_time_us is None:
+            continue
+        begins[entry.path] = entry.first_time_us
     collected = [time_us for path, time_us in begins.items() if path in data.collected]
     return min(collected or begins.values(), default=None)
 
 
 def is_outdated(data: ClusterData, finding: Finding) -> bool:
     """Return whether a finding is about a failure that predates the logs and no longer keeps anything down."""
-    if (
-        finding.claim.at_end.lacks_redundancy or finding.claim.at_end.is_live_warning
-    ):  # these hold at the end of the files
+    at_end = finding.claim.at_end
+    if at_end.lacks_redundancy or at_end.is_live_warning:  # these still hold when the files end
         return False
     if finding.time is None or not is_older_than_logs(data, microseconds(finding.time)):
         return False

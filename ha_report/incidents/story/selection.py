@@ -39,18 +39,17 @@ class FactBoundary(NamedTuple):
 
 def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
     """Return the boundaries that are worth a step whether or not an account has them."""
-    return [
-        *map(FactBoundary, facts_of(data, *_ALWAYS_INCLUDED)),
-        *map(FactBoundary, filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))),
-        *(
-            boundary
-            for boundary in _resource_boundaries(data)
-            if boundary.fact.resource and is_user_service(data, boundary.fact.resource)
-        ),
-        *_node_boundaries(data),
-        *_ping_boundaries(data),
-        *_mode_boundaries(data),
-    ]
+    facts = list(facts_of(data, *_ALWAYS_INCLUDED))
+    facts += filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))
+    boundaries = list(map(FactBoundary, facts))
+    for boundary in _resource_boundaries(data):
+        resource = boundary.fact.resource
+        if resource and is_user_service(data, resource):
+            boundaries.append(boundary)
+    boundaries += _node_boundaries(data)
+    boundaries += _ping_boundaries(data)
+    boundaries += _mode_boundaries(data)
+    return boundaries
 
 
 def _is_notable(fact: Fact) -> bool:
@@ -121,7 +120,7 @@ def _mode_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     change_times = {fact.time_us for fact in facts_of(data, FactKind.CHANGED)}
     statuses = {snapshot.file for snapshot in data.snapshots}
     for fact in facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE):
-        is_logged = any(source.file not in statuses for source in fact.sources[:1])
+        is_logged = bool(fact.sources) and fact.sources[0].file not in statuses
         has_known_begin = is_logged or fact.begin.earliest_us  # a single status only shows that it was on
         if has_known_begin and fact.time_us not in change_times:
             yield FactBoundary(fact)

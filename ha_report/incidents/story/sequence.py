@@ -1,6 +1,7 @@
 """Lays the story out along the accounts: their links in their order, and the details between them by time."""
 
 from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -23,38 +24,53 @@ _KIND_ORDER = (
 _START_KINDS = (FactKind.RAN, *TRANSFERS)
 
 
+class _Position(NamedTuple):
+    """The sort key of a boundary."""
+
+    time_us: int
+    rank: int  # within one instant; see _KIND_ORDER
+    turn: int = 0  # keeps the order of an account's links where their ranks would not
+
+
 def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLink]]) -> list[FactBoundary]:
     """Return the boundaries in order of time, those without one last.  Within an instant, an account's order holds."""
-    failure_lines = {
-        (fact.time_us, source.file): source.line for fact in facts_of(data, FactKind.FAILED) for source in fact.sources
-    }
-    keys: dict[FactBoundary, tuple[int, int, int]] = {}
+    failure_lines = {}
+    for failure in facts_of(data, FactKind.FAILED):
+        for source in failure.sources:
+            failure_lines[failure.time_us, source.file] = source.line
+    positions: dict[FactBoundary, _Position] = {}
     for boundary in detail_boundaries(data):
-        keys[boundary] = *_sort_key(data, boundary, failure_lines), 0
+        positions[boundary] = _position_of(data, boundary, failure_lines)
     for links in accounts:
-        last_key = 0, 0, 0
-        for boundaries in filter(None, (_boundaries_of(data, link) for link in links)):
-            time_us, rank = _sort_key(data, boundaries[0], failure_lines)
-            last_us, last_rank, turn = last_key
-            last_key = (
-                (time_us, last_rank, turn + 1) if time_us == last_us and rank <= last_rank else (time_us, rank, 0)
-            )
-            keys |= dict.fromkeys(boundaries, last_key)
-    return sorted(keys, key=keys.__getitem__)
+        previous = _Position(0, 0)
+        for link in links:
+            boundaries = _boundaries_of(data, link)
+            if not boundaries:
+                continue
+            position = _position_of(data, boundaries[0], failure_lines)
+            if position.time_us == previous.time_us and position.rank <= previous.rank:
+                position = previous._replace(turn=previous.turn + 1)
+            positions.update(dict.fromkeys(boundaries, position))
+            previous = position
+    return sorted(positions, key=positions.__getitem__)
 
 
 def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
-    """Return the events of a link.  A state that was merely found is none, and changes get their steps later."""
-    if link.time.earliest_us is None or link.kind not in (END_STEP_KINDS if link.is_about_end else _KIND_ORDER):
+    """Return the events of a link.  A state that was merely found is not an event, and changes get their steps later."""
+    kinds_with_steps = END_STEP_KINDS if link.is_about_end else _KIND_ORDER
+    if link.time.earliest_us is None or link.kind not in kinds_with_steps:
         return []
-    facts = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
-    boundaries = (FactBoundary(fact, link.is_about_end) for fact in facts if fact.kind is link.kind)
-    return [boundary for boundary in boundaries if boundary.time == link.time]
+    boundaries = []
+    for fact_id in link.statement.facts:
+        boundary = FactBoundary(fact_with_id(data, fact_id), link.is_about_end)
+        if boundary.fact.kind is link.kind and boundary.time == link.time:
+            boundaries.append(boundary)
+    return boundaries
 
 
-def _sort_key(
+def _position_of(
     data: ClusterData, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
-) -> tuple[int, int]:
+) -> _Position:
     """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
     fact, time_us = boundary.fact, boundary.time.time_us
     rank = _KIND_ORDER.index(fact.kind)
@@ -68,5 +84,5 @@ def _sort_key(
     elif is_dated_ban and fact.follows:  # the fail count can be logged before the failure
         time_us = last_of(time_us, fact_with_id(data, fact.follows).time_us)
     if time_us is None:
-        return END_OF_TIME, rank
-    return time_us, rank
+        return _Position(END_OF_TIME, rank)
+    return _Position(time_us, rank)
