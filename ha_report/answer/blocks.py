@@ -171,7 +171,8 @@ class _Division:
         """
         leading = self._causes.headline.finding
         cause = finding.claim.links.caused_by
-        if leading and cause is not None and cause == leading.number:
+        leading_number = leading.number if leading else None
+        if cause is not None and cause == leading_number:
             return True
         if leading and leading.claim.outages:
             return False

@@ -194,7 +194,9 @@ def _earlier_obstacles(
     for service in services:
         for obstacle in service.obstacles:
             is_blocking_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
-            if is_blocking_ban and obstacle.finding and obstacle.finding.claim.outages:
+            if not is_blocking_ban:
+                continue
+            if obstacle.finding and obstacle.finding.claim.outages:
                 found.append(obstacle.finding)
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):

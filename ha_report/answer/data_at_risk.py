@@ -19,7 +19,9 @@ def final_loss_warnings(data: ClusterData) -> list[str]:
     """Return the warnings on the writes lost in the period asked for, if no node is known to have them any more."""
     texts: list[str] = []
     for warning in data_warnings(data):
-        if not warning.lasts and warning.time_us and data.asked.meets(warning.time_us, warning.time_us):
+        if warning.lasts:
+            continue
+        if warning.time_us and data.asked.meets(warning.time_us, warning.time_us):
             texts.append(warning.text)
     return texts
 

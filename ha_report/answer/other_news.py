@@ -163,8 +163,10 @@ def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceSta
     since_us = state.time_us - JUST_NOW
     recent = []
     for incident in incidents_of(data):
-        has_ended_outage = incident.troubles and incident.outages and not incident.lasts
-        if has_ended_outage and (incident.end_us or START_OF_TIME) >= since_us:
+        if incident.lasts:
+            continue
+        had_outage = incident.troubles and incident.outages
+        if had_outage and (incident.end_us or START_OF_TIME) >= since_us:
             recent.append(incident)
     if not recent:
         return None

@@ -25,7 +25,8 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
     incidents = []
     for incident in incidents_of(data):
         # If planned outages are listed, so are those after failures, or the planned ones would seem to be all.
-        if incident.outages and (planned or not incident.troubles):
+        is_listed = planned or not incident.troubles
+        if incident.outages and is_listed:
             incidents.append(incident)
     has_failure = any(incident.troubles for incident in incidents)
     label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")

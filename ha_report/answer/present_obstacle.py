@@ -102,7 +102,9 @@ def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Se
     latest, latest_us = None, repaired_us
     for finding in explanatory_findings(findings):
         for failure in explained_failures(data, finding):
-            if failure.time_us is None or failure.time_us <= latest_us or is_cleaned_up(data, failure):
+            if failure.time_us is None or failure.time_us <= latest_us:
+                continue
+            if is_cleaned_up(data, failure):
                 continue
             root = root_of(finding, findings)
             if cause_key(root) != cause_key(fault):

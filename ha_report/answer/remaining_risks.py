@@ -52,8 +52,10 @@ def spare_node_lines(
 ) -> Iterator[StateLine]:
     """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
     label = Phrase("No node left to fail over to")
-    if finding and finding.resource and any(part.lacks_spare for part in finding.parts):
+    resource = None
+    if finding and any(part.lacks_spare for part in finding.parts):
         resource = finding.resource
+    if resource:
         clause = Phrase("{resource} has no node left to fail over to", resource=resource)
         yield StateLine("doubtful", label, resource, clause=clause)
         return
@@ -147,7 +149,9 @@ def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: se
     left_out |= {service.name for service in state.flapping}
     services = []
     for name in dict.fromkeys(base_name(row.id) for row in data.resources):
-        if name in left_out or not present.location(name).running or not is_user_service(data, name):
+        if name in left_out or not is_user_service(data, name):
+            continue
+        if not present.location(name).running:
             continue
         service = service_name(data, name)
         if service not in affected:
@@ -195,8 +199,9 @@ def _lacks_replica(data: ClusterData, name: str) -> bool:
         return False
     fit_count = 0
     for row in instances:
-        is_running = row.runs and not row.failed
-        if is_running and (row.role in PROMOTED or _can_take_over(data, name, row.node)):
+        if row.failed or not row.runs:
+            continue
+        if row.role in PROMOTED or _can_take_over(data, name, row.node):
             fit_count += 1
     return fit_count == 1
 

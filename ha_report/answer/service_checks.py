@@ -55,7 +55,8 @@ def unmanaged_service_names(data: ClusterData) -> list[str]:
     """Return the services that are shown as running, but that the cluster does not manage."""
     names = []
     for row in data.resources:
-        if row.runs and not row.failed and row.managed is False:
+        is_running = row.runs and not row.failed
+        if is_running and row.managed is False:
             resource = base_name(row.id)
             if is_user_service(data, resource):
                 names.append(service_name(data, resource))

@@ -330,7 +330,9 @@ class _Candidates:
 
 def _has_only_old_failures(data: ClusterData, incident: Incident, old: Sequence[FailedOperation]) -> bool:
     """Say whether an incident is over, and consists of the `old` failures."""
-    if not old or incident.lasts or not incident.troubles:
+    if not old or not incident.troubles:
+        return False
+    if incident.lasts:
         return False
     old_calls = {(operation.resource, operation.node, operation.call) for operation in old}
     for fact in incident.troubles:
@@ -351,8 +353,9 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
         if fact.kind is FactKind.ABSENT and fact.span[1] >= asked_us:
             return True
     for finding in findings:
-        is_unresolved = finding.claim.over_us is None
-        if is_unresolved and (_harms_service(finding) or _endangers_data(finding)):
+        if finding.claim.over_us is not None:
+            continue
+        if _harms_service(finding) or _endangers_data(finding):
             return True
     for fact in incident.troubles:
         failure = failures_by_fact(data).get(fact.id)
@@ -414,8 +417,10 @@ def _may_be_harmless(subject: Subject) -> bool:
 def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
     """Say whether an incident lost a node that is not known to be back."""
     for fact in incident.troubles:
-        is_lasting_loss = fact.kind is FactKind.ABSENT and fact.lasts and _is_loss(fact)
-        if is_lasting_loss and fact.node and is_node_up(data, fact.node) is not True:
+        if fact.kind is not FactKind.ABSENT or not fact.node:
+            continue
+        is_lasting_loss = fact.lasts and _is_loss(fact)
+        if is_lasting_loss and is_node_up(data, fact.node) is not True:
             return True
     return False
 

@@ -114,7 +114,8 @@ def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> li
         return []
     stops = []
     for fact in outage.facts:
-        if fact.kind is FactKind.DOWN and fact.lasts and is_later(fact.time_us, after_us):
+        is_still_down = fact.kind is FactKind.DOWN and fact.lasts
+        if is_still_down and is_later(fact.time_us, after_us):
             stops.append(fact)
     if not stops:
         return []
