@@ -267,11 +267,19 @@ class Manifest:
     def empty_log_messages(self) -> list[str]:
         """Return a message for each requested log of which a node has no line in the window."""
         messages = []
+        window = f"{self.begin:%Y-%m-%d %H:%M:%S} to {self.end:%Y-%m-%d %H:%M:%S %z}"
         for path in dict.fromkeys(self.asked_logs()):
-            nodes = [node.name for node in self.nodes if _has_no_line_of(node, path)]
-            if nodes:
-                window = f"{self.begin:%Y-%m-%d %H:%M:%S} to {self.end:%Y-%m-%d %H:%M:%S %z}"
-                messages.append(f"{first_names(nodes)}: {path} is not in the bundle, as it has no lines from {window}")
+            lacking = [node for node in self.nodes if not _has_rotated_lines(node, path)]
+            empty = [node.name for node in lacking if EMPTY in _statuses_of(node, path)]
+            if empty:
+                messages.append(f"{first_names(empty)}: {path} is not in the bundle, as it has no lines from {window}")
+            # A node does not open a file that ended before the window, and records nothing on it.
+            unopened = [node.name for node in lacking if node.state == COMPLETE and not _statuses_of(node, path)]
+            if unopened:
+                messages.append(
+                    f"{first_names(unopened)}: {path} was not read: it has no lines from {window},"
+                    " is a directory, or is another name of a log that was collected"
+                )
         return messages
 
     def _logs_not_found(self) -> Iterator[str]:
@@ -282,16 +290,18 @@ class Manifest:
                 yield f"{path} is on no node"
 
 
-def _has_no_line_of(node: NodeRecord, path: str) -> bool:
-    """Return whether a log was read, and neither it nor a rotated file of it had a line in the window."""
-    if not any(item.command == path and item.status == EMPTY for item in node.items):
-        return False
+def _statuses_of(node: NodeRecord, path: str) -> list[str]:
+    return [item.status for item in node.items if item.command == path]
+
+
+def _has_rotated_lines(node: NodeRecord, path: str) -> bool:
+    """Return whether a rotated file of a log may have had a line in the window."""
     name = path.rpartition("/")[2]
     for item in node.items:
         file_name = (item.command or "").rpartition("/")[2]
         if item.is_log and item.status != EMPTY and file_name.startswith((f"{name}.", f"{name}-")):
-            return False
-    return True
+            return True
+    return False
 
 
 def _missing_messages(node: NodeRecord) -> list[str]:

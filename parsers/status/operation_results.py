@@ -30,13 +30,11 @@ STATUS_TEXT = {
     11: "CIB secrets unavailable",
 }
 
-# Names that only crm_mon prints: internal codes, the OCF_* names of 1.1.8 to 1.1.10, 3.0's names of degraded states.
+# Names that only crm_mon prints: internal codes, and the OCF_* names of 1.1.8 to 1.1.10.
 _RC_OF_RARE_TEXT = {
     "status: unknown": 14,
     "unknown exec error": -2,
     "timeout occurred": 124,
-    "service is active but might fail soon": 190,
-    "service is promoted but might fail soon": 191,
     "master (degraded)": 191,
     "ocf_ok": 0, "ocf_unknown_error": 1, "ocf_invalid_param": 2, "ocf_unimplement_feature": 3, "ocf_insufficient_priv": 4,
     "ocf_not_installed": 5, "ocf_not_configured": 6, "ocf_not_running": 7, "ocf_running_master": 8, "ocf_failed_master": 9,

@@ -92,6 +92,14 @@ def test_a_named_log_without_a_line_in_the_window_is_mentioned(statuses, is_told
     assert [message.partition(" from ")[0] for message in messages] == expected
 
 
+@pytest.mark.parametrize(("other", "is_told"), [("other.log", True), ("app.log.1", False)])
+def test_a_named_log_that_a_node_did_not_open_is_mentioned(other, is_told):
+    items = [ItemRecord(other, "ok", command=f"/srv/{other}")]
+    messages = manifest(node(*items), ha_logs=["/srv/app.log"]).empty_log_messages()
+    expected = ["node01: /srv/app.log was not read: it has no lines"] if is_told else []
+    assert [message.partition(" from ")[0] for message in messages] == expected
+
+
 def test_fields_of_a_later_version_are_ignored(tmp_path):
     written = manifest(node(failed("cib.xml")))
     content = written.as_json()

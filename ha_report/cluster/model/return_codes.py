@@ -18,8 +18,8 @@ RC_OF_TEXT = {
     "not running": 7,
     "master": 8, "promoted": 8,
     "master (failed)": 9, "promoted (failed)": 9, "failed in promoted role": 9,
-    "degraded": 190,
-    "promoted (degraded)": 191, "degraded in promoted role": 191,
+    "degraded": 190, "service is active but might fail soon": 190,
+    "promoted (degraded)": 191, "degraded in promoted role": 191, "service is promoted but might fail soon": 191,
     "ocf_signal": 194, "ocf_not_supported": 195, "ocf_pending": 196, "ocf_cancelled": 197, "ocf_timeout": 198, "ocf_other_error": 199,
 }  # fmt: skip
 

@@ -199,13 +199,22 @@ def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
             " This powers {node} off, and normally on again:",
             node=node,
         )
+        command = _fence(data, node)
         if _is_fenced_by_disks(data, node):
             sentence = Phrase(
                 "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
                 " This cuts {node} off from the shared disks. It keeps running, unless a watchdog resets it:",
                 node=node,
             )
-        yield Step.run(sentence, _fence(data, node))
+        elif _fencing_action(data) == "off":  # the site wants a fenced node to stay off
+            sentence = Phrase(
+                "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
+                node=node,
+            )
+            command = cluster_command(
+                f"stonith_admin --fence {quote(node)}", Action(Verb.FENCE, node=node), "powers off"
+            )
+        yield Step.run(sentence, command)
 
 
 def _is_fenced_by_disks(data: ClusterData, node: str) -> bool:

@@ -134,6 +134,15 @@ def is_unfencing(event: Event) -> bool:
     return event.operation == _UNFENCING
 
 
+def listed_unfencing_failures(data: ClusterData) -> list[Event]:
+    """Return each node's last failed unfencing in the latest status, unless that also lists a success since."""
+    listed = [event for snapshot in data.snapshots[-1:] for event in snapshot.fencings if is_unfencing(event)]
+    last_by_node: dict[str | None, Event] = {}
+    for event in sorted(listed, key=lambda event: (event.time_us or 0, fencing_succeeded(event))):
+        last_by_node[event.node] = event
+    return [event for event in last_by_node.values() if not fencing_succeeded(event)]
+
+
 @per_cluster
 def _result_events(data: ClusterData) -> list[Event]:
     """Return the results of fencing, not unfencing.  A result without an action takes it from a neighbouring line."""

@@ -65,8 +65,7 @@ def test_a_file_in_the_way_is_also_moved_where_no_start_was_tried(case):
 
 @pytest.mark.parametrize("knows_target", [False, True])
 def test_a_link_that_the_resource_has_made_since_is_not_moved_aside(tmp_path, knows_target):
-    place, wanted = tmp_path / "jobs", tmp_path / "shared"
-    wanted.touch()
+    place, wanted = tmp_path / "night jobs", tmp_path / "not mounted"
     place.write_text("in the way")
     command = command_to_make_room_for_link(str(place), str(wanted) if knows_target else "")
     subprocess.run(["sh", "-c", command.text], check=True)
@@ -74,7 +73,7 @@ def test_a_link_that_the_resource_has_made_since_is_not_moved_aside(tmp_path, kn
     place.symlink_to(wanted)
     subprocess.run(["sh", "-c", command.text], check=True)
     assert place.is_symlink()
-    assert (tmp_path / "jobs.aside").read_text() == "in the way"
+    assert (tmp_path / "night jobs.aside").read_text() == "in the way"
 
 
 @pytest.mark.parametrize(("checksum", "nodes"), [("1-1", "node02 and node01"), ("1-2", "node02:")])

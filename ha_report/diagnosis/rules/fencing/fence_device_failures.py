@@ -45,7 +45,7 @@ from ha_report.history.nodes.fence_agent_messages import (
     fence_agent_text,
     results_after,
 )
-from ha_report.history.nodes.fencing import fencing_succeeded, fencings
+from ha_report.history.nodes.fencing import fencing_succeeded, fencings, listed_unfencing_failures
 from ha_report.history.operations.failure_wording import return_code_text
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
@@ -292,7 +292,7 @@ def _device_of(data: ClusterData, program: str | None) -> str | None:
 
 def failed_unfencing_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
-    for event in distinct_events(events_of(data, "unfencing-failed")):
+    for event in distinct_events(events_of(data, "unfencing-failed")) or listed_unfencing_failures(data):
         reports = (line for line in fence_agent_messages_before(data, event) if line.writer in (event.node, None))
         context = facts_made_from(data, [event])
         trouble = from_failures.trouble_of_fencing(
