@@ -127,8 +127,8 @@ def test_a_fault_and_its_obstacle_share_one_state_and_one_box_of_steps(browser, 
     assert "banned from node01" in texts(browser, "h1")[0]
     assert texts(browser, ".fault .what")[0].startswith("node01 lost contact with node02")
     assert texts(browser, ".links .fault :is(.tag, .role)") == ["fault"]
-    [answer] = texts(browser, ".answer")
-    assert answer.count("node02 crashed, froze") == answer.lower().count("cause not known") == 1
+    [page] = texts(browser, "body")
+    assert page.count("node02 crashed, froze") == page.lower().count("cause not known") == 1
     assert len(seen(browser, ".answer")) == 1
     [steps] = texts(browser, ".remedy")
     assert "--clear" in steps
