@@ -53,7 +53,8 @@ class BundleDates:
     """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local_zone`."""
 
     def __init__(self, files: Sequence[BundleFile], user_zone: tzinfo | None, local_zone: tzinfo) -> None:
-        # An old offset does not tell the zone.  Reading with it still shows its own time as the node wrote it.
+        # The UTC offset of a time long ago does not prove the present zone.  It still makes a better default than
+        # ours, since that time is then shown as the node wrote it.
         former_offsets = (file.former_offset_s for file in files if file.former_offset_s is not None)
         local_zone = next(map(fixed_zone, former_offsets), local_zone)
         self.files = [DatedFile(file, user_zone or local_zone) for file in files]
@@ -62,7 +63,7 @@ class BundleDates:
         self._clues_by_node: dict[str | None, DateClues] = defaultdict(DateClues)
         self._bundle_clues = DateClues()
         self._guessed_dates: list[int] = []  # dates that are not certain, but better than the age of a file
-        self._status_dates: list[int] = []  # of statuses that belong to no node, and so count for each
+        self._status_dates: list[int] = []  # of statuses that belong to no node, and so apply to all nodes
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
         self._follows_clock_change = False
 
@@ -75,8 +76,9 @@ class BundleDates:
         """Date all files and add the resulting notes to `readings`; `reread_log` re-reads a log completely."""
         self._collect_clues()
         for dated in self.files:
-            zone = next(filter(None, (clues.zone() for clues in self._clues_for(dated))), None)
-            dated.zone, dated.has_zone_clue = self._user_zone or zone or self._local_zone, zone is not None
+            zone = self._zone_from_clues(dated)
+            dated.zone = self._user_zone or zone or self._local_zone
+            dated.has_zone_clue = zone is not None
         for dated in self._logs:
             if self._date_log(dated).has_wrong_section:
                 reread_log(dated.file)
@@ -90,12 +92,20 @@ class BundleDates:
         self._note_guessed_year(readings)
         _note_ambiguous_dates([dated.file for dated in self._logs], readings)
 
+    def _zone_from_clues(self, dated: DatedFile) -> tzinfo | None:
+        for clues in self._clues_for(dated):
+            if zone := clues.zone():
+                return zone
+        return None
+
     def _find_quoted_years(self) -> None:
+        """Look for the year in each log.  Weaker clues count if no file has a certain date, or beside a pasted status."""
         for dated in self._logs:
             dated.quoted_year = quoted_year(dated.file.log) if dated.file.log else None
-        if not any(
+        has_certain_date = any(
             dated.file.clues.dates or (dated.quoted_year and dated.quoted_year.is_exact) for dated in self.files
-        ):
+        )
+        if not has_certain_date:
             for dated in self._logs:
                 dated.quoted_year = year_in_first_lines(dated.file.head) or dated.quoted_year
                 if dated.quoted_year is None and dated.file.log:
@@ -124,14 +134,16 @@ class BundleDates:
             self._bundle_clues.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
 
     def _clues_for(self, dated: DatedFile) -> tuple[DateClues, ...]:
+        """Return the clues of a file, of its node and of the bundle, in order of precedence."""
         return dated.file.clues, self._clues_by_node[dated.file.input.node], self._bundle_clues
 
     def collected_us(self, dated: DatedFile) -> int:
         """Return when a file was collected, or a little earlier, as a naive time."""
         if dated.file.clues.dates:
             return max(dated.file.clues.dates)
-        if dates := next((clues.dates for clues in self._clues_for(dated) if clues.dates), None):
-            return max(chain(dates, self._status_dates))
+        for clues in self._clues_for(dated):
+            if clues.dates:
+                return max(chain(clues.dates, self._status_dates))
         modified_us = dated.file.modified_us()
         return min(max(self._guessed_dates, default=modified_us), modified_us)
 
@@ -170,39 +182,34 @@ class BundleDates:
         """Yield the changes that explain a jump in a log, and that no other log contradicts."""
         has_lines_in = cache(self._has_lines_in)
         for dated in self._logs:
-            for jump in _jumps_in(dated):
-                yield from (
-                    change
-                    for change in _changes_at(dated, *jump)
-                    if change.skipped is None or not has_lines_in(*change.skipped)
-                )
+            for before_us, after_us in _jumps_in(dated):
+                for change in _changes_at(dated, before_us, after_us):
+                    if change.skipped is None or not has_lines_in(*change.skipped):
+                        yield change
 
     def _has_lines_in(self, begin_us: int, end_us: int) -> bool:
-        return any(
-            begin_us <= dated.log.with_year(quarter * ZONE_STEP) < end_us
-            for dated in self._logs
-            if dated.log is not None
-            for quarter in {time_us // ZONE_STEP for time_us in chain(*dated.log.naive_times())}
-        )
+        """Say whether any log has a line between two naive times, to the quarter of an hour."""
+        for dated in self._logs:
+            if dated.log is None:
+                continue
+            quarters = {time_us // ZONE_STEP for time_us in chain(*dated.log.naive_times())}
+            for quarter in quarters:
+                if begin_us <= dated.log.with_year(quarter * ZONE_STEP) < end_us:
+                    return True
+        return False
 
     def _align_nodes(self) -> list[str]:
         """Shift the times of nodes with an unknown zone if they differ from their peers' by a zone offset."""
-        hosts = {
-            dated.file.aliases.get(host, host)
-            for dated in self._logs
-            if dated.file.log
-            for host in dated.file.log.hosts
-        }
-        hosts |= {dated.file.input.node for dated in self._logs if dated.file.input.node}
+        hosts = self._hosts_of_logs()
         nodes_without_zone = hosts - self._nodes_with_zone()
         if len(hosts) <= 1 or not nodes_without_zone:
             return []
         sample_alignments = alignments(
             chain.from_iterable(dated.events[:_SAMPLED_EVENTS] for dated in self._logs), nodes_without_zone
         )
-        if sum(not alignment.shift_s for alignment in sample_alignments) >= min(
-            len(nodes_without_zone), len(hosts) - 1
-        ):
+        agreeing_count = sum(not alignment.shift_s for alignment in sample_alignments)
+        movable_count = min(len(nodes_without_zone), len(hosts) - 1)  # at least one node is the reference
+        if agreeing_count >= movable_count:
             return []
         all_alignments = alignments(chain.from_iterable(dated.events for dated in self._logs), nodes_without_zone)
         shifted = [
@@ -216,6 +223,17 @@ class BundleDates:
         self._make_events()
         self._shift_zones()
         return [_alignment_note(alignment) for alignment in shifted]
+
+    def _hosts_of_logs(self) -> set[str]:
+        """Return the hosts that wrote lines, and the nodes that have a log, by the cluster's names for them."""
+        hosts: set[str] = set()
+        for dated in self._logs:
+            file = dated.file
+            if file.log:
+                hosts.update(file.aliases.get(host, host) for host in file.log.hosts)
+            if file.input.node:
+                hosts.add(file.input.node)
+        return hosts
 
     def _shift_zones(self) -> None:
         """Update the zone of the shifted nodes' files, so that their statuses are shifted too."""
@@ -238,19 +256,21 @@ class BundleDates:
 
     def _was_clock_set(self, node: str) -> bool:
         """Return whether a log of the node jumps backwards; then only part of its times are wrong."""
-        logs = (
-            [event.time_us for event in dated.events if event.writer == node and event.time_us] for dated in self._logs
-        )
-        return any(later < earlier - LARGEST_DISORDER for times in logs for earlier, later in pairwise(times))
+        for dated in self._logs:
+            times = [event.time_us for event in dated.events if event.writer == node and event.time_us]
+            if any(later < earlier - LARGEST_DISORDER for earlier, later in pairwise(times)):
+                return True
+        return False
 
     def _last_time(self, node: str | None) -> int:
         last_events = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
         return max(known_times(last_events), default=0)
 
     def _note_guessed_year(self, readings: Readings) -> None:
-        if not self._bundle_clues.dates and any(
-            dated.file.log and not all(dated.file.log.dated) for dated in self._logs
-        ):
+        if self._bundle_clues.dates:
+            return
+        has_yearless_times = any(dated.file.log and not all(dated.file.log.dated) for dated in self._logs)
+        if has_yearless_times:
             readings.caveats.append(Phrase("the year is a guess"))
 
 
@@ -274,14 +294,19 @@ def _jumps_in(dated: DatedFile) -> Iterable[tuple[int, int]]:
     log = dated.log
     if log is None:
         return ()
-    by_hour = {(jump[0] // HOUR, jump[0] < jump[1]): jump for times in log.naive_times() for jump in jumps(times)}
+    by_hour = {}
+    for times in log.naive_times():
+        for before_us, after_us in jumps(times):
+            is_forwards = before_us < after_us
+            by_hour[before_us // HOUR, is_forwards] = before_us, after_us
     return [(log.with_year(before_us), log.with_year(after_us)) for before_us, after_us in by_hour.values()]
 
 
 def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockChange]:
     """Return the DST transitions that explain a jump, sorted by how close their zone is to the file's."""
-    offset, later = (instant(time_us).replace(tzinfo=dated.zone).utcoffset() for time_us in (before_us, after_us + DAY))
-    if offset is None or offset != later:  # the file's zone already has a transition at that time
+    offset = instant(before_us).replace(tzinfo=dated.zone).utcoffset()
+    offset_next_day = instant(after_us + DAY).replace(tzinfo=dated.zone).utcoffset()
+    if offset is None or offset != offset_next_day:  # the file's zone already has a transition at that time
         return []
     changes = [
         change for change in changes_between(before_us, after_us) if offset in change.offsets or not dated.has_zone_clue

@@ -96,19 +96,24 @@ def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
     """Yield the text and kind of each relevant section, padded with empty lines to keep the line numbers."""
     headings = list(HEADING.finditer(text))
     ends = [*[match.start() for match in headings[1:]], len(text)]
-    lines, counted_to, padding_lines, has_units = 0, 0, 0, False
+    lines_above = 0  # the number of lines in text[:counted_to]
+    counted_to = 0
+    padding_lines = 0  # of all sections so far
+    has_units = False
     for heading, end in zip(headings, ends, strict=True):
         begin = heading.end()
-        kind = kind_of_section(text[begin + 1 : min(end, begin + MAX_STATUS_LINE)].partition("\n")[0])
+        first_line = text[begin + 1 : min(end, begin + MAX_STATUS_LINE)].partition("\n")[0]
+        kind = kind_of_section(first_line)
         has_units |= kind == UNITS
         if kind in (UNRELATED, UNITS):
             continue
-        lines += text.count("\n", counted_to, begin)
-        counted_to, padding_lines = begin, padding_lines + lines
+        lines_above += text.count("\n", counted_to, begin)
+        counted_to = begin
+        padding_lines += lines_above
         if padding_lines > _MAX_PADDING_LINES:
-            document.damage = f"it has too many sections; the unread part begins on line {lines + 1}"
+            document.damage = f"it has too many sections; the unread part begins on line {lines_above + 1}"
             return
-        yield "\n" * lines + text[begin:end], kind
+        yield "\n" * lines_above + text[begin:end], kind
     if has_units:  # hundreds of sections, which their reader finds by itself
         yield text, UNITS
 
@@ -120,13 +125,18 @@ def _with_unix_line_ends(text: str) -> str:
     return text.replace("\r\n", "\n") if was_converted else text
 
 
+def _read_system_file(text: str, kind: str, file: str, time: NodeTime) -> Facts:
+    if not SYSTEM_READERS[kind]:  # the format is known, but has no reader
+        return SystemFacts()
+    arguments = (file, time) if kind in FORMATS_WITH_TIMES else (file,)
+    facts: Facts = reader_of(kind)(_with_unix_line_ends(text).split("\n"), *arguments)
+    return facts
+
+
 def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: ParsedDocument) -> None:
+    """Add to `document` the statuses in a text, the facts of its main format, and other outputs pasted beside them."""
     if kind in SYSTEM_READERS:
-        arguments = (file, time) if kind in FORMATS_WITH_TIMES else (file,)
-        if SYSTEM_READERS[kind]:
-            document.facts.append(reader_of(kind)(_with_unix_line_ends(text).split("\n"), *arguments))
-        else:
-            document.facts.append(SystemFacts())
+        document.facts.append(_read_system_file(text, kind, file, time))
         return
     zone = time.zone
     head = text.lstrip("\n")[:HEAD_BYTES]
@@ -147,7 +157,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         document.snapshots.append(facts)
     elif facts is not None:
         document.facts.append(facts)
-        # If the text also contains status output, that is unknown to the reader, but not undecoded.
+        # The reader does not know the lines of a status in the same text, but those have been decoded above.
         if not has_status and not isinstance(facts, VersionFacts):
             document.undecoded += facts.undecoded
         document.facts += _system_facts(facts, known_format, lines, file)
@@ -199,7 +209,10 @@ def _without_comments(text: str) -> str:
 
 
 def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: ParsedDocument) -> None:
-    tree, model = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
+    if known_format == "cib":
+        tree, model = _parsed_cib(data)
+    else:
+        tree, model = xml_tree.parse(data), None
     document.damage = document.damage or tree.error
     if tree.root is None:
         return
@@ -235,7 +248,8 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     if len(data) > MAX_DOCUMENT_BYTES:
         data, damage = data[:MAX_DOCUMENT_BYTES], f"it has over {MAX_DOCUMENT_BYTES >> 20} MB; split it"
     document = read_document(data, entry.format, entry.path, zone, collected_us)
-    entry.bytes, entry.lines = len(data), data.count(b"\n") + (not data.endswith(b"\n"))
+    entry.bytes = len(data)
+    entry.lines = data.count(b"\n") + (0 if data.endswith(b"\n") else 1)
     entry.is_cut_off = document.is_cut_off
     if damage := damage or document.damage:
         entry.skipped = f"{PARTLY_READ}: {damage}"

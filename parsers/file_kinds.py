@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import SecretSource
@@ -51,9 +51,8 @@ from parsers.text.xml_beside_text import separate_xml
 HTML_SKIP_REASON = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _LAST_DUMMY_YEAR = 1980  # reproducible archives date their files to 1970, or to 1980 if they are ZIP files
 _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
-_LINE_NUMBER_IN_REASON = lazy_compile(
-    rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+"
-)  # at which reading ended
+# The number of the line at which reading ended.
+_LINE_NUMBER_IN_REASON = lazy_compile(rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+")
 _UNMARKED_OWN_FILES = ("report.md", "postmortem.md", "events.csv")  # only their neighbours show that they are ours
 _MAX_KEY_BYTES = 1 << 16
 _PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions", "system-release"}
@@ -69,7 +68,7 @@ class BundleFile:
     log: ParsedLog | None = None  # None if it is not read as a log
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
     clues: DateClues = field(default_factory=DateClues)
-    former_offset_s: int | None = None  # of a time long before its status
+    former_offset_s: int | None = None  # the UTC offset of a time in its status that lies long before that status
     layout_node: str | None = None  # its node according to the bundle's layout
     aliases: Mapping[str, str] = field(default_factory=dict)  # the cluster's names for the hosts of its lines
     restored: RestoredText | None = None  # its text, if the file is not plain text
@@ -106,7 +105,8 @@ class BundleFile:
     def shows_zone_of_node(self) -> bool:
         """Whether any zone in it is that of its node; a service's own log is often in UTC, whatever the node's zone."""
         is_in_utc = self.log is not None and self.log.clock.offsets == [0]
-        return not self.has_viewer_times and not (is_in_utc and self.input.format in (None, "dated", "date"))
+        may_be_service_log = self.input.format in (None, "dated", "date")
+        return not self.has_viewer_times and not (is_in_utc and may_be_service_log)
 
     @property
     def is_collected(self) -> bool:
@@ -145,7 +145,8 @@ class BundleFile:
             moment = None
         if moment is None or moment.year <= _LAST_DUMMY_YEAR:
             return int(datetime.now(timezone.utc).timestamp()) * SECOND
-        return int(moment.timestamp() + (moment.utcoffset() or moment - moment).total_seconds()) * SECOND
+        offset = moment.utcoffset() or timedelta(0)
+        return int(moment.timestamp() + offset.total_seconds()) * SECOND
 
 
 def recognise_files(found: Sequence[FoundFile], recognise: Callable[[FoundFile], BundleFile]) -> list[BundleFile]:
@@ -157,12 +158,13 @@ def recognise_files(found: Sequence[FoundFile], recognise: Callable[[FoundFile],
         for file in recognised.values()
         if file.input.skipped == WRITTEN_BY_HA_REPORT or file.input.format == MANIFEST
     }
-    return [
-        BundleFile(file, InputFile(path=file.name, skipped=WRITTEN_BY_HA_REPORT))
-        if file.folders in report_folders and file.path.name in OWN_FILES
-        else recognised.get(file.name) or recognise(file)
-        for file in found
-    ]
+    files = []
+    for file in found:
+        if file.folders in report_folders and file.path.name in OWN_FILES:
+            files.append(BundleFile(file, InputFile(path=file.name, skipped=WRITTEN_BY_HA_REPORT)))
+        else:
+            files.append(recognised.get(file.name) or recognise(file))
+    return files
 
 
 def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
@@ -243,9 +245,8 @@ def _set_format_by_content(file: BundleFile) -> None:
     else:
         file.has_snapshot = looks_like_status(file.head)
         file.log = ParsedLog(file.input)
-        is_output = file.has_snapshot or file.found.name.endswith(
-            SERVICE_LOGS_FILE
-        )  # systemctl status indents its lines
+        # The lines that systemctl status indents only look wrapped.
+        is_output = file.has_snapshot or file.found.name.endswith(SERVICE_LOGS_FILE)
         file.looks_wrapped = not is_output and looks_wrapped(file.head)
 
 
@@ -259,9 +260,11 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
             single_node_bundles.setdefault(bundle, []).append(file)
         else:
             cluster_layouts.update(bundle.layout for bundle in file.found.bundles)
-    notes = [f"{name}: collected by {layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][
-        :1
-    ]
+    notes = []
+    for layout in bundle_layouts.LAYOUTS:
+        if layout in cluster_layouts:
+            notes.append(f"{name}: collected by {layout.name}")
+            break
     for bundle, bundle_files in single_node_bundles.items():
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
@@ -272,9 +275,12 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
 
 
 def _node_of(layout: bundle_layouts.Layout, files: Sequence[BundleFile]) -> str | None:
-    path, name = layout.node or ("", "")
-    matches = (re.search(name, file.head, re.MULTILINE) for file in files if re.fullmatch(path, file.found.name))
-    return next((match[1] for match in matches if match), None)
+    """Return the node of a single-node bundle, from the file in which its layout records the name."""
+    path_regex, name_regex = layout.node or ("", "")
+    for file in files:
+        if re.fullmatch(path_regex, file.found.name) and (match := re.search(name_regex, file.head, re.MULTILINE)):
+            return match[1]
+    return None
 
 
 def drop_command_output(file: BundleFile, log: ParsedLog) -> None:
@@ -325,7 +331,8 @@ def add_text_clues(file: BundleFile) -> None:
 
 
 def _add_clues_of_head(file: BundleFile) -> None:
-    if file.input.skipped is None and (file.log is None or file.log.first is None or file.has_snapshot):
+    has_log_lines = file.log is not None and file.log.first is not None
+    if file.input.skipped is None and (file.has_snapshot or not has_log_lines):
         file.clues.add([latest_date(file.head)], [])
     if file.has_snapshot and file.input.format != "cib" and (offset := offset_in_status(file.head)):
         if offset.is_recent:

@@ -31,43 +31,51 @@ class ConnectionChanges:
     """The last lines at which corosync's links and DRBD's connections may have changed, or were shown anew."""
 
     def __init__(self, steps: Sequence[Step], in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> None:
-        self._links = self._replicas = 0
+        self._links_line = self._replicas_line = 0
         self._note_statuses_and_changes([step for step in in_order if step.source.line <= last_output])
         for step in steps:
             if not step.has_prompt or step.was_refused or step.line > last_output:
                 continue
             is_network_work = bool(_NETWORK_WORK.search(step.command))
             if is_network_work or step.effect is Effect.LINK_STATE:
-                self._links = max(self._links, step.line)
+                self._links_line = max(self._links_line, step.line)
             if is_network_work or "drbd" in step.command:
-                self._replicas = max(self._replicas, step.line)
+                self._replicas_line = max(self._replicas_line, step.line)
 
     def still_holds(self, step: Step, lines: Sequence[str]) -> bool:
         """Say whether an output shows links, or a broken replication, that nothing has touched since."""
         if step.effect is Effect.LINK_STATE:
-            return step.line >= self._links
-        if step.effect is Effect.REPLICA_STATE and step.line >= self._replicas:
+            return step.line >= self._links_line
+        if step.effect is Effect.REPLICA_STATE and step.line >= self._replicas_line:
             return any(_BROKEN_CONNECTION.search(lines[number - 1]) for number in step.output)
         return False
 
     def _note_statuses_and_changes(self, in_order: Sequence[TypedCommand | ShownStatus]) -> None:
         previous: Snapshot | None = None
-        replicas: set[str | None] = set()
+        drbd_resources: set[str | None] = set()
         for step in in_order:
             line = step.source.line
             if isinstance(step, ShownStatus):
                 status = step.snapshot
-                rows = [row for row in status.resources if not row.agent or "drbd" in row.agent]  # or of a clone
-                replicas.update(name for row in rows for name in (base_name(row.id), row.parent))
+                drbd_resources |= _possible_drbd_resources(status)
                 if previous and offline_nodes(previous) != offline_nodes(status):
-                    self._links = self._replicas = line
+                    self._links_line = self._replicas_line = line
                 elif previous and _promoted(previous) != _promoted(status):  # a repair depends on the roles
-                    self._replicas = line
+                    self._replicas_line = line
                 previous = status
             elif step.effect in _CHANGE_LINKS:
-                self._links = self._replicas = line
-            elif step.effect in _STANDBYS or not replicas.isdisjoint(step.resources):
-                self._replicas = line
+                self._links_line = self._replicas_line = line
+            elif step.effect in _STANDBYS or not drbd_resources.isdisjoint(step.resources):
+                self._replicas_line = line
+
+
+def _possible_drbd_resources(status: Snapshot) -> set[str | None]:
+    """Return the resources that may be DRBD's, and their parents.  A status shows no agent for a clone's instances."""
+    names: set[str | None] = set()
+    for row in status.resources:
+        if not row.agent or "drbd" in row.agent:
+            names.update((base_name(row.id), row.parent))
+    return names
 
 
 def _promoted(status: Snapshot) -> set[tuple[str, str | None]]:

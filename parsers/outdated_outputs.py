@@ -26,7 +26,7 @@ class OutdatedOutputs(NamedTuple):
     messages: set[int]  # they report no problem, whatever their words
 
 
-class _Turns(NamedTuple):
+class _LastChanges(NamedTuple):
     """The last line at which each thing changed, if the paste shows anything of the time after it; otherwise 0."""
 
     placement: int
@@ -44,7 +44,7 @@ def outdated_outputs(
     has_failures: bool,
 ) -> OutdatedOutputs:
     """Return the outputs that are over.  `last_output` is the last line at which the paste shows any state."""
-    turns = _turns_in(in_order, last_output)
+    last_changes = _last_changes_in(in_order, last_output)
     statuses = [step for step in in_order if isinstance(step, ShownStatus)]
     connections, settings = ConnectionChanges(steps, in_order, last_output), SettingChanges(in_order, last_output)
     rest_of_lines: dict[int, str] = {}
@@ -55,19 +55,19 @@ def outdated_outputs(
     ends_well = bool(statuses) and not has_failures and _runs_everything(statuses[-1].snapshot)
     last_runs = {(step.host, step.command): step.line for step in steps}
     for step in steps:
-        is_outdated = step.line < _end_of_state(step, turns, has_failures=has_failures)
+        is_outdated = step.line < _end_of_state(step, last_changes, has_failures=has_failures)
         if is_outdated and not connections.still_holds(step, lines):
             rest_of_lines |= dict.fromkeys(step.output, "")
         elif step.effect is Effect.CONFIGURATION:
             rest_of_lines |= settings.rest_of_lines(step, lines)
-        is_over = step.line < max(turns.anything, last_runs[step.host, step.command])
+        is_over = step.line < max(last_changes.anything, last_runs[step.host, step.command])
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
     return OutdatedOutputs(rest_of_lines, messages)
 
 
-def _turns_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _Turns:
+def _last_changes_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _LastChanges:
     placement = constraints = settings = anything = 0
     previous: TypedCommand | ShownStatus | None = None
     for step in in_order:
@@ -84,29 +84,30 @@ def _turns_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) 
             if step.effect is Effect.CONFIGURE:
                 settings = line
         previous = step
-    return _Turns(placement, constraints, settings, anything)
+    return _LastChanges(placement, constraints, settings, anything)
 
 
 def _has_moved(before: Snapshot, after: Snapshot) -> bool:
     return running_places(before.resources) != running_places(after.resources)
 
 
-def _end_of_state(step: Step, turns: _Turns, *, has_failures: bool) -> int:
+def _end_of_state(step: Step, last: _LastChanges, *, has_failures: bool) -> int:
     """Return the last line that outdates the kind of state that a step shows.
 
-    A new resource adds its address, and changes the configuration.  If it failed, what was before is the best clue.
+    Creating a resource outdates earlier listings of addresses and of the configuration.  After a failure they are
+    kept, as the best clue to its cause.
     """
     if step.effect in NETWORK_OUTPUTS:
-        return turns.placement if has_failures else turns.anything
+        return last.placement if has_failures else last.anything
     if step.effect is Effect.CONFIGURATION:
-        return turns.constraints if has_failures else max(turns.constraints, turns.settings)
-    return turns.placement if step.effect in NODE_OUTPUTS else 0
+        return last.constraints if has_failures else max(last.constraints, last.settings)
+    return last.placement if step.effect in NODE_OUTPUTS else 0
 
 
 def _runs_everything(status: Snapshot) -> bool:
     """Say whether each resource runs somewhere or is disabled."""
-    in_order = {base_name(row.id) for row in status.resources if row.disabled or (row.runs and not row.failed)}
-    return all(base_name(row.id) in in_order for row in status.resources)
+    healthy = {base_name(row.id) for row in status.resources if row.disabled or (row.runs and not row.failed)}
+    return all(base_name(row.id) in healthy for row in status.resources)
 
 
 def _is_noise(step: Step) -> bool:
@@ -128,6 +129,8 @@ def _expected_errors(steps: Sequence[Step], in_order: Sequence[TypedCommand | Sh
                 down |= hosts
             elif command.effect is Effect.START:
                 down -= hosts
-        is_expected = step.line < last_start or short_host_name(step.host or "") in down or (down and not step.host)
+        is_on_down_host = short_host_name(step.host or "") in down
+        may_be_on_down_host = bool(down) and not step.host
+        is_expected = step.line < last_start or is_on_down_host or may_be_on_down_host
         if step.effect is Effect.STATUS and step.was_refused and last_status and is_expected:
             yield step

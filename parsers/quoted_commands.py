@@ -10,26 +10,30 @@ _PRINTS_TEXT = lazy_compile(r"(?:cat|tail|head|less|more|[ez]?grep|history|man|v
 
 
 def without_printed_commands(steps: Sequence[Step]) -> list[Step]:
-    """Take the meaning from the changes that are lines of a file which an earlier command has printed."""
+    """Clear the meaning of the changes that nobody typed: they are lines of a file that a command such as cat printed."""
     result = []
-    printer: Step | None = None
+    printer: Step | None = None  # the last typed command, if it prints text
     for step in steps:
-        is_like_text = not step.has_prompt or (step.may_be_comment and not (printer and printer.may_be_comment))
-        if printer and is_like_text:
-            is_output = step.effect is not None and step.effect.is_output
-            result.append(step if is_output else step._replace(meaning=None))
+        shows_state = step.effect is not None and step.effect.is_output  # even "cat /proc/drbd" does
+        if printer and _is_printed_by(printer, step):
+            result.append(step if shows_state else step._replace(meaning=None))
             continue
         result.append(step)
         if step.has_prompt:
-            is_output = step.effect is not None and step.effect.is_output  # "cat /proc/drbd"
-            printer = step if _PRINTS_TEXT.match(step.command) and not is_output else None
+            printer = step if _PRINTS_TEXT.match(step.command) and not shows_state else None
     return result
 
 
-def doubtful_lines(steps: Sequence[Step], status_lines: Sequence[int]) -> set[int]:
-    """Return the lines of the commands that lack a prompt where their writer keeps the prompts.
+def _is_printed_by(printer: Step, step: Step) -> bool:
+    """Say whether a step lacks a real prompt.  A bare "#" is one only if the `printer` was typed after it, too."""
+    is_comment = step.may_be_comment and not printer.may_be_comment
+    return is_comment or not step.has_prompt
 
-    That is so if prompts name hosts, unless a status follows before the next such prompt.
+
+def doubtful_lines(steps: Sequence[Step], status_lines: Sequence[int]) -> set[int]:
+    """Return the lines of the commands that may not have been run: they lack a prompt, though other prompts name hosts.
+
+    A command is not in doubt if a status follows it before the next prompt.
     """
     prompts = [step.line for step in steps if step.has_prompt and not step.may_be_comment]
     if not any(step.host and step.has_prompt and not step.may_be_comment for step in steps):

@@ -279,11 +279,16 @@ def _add_sudo_commands(dated: DatedFile, collected_us: int, readings: Readings) 
     entry, log, aliases = dated.file.input, dated.file.log, dated.file.aliases
     if log is None or dated.log is None or not log.sudo_lines:
         return
-    last_us = log.last and not log.last.dated and dated.log.with_year(log.last.time_us)
+    last_us = None
+    if log.last and not log.last.dated:  # the year of the last line also dates the commands before it
+        last_us = dated.log.with_year(log.last.time_us)
     time = NodeTime(dated.zone, last_us or collected_us)
     by_node: dict[str | None, list[SudoCommand]] = defaultdict(list)
     for host, command in sudo_lines.commands(sudo_lines.limit_lines(log.sudo_lines), entry.path, time):
-        ran_on = aliases.get(host, host) if host and len(log.hosts) > 1 else entry.node or host
+        if host and len(log.hosts) > 1:
+            ran_on: str | None = aliases.get(host, host)
+        else:
+            ran_on = entry.node or host
         by_node[ran_on].append(command)
     readings.facts += [
         FileFacts(entry.path, node, None, SystemFacts(sudo_commands=tuple(rows))) for node, rows in by_node.items()
@@ -303,7 +308,8 @@ def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCoun
 
 def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
-    entry, all_facts = file.input, list[Any]()
+    entry = file.input
+    all_facts: list[Any] = []
     if not file.is_document and not has_sections(file.head):
         # People paste outputs into a log, and `systemctl status` prints the end of a log itself.
         all_facts = pasted_outputs(file.head.split("\n"), file.head, entry.path)
@@ -345,7 +351,7 @@ def _has_local_times(file: BundleFile) -> bool:
 
 
 def _drop_needless_commands(readings: Readings) -> None:
-    """Drop what typed commands have configured if any file shows the resources as they are."""
+    """Drop the configuration that was inferred from typed commands if any file shows the real resources."""
     configurations = [file.facts for file in readings.facts if isinstance(file.facts, Configuration)]
     typed = [each for each in configurations if each.source_format == TYPED_COMMANDS]
     if typed and any(each.resources and each.source_format != TYPED_COMMANDS for each in configurations):
@@ -359,10 +365,13 @@ def _drop_needless_bans(readings: Readings) -> None:
         return
     times = {snapshot.file: snapshot.time_us or 0 for snapshot in readings.snapshots}
     current_us = max(times.values()) - ONE_COLLECTION
+    has_configuration = bool(formats - {TYPED_COMMANDS, BANS_OF_STATUS})
 
     def is_needless(file: FileFacts) -> bool:
         is_list_of_bans = isinstance(file.facts, Configuration) and file.facts.source_format == BANS_OF_STATUS
-        return is_list_of_bans and (len(formats - {TYPED_COMMANDS}) > 1 or 0 < times[file.file] < current_us)
+        if not is_list_of_bans:
+            return False
+        return has_configuration or 0 < times[file.file] < current_us  # 0: the status has no time
 
     readings.facts = [file for file in readings.facts if not is_needless(file)]
 

@@ -84,9 +84,9 @@ def system_format(head: str) -> str | None:
     if is_sar_text(head):
         return SAR
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
-    name = None
-    if match:
-        name = f"system-{match['name']}" if match["name"] else PACKAGE_LOG
+    if match is None:
+        return None
+    name = f"system-{match['name']}" if match["name"] else PACKAGE_LOG
     return name if name in SYSTEM_READERS else None
 
 
@@ -94,13 +94,19 @@ def pasted_outputs(
     lines: Sequence[str], head: str, file: str, known_format: str | None = None
 ) -> list[MachineFacts | StackFacts | Configuration]:
     """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
-    by_reader = {READERS[name]: name for name in formats_in(head, _PASTED_FORMATS)}  # a reader takes all its formats
-    by_reader.pop(READERS.get(known_format or "", ""), None)
-    all_facts = [reader_of(name)(lines, file) for name in by_reader.values()]
-    return [*(facts for facts in all_facts if isinstance(facts, StackFacts) or any(facts)), *_typed(lines, head, file)]
+    # A reader reads all its formats in one pass, so each runs once.  That of `known_format` has run already.
+    format_by_reader = {READERS[name]: name for name in formats_in(head, _PASTED_FORMATS)}
+    if known_format in READERS:
+        format_by_reader.pop(READERS[known_format], None)
+    outputs = []
+    for name in format_by_reader.values():
+        facts = reader_of(name)(lines, file)
+        if isinstance(facts, StackFacts) or any(facts):
+            outputs.append(facts)
+    return [*outputs, *_typed_configuration(lines, head, file)]
 
 
-def _typed(lines: Sequence[str], head: str, file: str) -> list[Configuration]:
+def _typed_configuration(lines: Sequence[str], head: str, file: str) -> list[Configuration]:
     if "pcs resource create " not in head and "crm configure primitive " not in head:
         return []
     from parsers.configuration import typed_commands  # noqa: PLC0415 - few texts have such commands

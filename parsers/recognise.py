@@ -148,7 +148,8 @@ def describe_unsupported(head: bytes) -> str | None:
     if head[8:12] == b"WEBP" or head[4:12] in (b"ftypheic", b"ftypavif"):
         return f"an image: {_PROVIDE_TEXT}"
     description = next((kind for magic, kind in _UNSUPPORTED_TYPES if head.startswith(magic)), None)
-    return description if b"\0" in head or head.startswith(b"%PDF-") else None
+    may_be_text = b"\0" not in head and not head.startswith(b"%PDF-")  # a text, too, can begin with "BM"
+    return None if may_be_text else description
 
 
 def is_cluster_stopped(head: str) -> bool:
@@ -199,9 +200,8 @@ def formats_in(head: str, formats: Container[str]) -> list[str]:
 
 def is_document(head: str, known_format: str | None) -> bool:
     """Return whether a file with this beginning and format contains a document other than a snapshot."""
-    return any(
-        row.format == known_format for row in (*XML_SIGNATURES, *TEXT_SIGNATURES) if row.format != "html"
-    ) or has_sections(head)
+    has_signature = any(row.format == known_format for row in (*XML_SIGNATURES, *TEXT_SIGNATURES))
+    return (has_signature and known_format != "html") or has_sections(head)
 
 
 def has_sections(head: str) -> bool:

@@ -47,16 +47,15 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     """Return the content of a text that a person may have put together; times without a zone are in `zone`."""
     steps = without_printed_commands(steps_in(lines))
     pasted = read_statuses(lines, file, zone, steps) if has_status else PastedStatuses()
-    nodes = {}  # the full names, by short name
-    for excerpt in pasted.excerpts:
-        for node in excerpt.snapshot.nodes:
-            nodes[short_host_name(node.name)] = node.name
+    nodes = _nodes_by_short_name(pasted)
     last_output = _last_output_line(steps, pasted)
     changes = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
     unanswered = _final_unanswered_status(steps, pasted, file, nodes)
     is_script = not has_status and not any(step.host for step in steps)  # whose comments look like prompts
     if is_script or not (changes or unanswered or _has_repeated_status(steps, pasted)):
         return Paste(pasted.at_one_moment(), lines, _networks_by_node(lines, steps, file, nodes))
+
+    # Put the statuses and the commands in order.
     doubtful = doubtful_lines(steps, _status_lines(pasted))
     commands = [command for command in changes if command.source.line not in doubtful]
     mentioned = [command for command in changes if command.source.line in doubtful]
@@ -64,12 +63,18 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     sequence = sequence_of(statuses, pasted.locations, commands, mentioned, unanswered)
     failures, foreign = _own_and_foreign_failures(pasted)
     if sequence.present:
-        sequence.present[-1].operations, sequence.present[-1].undecoded = failures, [*pasted.undecoded, *foreign]
-        sequence.present[-1].fencings += _fencings_listed_earlier(statuses, sequence.present)
+        latest = sequence.present[-1]
+        latest.operations = failures
+        latest.undecoded = [*pasted.undecoded, *foreign]
+        latest.fencings += _fencings_listed_earlier(statuses, sequence.present)
     in_order = _with_failures(sequence.steps, failures)
+
+    # Blank the outputs that no longer hold, so that no reader takes them for the present.
     with_mentioned = sorted([*in_order, *mentioned], key=lambda step: step.source.line)
     outdated = outdated_outputs(steps, with_mentioned, last_output, lines, has_failures=bool(failures))
     current_lines = [outdated.rest_of_lines.get(number, line) for number, line in enumerate(lines, 1)]
+
+    # The transcript has all steps, and the lines that report no problem.
     side_commands = _side_commands([step for step in steps if step.line not in doubtful], file, nodes)
     all_steps = [*in_order, *side_commands, *_shown_addresses(lines, steps, file, nodes)]
     all_steps.sort(key=lambda step: step.source.line)
@@ -78,6 +83,15 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
         harmless.update(range(lost.source.line, lost.source.line + _LINES_OF_ERROR))
     transcript = Transcript(tuple(all_steps), frozenset(harmless), sequence.lost_cluster)
     return Paste(sequence.present, current_lines, _networks_by_node(current_lines, steps, file, nodes), transcript)
+
+
+def _nodes_by_short_name(pasted: PastedStatuses) -> dict[str, str]:
+    """Return the full name of each node that a status lists."""
+    nodes = {}
+    for excerpt in pasted.excerpts:
+        for node in excerpt.snapshot.nodes:
+            nodes[short_host_name(node.name)] = node.name
+    return nodes
 
 
 def _has_repeated_status(steps: Sequence[Step], pasted: PastedStatuses) -> bool:
@@ -172,7 +186,8 @@ def _shown_text(command: str, meaning: Meaning) -> str:
     """Return a command without what may be private, such as all parameters of the resource that it configures."""
     words = command.split()
     configured = meaning.resource if meaning.effect is Effect.CONFIGURE else None
-    count = min(words.index(configured) + 1 if configured in words else len(words), _MAX_SHOWN_WORDS)
+    public_count = words.index(configured) + 1 if configured in words else len(words)
+    count = min(public_count, _MAX_SHOWN_WORDS)
     text = " ".join(words[:count])
     has_fixed_arguments = meaning.effect is Effect.CRASH or "init.d/" in words[0]  # the table allows no others
     if not has_fixed_arguments:

@@ -96,7 +96,9 @@ def describe_one_failure_each(slots: Slots, times: Slots) -> Phrase:
 
 def how_often(count: int) -> Phrase:
     """Return "twice", "3 times"."""
-    return {2: Phrase("twice")}.get(count) or Phrase("{count} times", count=f"{count:,}")
+    if count == 2:  # noqa: PLR2004 - it has a word of its own
+        return Phrase("twice")
+    return Phrase("{count} times", count=f"{count:,}")
 
 
 def with_count_and_time(what: Phrase, slots: Slots) -> Phrase:

@@ -66,7 +66,8 @@ def _resource_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phr
     changed = defaultdict(list)
     for name, placement in _placements(status).items():
         state, nodes = placement
-        adds_nothing = state == _RUNNING and not nodes and earlier.get(name, (_RUNNING, ()))[0] == _RUNNING
+        earlier_state, _ = earlier.get(name, (_RUNNING, ()))
+        adds_nothing = state == earlier_state == _RUNNING and not nodes  # it still runs, and no node is named
         if placement != earlier.get(name) and state != _UNCERTAIN and not adds_nothing:
             changed[placement].append(name)
     for (state, nodes), members in changed.items():
@@ -87,7 +88,7 @@ def _resource_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phr
 
 
 def _replica_clauses(before: Snapshot | None, status: Snapshot) -> Iterator[Phrase]:
-    """Yield the replicas that have started.  One that was promoted before is implied by its successor."""
+    """Yield the unpromoted instances that have started beside a promoted one.  A demoted instance does not count."""
     if before is None:
         return
     active = {(base_name(row.id), row.node) for row in before.resources if row.runs}

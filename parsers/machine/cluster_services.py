@@ -36,9 +36,12 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         if prompt := parse_any_prompt(text):
             host, loaded = prompt.host, None
             if _START.search(prompt.command):
-                is_for_all = host is None or "--all" in prompt.command
-                unanswered = {key: row for key, row in unanswered.items() if not is_for_all and key != host}
-                units = {key: row for key, row in units.items() if not is_for_all and row.host != host}
+                if host is None or "--all" in prompt.command:
+                    unanswered.clear()
+                    units.clear()
+                else:
+                    unanswered.pop(host, None)
+                    units = {key: unit for key, unit in units.items() if unit.host != host}
         elif text.startswith("Loaded: "):
             match = _LOADED.match(text)
             loaded = ClusterUnit(host, match["unit"], match["at_boot"], "", source) if match else None

@@ -21,12 +21,17 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         if _HEADING.match(line):
             of_inodes = _INODES.match(line) is not None
         elif row := _ROW.match(line):
-            little = _NEXT_TO_NOTHING.fullmatch(row["free"]) if row["used"] == "100" else None
-            is_exhausted = little is not None and not (of_inodes and little["thousands"])
+            is_exhausted = row["used"] == "100" and _is_next_to_nothing(row["free"], of_inodes=of_inodes)
             file_systems.append(
                 FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number), is_exhausted)
             )
     return MachineFacts(file_systems=tuple(file_systems))
+
+
+def _is_next_to_nothing(free: str, *, of_inodes: bool) -> bool:
+    """Say whether the free amount is too small to use.  Some kilobytes are, but some thousand inodes are not."""
+    match = _NEXT_TO_NOTHING.fullmatch(free)
+    return match is not None and not (of_inodes and match["thousands"])
 
 
 def read_last_output(lines: Sequence[str], file: str) -> MachineFacts:

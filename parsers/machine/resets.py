@@ -28,22 +28,26 @@ def read(lines: Sequence[str], file: str, time: NodeTime) -> MachineFacts:
     """Return the resets, each on the host of the prompt above it."""
     resets = []
     host = None
-    later: tuple[re.Match[str], Source] | None = None  # the row above
+    later_boot: re.Match[str] | None = None  # the row above
+    later_line = 0
     for number, line in enumerate(lines, start=1):
         text = line.strip()
         if prompt := parse_any_prompt(text):
-            host, later = prompt.host, None
+            host, later_boot = prompt.host, None
         elif text.startswith("shutdown ") or not text:
-            later = None
-        elif row := _BOOT.fullmatch(text):
-            if later and _has_no_shutdown(row, later[0]) and (booted_us := _booted_us(later[0], time)):
-                resets.append(Reset(host, booted_us, later[1]))
-            later = row, Source(file, number)
+            later_boot = None
+        elif boot := _BOOT.fullmatch(text):
+            if later_boot and _has_no_shutdown(boot, later_boot) and (booted_us := _booted_us(later_boot, time)):
+                resets.append(Reset(host, booted_us, Source(file, later_line)))
+            later_boot, later_line = boot, number
     return MachineFacts(resets=tuple(resets))
 
 
 def _has_no_shutdown(row: re.Match[str], later: re.Match[str]) -> bool:
-    """Without -F, an end has no date, and daily reboots end at the same time."""
+    """Say whether no shutdown lies between two boots.
+
+    Equal end times prove that only with `last -F`: otherwise they have no date, and daily reboots all end alike.
+    """
     is_end_exact = row["end"] == "still running" or row["year"] is not None
     return row["end"] == "- crash" or (is_end_exact and row["end"] == later["end"])
 

@@ -34,8 +34,10 @@ def bans_in_text(lines: Sequence[str], snapshot: Snapshot) -> list[Configuration
     """Return the bans in the lines of a status as a partial configuration, if it has any."""
     if not any("prevents " in line for line in lines):
         return []
-    matches = ((line.number, ban) for line in restore_lines(lines) if (ban := _BAN.fullmatch(line.bare)))
-    bans = (_Ban(ban["id"], ban["resource"], ban["node"], bool(ban["role"]), None, line) for line, ban in matches)
+    bans = []
+    for line in restore_lines(lines):
+        if match := _BAN.fullmatch(line.bare):
+            bans.append(_Ban(match["id"], match["resource"], match["node"], bool(match["role"]), None, line.number))
     return _configurations(bans, snapshot)
 
 
@@ -101,7 +103,9 @@ def _is_plain_ban(ban: _Ban, running: set[str]) -> bool:
         return True
     if "-rule" in ban.id:
         return False
-    return ban.score == _MINUS_INFINITY if ban.score else ban.resource not in running
+    if ban.score:
+        return ban.score == _MINUS_INFINITY
+    return ban.resource not in running  # without a score, a ban is assumed only for a resource that runs nowhere
 
 
 def _constraint(ban: _Ban, file: str) -> Constraint:

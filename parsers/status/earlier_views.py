@@ -7,7 +7,7 @@ from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from parsers.status.excerpts import is_apart, offline_nodes, online_nodes
 
-_LEAVE_CLUSTER_ALONE = (Effect.KILL, Effect.NETWORK)  # it repairs what they break, as far as it can
+_LEAVE_CLUSTER_ALONE = (Effect.KILL, Effect.NETWORK)  # the cluster repairs what these break, as far as it can
 
 
 class EarlierViews:
@@ -28,7 +28,7 @@ class EarlierViews:
             self._taken_down.update(command.nodes)
 
     def compare(self, status: Snapshot) -> None:
-        """Forget the views of which a later status has a member, or that its own host printed."""
+        """Forget the views that share an online node with a later status, or in which its host is online."""
         online = online_nodes(status)
         self._views = [
             view
@@ -37,7 +37,7 @@ class EarlierViews:
         ]
 
     def apart_from(self, status: Snapshot) -> list[Snapshot]:
-        """Return the views that exclude a status, and that it excludes."""
+        """Return the views from the other side of a split: a status shows all their online nodes as offline."""
         if not online_nodes(status):
             return []
         return [view for view in self._views if is_apart(view, status) and online_nodes(view) <= offline_nodes(status)]

@@ -45,7 +45,8 @@ def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
     time_field = time[1] if time else None
     delegate_field = delegate[1] if delegate else None
     action = _ACTION_BY_WORDS.get(match["action"], match["action"])
-    result = _fencing_event(match["node"], action, match["ended"], text, Source(file, lines[position].number))._replace(
+    event = _fencing_event(match["node"], action, match["ended"], text, Source(file, lines[position].number))
+    result = event._replace(
         time_us=read_time(match["time"] or time_field, zone),
         reason=match["reason"] or None,
         value=match["by"] or delegate_field,
@@ -80,9 +81,8 @@ def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Itera
         outcome, node = element.get("status") or element.get("state"), element.get("target")
         if outcome in _STATUS_BY_OUTCOME and node:
             action = element.get("action")
-            yield _fencing_event(
-                node, action, outcome, f"{action} of {node} {outcome}", Source(file, element.line)
-            )._replace(
+            event = _fencing_event(node, action, outcome, f"{action} of {node} {outcome}", Source(file, element.line))
+            yield event._replace(
                 time_us=read_time(element.get("completed"), zone),
                 reason=element.get("exit-reason") or None,
                 value=element.get("delegate") or None,

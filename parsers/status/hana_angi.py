@@ -41,17 +41,21 @@ def add_angi_tables(lines: Sequence[str], snapshot: Snapshot) -> None:
 def _tables(lines: Sequence[str]) -> dict[str, dict[str, _Row]]:
     """Return the rows of each table by their first values.  Of a table that was printed twice, the last counts."""
     tables: dict[str, dict[str, _Row]] = {title: {} for title in _TITLES}
-    heading: list[re.Match[str]] = []
+    heading: list[re.Match[str]] = []  # the words above the columns; empty outside a known table
+    title = ""  # its first word
     for line, next_line in pairwise([*lines, ""]):
         words = list(_WORD.finditer(line))
         if not words:
             heading = []
-        elif next_line.lstrip().startswith("----"):
-            heading = words if words[0][0] in _TITLES else []
+            continue
+        first_word = words[0].group()
+        if next_line.lstrip().startswith("----"):
+            title = first_word
+            heading = words if title in _TITLES else []
             if heading:
-                tables[heading[0][0]] = {}
+                tables[title] = {}
         elif heading and (row := _row(heading, words)):
-            tables[heading[0][0]][words[0][0]] = row
+            tables[title][first_word] = row
     return tables
 
 

@@ -10,7 +10,9 @@ class KnownRows:
     """The rows of the last status, and those of earlier ones that it has not replaced."""
 
     def __init__(self) -> None:
-        self._rows: dict[int, ResourceState] = {}  # by a number that grows; the rows of a status are added backwards
+        # Each row has a serial number.  Those of a status are numbered from the bottom up, so that descending numbers
+        # give the latest status first, and its rows in their own order.
+        self._rows: dict[int, ResourceState] = {}
         self._numbers: dict[str, set[int]] = defaultdict(set)  # by the name of the resource, and of its parent
         self._next_number = 0
         self._first_of_last_status = 0
@@ -27,9 +29,7 @@ class KnownRows:
     def add(self, rows: Sequence[ResourceState]) -> None:
         """Take the rows of the next status in place of the earlier ones for the same resources."""
         for name in names_in(rows):
-            for number in [number for number in self._numbers[name] if self._rows[number].id == name]:
-                for owner in names_in([self._rows.pop(number)]):
-                    self._numbers[owner].discard(number)
+            self._forget(name)
         self._first_of_last_status = self._next_number
         for row in reversed(rows):
             self._rows[self._next_number] = row
@@ -45,11 +45,21 @@ class KnownRows:
         """Return the rows of a resource, or of the members of a group or clone."""
         return [self._row(number) for number in sorted(self._numbers[name], reverse=True)]
 
+    def _forget(self, resource: str) -> None:
+        """Remove the rows of a resource, but not those of its members."""
+        own_numbers = [number for number in self._numbers[resource] if self._rows[number].id == resource]
+        for number in own_numbers:
+            row = self._rows.pop(number)
+            for name in names_in([row]):
+                self._numbers[name].discard(number)
+
     def _row(self, number: int) -> ResourceState:
-        """Return a row.  What the last status does not list may have moved along."""
+        """Return a row.  A started resource that the last status does not list loses its node, as it may have moved."""
         row = self._rows[number]
         is_unlisted = number < self._first_of_last_status
-        return row._replace(node=None) if is_unlisted and row.role == "Started" and not row.failed else row
+        if is_unlisted and row.role == "Started" and not row.failed:
+            return row._replace(node=None)
+        return row
 
 
 def names_in(rows: Iterable[ResourceState]) -> set[str]:

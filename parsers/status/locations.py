@@ -21,7 +21,7 @@ _BY_PCS = lazy_compile(r"(?P<role>running|promoted|unpromoted|master|slave) on n
 
 
 def locations_in(lines: Sequence[StatusLine], file: str, text_format: str) -> list[Snapshot]:
-    """Return a snapshot of one resource for each answer.  That for a clone has a line for each instance."""
+    """Return a snapshot of one resource for each answer.  The answer for a clone has a line for each instance."""
     locations: list[Snapshot] = []
     last_number = -1
     for line in lines:

@@ -125,8 +125,8 @@ def read_heading(bare: str, guests: set[str]) -> str | None:
     if match is None:
         return None
     name = match["name"]
-    host = name.rpartition("@")[0]
-    return host if host in guests else name
+    guest = name.rpartition("@")[0]  # a guest node is printed as guest@host
+    return guest if guest in guests else name
 
 
 def _without_host(name: str, roles: tuple[str, ...]) -> str:

@@ -15,7 +15,7 @@ _STOP_NOTHING = (Effect.MOVE, Effect.CLEAN_UP, Effect.ENABLE)
 
 
 def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
-    """Add to each status that lists only what runs the stopped resources, if an earlier one names all that it counts."""
+    """Add the stopped resources to each status that lists only active ones, taking them from an earlier full list."""
     whole: Excerpt | None = None
     for status in statuses:
         if whole and status.lists_only_active and not status.is_filtered and not status.snapshot.is_cut_off:
@@ -25,11 +25,13 @@ def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
 
 
 def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
+    """Return the resources that only the `whole` status lists, if they make up the count in both headers."""
     listed = {base_name(row.id) for row in status.snapshot.resources}
     unlisted = [row for row in whole.snapshot.resources if base_name(row.id) not in listed]
     count, disabled_count = status.header.instances, status.header.disabled_instances or 0
     is_all = count == whole.header.instances == len(status.snapshot.resources) + len(unlisted)
-    if not is_all or disabled_count not in (0, len(unlisted)):  # else it is not known which are disabled
+    is_known_which_are_disabled = disabled_count in (0, len(unlisted))  # none, or all
+    if not (is_all and is_known_which_are_disabled):
         return []
     return [
         ResourceState(row.id, row.agent, "Stopped", parent=row.parent, disabled=bool(disabled_count))
@@ -55,14 +57,15 @@ def without_answer(previous: Snapshot, stopped: set[str], line: int) -> Snapshot
         is_down = node.name in stopped or (node.is_offline and not node.is_unclean)
         nodes.append(NodeState(node.name, "OFFLINE" if is_down else None))
     resources = []
-    if stopped and all(node.state for node in nodes) and all(row.managed is not False for row in previous.resources):
+    is_all_down = bool(stopped) and all(node.state == "OFFLINE" for node in nodes)
+    if is_all_down and all(row.managed is not False for row in previous.resources):  # unmanaged ones keep running
         resources = [row._replace(role="Stopped", node=None, failed=False) for row in previous.resources]
     status = Snapshot(previous.file, previous.format, nodes=nodes, resources=resources, lacks_resources=not resources)
     return replace(status, line=line, own_lines=range(line, line + 1), is_implied=True)
 
 
 def as_members(location: Snapshot, known: KnownRows) -> Snapshot:
-    """Return where a resource, group or clone runs as the rows that earlier statuses have for it."""
+    """Expand the location of a resource, group or clone into a row for each member that earlier statuses list."""
     name = location.resources[0].id
     members = {row.id: row for row in known.rows_of(name)}
     rows = [
@@ -88,7 +91,7 @@ def running_places(rows: Sequence[ResourceState]) -> set[tuple[str, str | None, 
 
 
 def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand], known: KnownRows) -> Snapshot:
-    """Return a status that lacks its nodes or resources with those from before the `commands`, and update `known`."""
+    """Fill in the nodes or resources that a status lacks with those from before the `commands`, and update `known`."""
     is_whole = bool(part.nodes) and not part.lacks_resources
     if is_whole or _may_change_others(commands, part):
         known.clear()

@@ -13,7 +13,7 @@ class Relatives:
         self._by_name: dict[str, set[str]] = defaultdict(set)
 
     def learn(self, status: Snapshot) -> None:
-        """Add those of a status."""
+        """Note the parents and members that a status shows."""
         for row in status.resources:
             if row.parent:
                 self._by_name[base_name(row.id)].add(base_name(row.parent))

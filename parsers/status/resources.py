@@ -68,14 +68,14 @@ def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
     if match is None:
         return None
     flags = _flags(match["flags"])
-    bundle = "ontainer" in match["kind"]
+    is_bundle = "container" in match["kind"].lower()
     promotable = (
-        bundle
+        is_bundle
         or match["kind"].startswith("Master")
         or "promotable" in flags
         or (outer is not None and outer.promotable)
     )
-    child = None if bundle else match["child"]
+    child = None if is_bundle else match["child"]
     is_cloned = match["kind"] != "Resource Group" or outer is not None or _INSTANCE.fullmatch(match["id"]) is not None
     return Parent(indent, match["id"], child, promotable, flags, is_cloned)
 

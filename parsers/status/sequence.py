@@ -96,7 +96,7 @@ class _SequenceBuilder:
         self._moment.append(status)
 
     def add_unanswered(self, asked: UnansweredStatus) -> None:
-        """Replace the last status, unless it shows the host offline and so agrees."""
+        """Note that a status command found no cluster.  That outdates the last status, unless it already says so."""
         if not self._moment:
             return
         self._complete_last_status()
@@ -121,7 +121,7 @@ class _SequenceBuilder:
         return StatusSequence(_steps(order, present, self._one_sided), present, self._lost_cluster)
 
     def _complete_last_status(self) -> None:
-        """Give it the earlier rows, if they were too many to be copied into each excerpt."""
+        """Give the last status the earlier rows, if they were too many to be copied into each excerpt."""
         if self._moment and len(self._moment[-1].resources) < len(self._known):
             self._moment[-1] = replace(self._moment[-1], resources=self._known.all_rows(), lacks_resources=False)
 
@@ -133,7 +133,11 @@ class _SequenceBuilder:
         self._moment, self._pending, self._changes = [], [], []
 
     def _end_moment(self) -> list[Snapshot]:
-        """Keep its statuses up to the latest, and return the last of each side.  If there are several, only they count."""
+        """Add the statuses of the moment to the order, and return the latest status of each side.
+
+        Without a split, all statuses up to the latest are added.  With one, only the latest of each side is, after any
+        earlier statuses that are not apart from any side.
+        """
         if not self._moment:
             return []
         latest = latest_status(self._moment)
@@ -152,7 +156,10 @@ class _SequenceBuilder:
 
 
 def _with_time_bounds(order: Sequence[TypedCommand | Snapshot]) -> list[TypedCommand | Snapshot]:
-    """Bound each command by the statuses around it.  A status loses a time that is not before those of later ones."""
+    """Bound each command by the times of the statuses around it: the upper bounds backwards, then the lower ones.
+
+    A status loses its time if that is later than the time of a status below it.
+    """
     backwards: list[TypedCommand | Snapshot] = []
     latest_us = None
     for item in reversed(order):
@@ -196,7 +203,7 @@ class _Requests:
 
     def __init__(self) -> None:
         self._departures: dict[str, TypedCommand] = {}
-        self._away: set[str] = set()  # a command that takes one of these nodes down explains nothing
+        self._away: set[str] = set()  # nodes that are down already, so a further command to stop them explains nothing
         self._disabled: set[str | None] = set()
         self._relatives = Relatives()
 

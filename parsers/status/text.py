@@ -127,16 +127,11 @@ class SnapshotReader:
     def is_cut_off(self, status: Excerpt) -> bool:
         """Return whether the last status ends before it has listed the resources that its summary counts."""
         snapshot, instances = status.snapshot, status.header.instances
-        if (
-            self._section not in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
-            or status.listing == "part"
-            or instances is None
-        ):
+        ends_early = self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
+        if not ends_early or status.listing == "part" or instances is None:
             return False
-        listed_count = len(snapshot.resources) + sum(
-            "guest" in node.roles for node in snapshot.nodes
-        )  # each guest has a hidden connection resource
-        listed_count += len(snapshot.unread_resources)
+        guest_count = sum("guest" in node.roles for node in snapshot.nodes)  # each has a hidden connection resource
+        listed_count = len(snapshot.resources) + guest_count + len(snapshot.unread_resources)
         return (status.listing == "all" or not snapshot.resources) and listed_count < instances
 
     def _end_paragraph(self) -> None:
@@ -218,7 +213,8 @@ class SnapshotReader:
         """Return whether an unknown line begins an entry of the failed actions, and is no remark on the one before."""
         if self._section is not StatusSection.FAILED or _NO_ENTRY.fullmatch(line.bare):
             return False
-        if not (self.operations or self.snapshot.unread_failures):
+        is_first_entry = not (self.operations or self.snapshot.unread_failures)
+        if is_first_entry:
             return True
         return not self._after_blank and (line.bullet or SUBJECT.match(line.bare) is not None)
 
@@ -354,7 +350,8 @@ class SnapshotReader:
         pair = crm_mon_history.read_attribute(line.bare) if self._node else None
         if pair is None or self._node is None:
             return False
-        self.snapshot.attributes[self._node][pair[0]] = pair[1]
+        name, value = pair
+        self.snapshot.attributes[self._node][name] = value
         return True
 
     def _read_heading(self, line: StatusLine) -> bool:
@@ -368,8 +365,10 @@ class SnapshotReader:
         return True
 
     def _read_history(self, line: StatusLine) -> bool:
-        if self._read_heading(line) or self._node is None:
-            return self._node is not None
+        if self._read_heading(line):
+            return True
+        if self._node is None:
+            return False
         if summary := crm_mon_history.read_summary(line.bare, self._node):
             self._resource, fail_counts = summary
             self.snapshot.fail_counts += fail_counts
@@ -382,7 +381,7 @@ class SnapshotReader:
 
 @dataclass
 class PastedStatuses:
-    """All that a text has of statuses, before it is known which of its commands were run."""
+    """The statuses and parts of statuses in a text, before it is known which of its commands were run."""
 
     reader: SnapshotReader | None = None
     locations: list[Snapshot] = field(default_factory=list)  # of single resources
@@ -423,7 +422,7 @@ class PastedStatuses:
             end = begin
 
     def at_one_moment(self) -> list[Snapshot]:
-        """Return the views of the nodes that are apart from that of the newest status, followed by the newest."""
+        """Return the newest status, preceded by the views from the other sides of a split."""
         statuses = [status.finished() for status in self._joined()]
         if not statuses:
             return []

@@ -89,11 +89,11 @@ def _cluster_facts(summary: XmlElement) -> ClusterFacts:
 
 def _node(node: XmlElement) -> NodeState:
     kind = "guest" if node.get("id_as_resource") else node.get("type")  # a guest is of type remote, too
-    roles = [
-        role
-        for role, applies in (("DC", _flag(node, "is_dc")), (kind, kind in ("remote", "guest")))
-        if applies and role
-    ]
+    roles = []
+    if _flag(node, "is_dc"):
+        roles.append("DC")
+    if kind in ("remote", "guest"):
+        roles.append(kind)
     return NodeState(node.attrib["name"], _state(node), tuple(roles))
 
 
@@ -107,10 +107,10 @@ def _state(node: XmlElement) -> str | None:
 def _resources(root: XmlElement) -> Iterator[ResourceState]:
     """Yield a state for each resource and each node where it is active."""
     section = root.find("resources")
+    # Each element comes with the id of its parent and the name of its node.
     to_read: list[tuple[XmlElement, str | None, str | None]] = [(section, None, None)] if section else []
-    to_read += [
-        (node, None, node.get("name")) for node in _section_children(root, "nodes", "node")
-    ]  # with --group-by-node
+    for node_element in _section_children(root, "nodes", "node"):  # --group-by-node lists the resources here
+        to_read.append((node_element, None, node_element.get("name")))
     while to_read:
         element, parent, node = to_read.pop(0)
         if element.is_cut_off and element.tag in ("resource", "clone", "bundle"):
@@ -164,9 +164,10 @@ def _failure_record(element: XmlElement, file: str, zone: tzinfo) -> OperationRe
     key = split_key(element.get("op_key")) or split_key(element.get("id")) or _key_from_task(element)
     if key is None:
         return None
+    resource, operation, interval_ms = key
     changed = element.get("last-rc-change")
     return OperationRecord(
-        node=element.get("node") or None, resource=key[0], operation=key[1], interval_ms=key[2], call=integer(element.get("call")),
+        node=element.get("node") or None, resource=resource, operation=operation, interval_ms=interval_ms, call=integer(element.get("call")),
         rc=integer(element.get("exitcode")), rc_text=element.get("exitstatus") or None, status=normalised_status(element.get("status") or None),
         exit_reason=_reason(element), time_us=read_time(changed, zone) or epoch_us(changed),
         exec_ms=integer(element.get("exec")), expected_rc=None, reported_by="crm_mon", source=Source(file, element.line),

@@ -6,7 +6,7 @@
     sudo crm node online node01                     alone on its line, if the table of commands knows it
     Then `pcs cluster start` and a look:            quoted in a sentence that introduces an output
 
-Prose is not told from output: no reader takes more from a step than the lines that it knows.
+Prose below a command counts as its output.  That does no harm, since each reader takes only the lines that it knows.
 """
 
 from collections.abc import Iterator, Sequence
@@ -145,10 +145,11 @@ def _typed_lines(texts: Sequence[str]) -> list[Step]:
             number += 1
         command = " ".join(part.removesuffix("\\").strip() for part in parts)
         steps.append(step._replace(command=command, output=range(number + 1, number + 1)))
-        if command == "crm configure commit":
+        is_commit = command == "crm configure commit"
+        if is_commit:
             for position in uncommitted:
                 steps[position] = steps[position]._replace(took_effect=True)
-        if step.took_effect or command == "crm configure commit":
+        if step.took_effect or is_commit:
             uncommitted.clear()
         else:
             uncommitted.append(len(steps) - 1)
@@ -222,10 +223,14 @@ def _single_commands(step: Step) -> list[Step]:
         else:
             commands = [command]
         steps += [step._replace(command=each, meaning=meaning_of(each), host=host, user=user) for each in commands]
-    silent = [each._replace(output=range(0)) for each in steps[:-1]]
-    if step.no_cluster_line and steps and steps[-1].effect is Effect.STATUS:  # "systemctl stop pacemaker; crm_mon -1"
-        silent = [_as_accepted(each) if each.effect in TAKE_NODE_DOWN else each for each in silent]
-    return [*silent, *steps[-1:]] or [step]
+    if not steps:
+        return [step]
+    last = steps[-1]
+    earlier = [each._replace(output=range(0)) for each in steps[:-1]]
+    # In "systemctl stop pacemaker; crm_mon -1", the error of crm_mon does not mean that the stop was refused.
+    if step.no_cluster_line and last.effect is Effect.STATUS:
+        earlier = [_as_accepted(each) if each.effect in TAKE_NODE_DOWN else each for each in earlier]
+    return [*earlier, last]
 
 
 def _as_accepted(step: Step) -> Step:

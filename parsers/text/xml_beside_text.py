@@ -36,7 +36,10 @@ def separate_xml(text: str) -> Separated | None:
         has_other_part = has_other_part or _is_readable(text[copied_to:begin])
         pieces += [text[copied_to:begin], "\n" * body.count("\n")]
         copied_to = searched_to
-    if not documents or not (len(documents) > 1 or has_other_part or _is_readable(text[copied_to:])):
+    if not documents:
+        return None
+    has_several_parts = len(documents) > 1 or has_other_part or _is_readable(text[copied_to:])
+    if not has_several_parts:
         return None
     return Separated(documents, "".join([*pieces, text[copied_to:]]))
 

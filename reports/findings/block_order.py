@@ -22,21 +22,21 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
         return DividedPlan([[]], list(plan))
     positions = _positions_by_resource(blocks)
     urgent_numbers = [step.number for step in plan if step.purpose in (Purpose.PROTECT, Purpose.RESTORE)]
-    count = max(urgent_numbers, default=0)
+    placed_count = max(urgent_numbers, default=0)  # the steps up to the last urgent one stand below the blocks
     by_block: list[list[RemedyStep]] = [[] for _ in blocks]
-    position = 0
-    for step in plan[:count]:
+    position = 0  # it never decreases, so that the steps keep their order
+    for step in plan[:placed_count]:
         position = max([position, *(positions.get(name, 0) for name in step.restores)])
         by_block[position].append(step)
-    # The plan may come to the leading block last.  Its steps then stand apart, and not below another's cause.
-    last = by_block[position]
-    if position and not any(step.restores for step in by_block[0]):
-        while last and _restores_only_first_block(last[-1], positions):
-            last.pop()
-            count -= 1
-    # "To fix the cause" would seem to mean that of the last block.
+    # If the plan restores the first block last, those steps become closing steps: they do not belong below another cause.
+    last_steps = by_block[position]
+    if position > 0 and not any(step.restores for step in by_block[0]):
+        while last_steps and _restores_only_first_block(last_steps[-1], positions):
+            last_steps.pop()
+            placed_count -= 1
+    # The heading "To fix the cause" would seem to refer to the last block, so such steps get a neutral one.
     closing = []
-    for step in plan[count:]:
+    for step in plan[placed_count:]:
         keeps_heading = step.is_urgent or step.is_spare_repair
         closing.append(step if keeps_heading else step._replace(heading=FURTHER_STEPS_HEADING))
     return DividedPlan(by_block, closing)

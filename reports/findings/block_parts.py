@@ -4,7 +4,6 @@ It compares the ids of facts, the places of lines and the messages of programs, 
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -60,6 +59,7 @@ def explanation_of(
     if _is_cited_by_part(quote, finding) or _adds_nothing(quote, headline, report, events):
         quote = None
     quoted = [quote.line] if quote and quote.line else []
+    # `whole` has every part, and `first` those that deserve the first screen.  What `first` leaves out is the rest.
     own = without_parts(parts_not_in_state_lines(headline, report), lambda part: part == _quotation(finding))
     own, lessons = _without_lessons(own, block)
     cause_lines = _first_lines_of_causes(own)
@@ -67,10 +67,7 @@ def explanation_of(
     best = with_clues(own, finding, most_clues, [*quoted, *cause_lines], has_bystanders=False)
     first = without_parts(parts_not_in_account(best, events), lambda part: _is_idle(part, block, events))
     if finding and finding.is_cause_settled:  # the headline and its explanation already give the decisive difference
-        first = without_parts(first, lambda part: _is_difference_at(part, cause_lines))
-        first = without_parts(first, lambda part: _compares_file_in_faulty_folder(part, finding))
-        first = without_parts(first, lambda part: part.restates_message and quote is not None)
-        first = _without_further_messages(first, quote)
+        first = _without_needless_clues(first, finding, quote, cause_lines)
     first = _without_parts_shown_elsewhere(first, block, report)
     first = without_repeated_messages(first, quote.part if quote else None)
     shown: list[Part] = []
@@ -81,6 +78,16 @@ def explanation_of(
     first = [group._replace(parts=tuple(map(_below_headline, group.parts))) for group in first]
     rest = without_parts(whole, set(shown).__contains__)
     return Explanation(_untold_failure(block, events), quote, first, rest)
+
+
+def _without_needless_clues(
+    groups: list[LabelledParts], finding: Finding, quote: Quote | None, cause_lines: list[Evidence]
+) -> list[LabelledParts]:
+    """Drop the differences and the messages that add nothing to a settled cause."""
+    groups = without_parts(groups, lambda part: _is_difference_at(part, cause_lines))
+    groups = without_parts(groups, lambda part: _compares_file_in_faulty_folder(part, finding))
+    groups = without_parts(groups, lambda part: part.restates_message and quote is not None)
+    return _without_further_messages(groups, quote)
 
 
 def _first_lines_of_causes(groups: list[LabelledParts]) -> list[Evidence]:
@@ -120,9 +127,14 @@ def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedCh
 
 
 def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[LabelledParts], list[LabelledParts]]:
-    """Take the sentences that are true of any cluster from the details of a known cause, and return them too."""
+    """Return the groups without the lessons, and the lessons.
+
+    A lesson is a sentence in the details of a known cause that has no values in it, and so is true of any cluster.
+    """
     finding = block.headline.finding
-    if not (finding and groups and groups[0].parts[0].is_details) or _needs_lessons(finding, block):
+    if finding is None or not groups:
+        return groups, []
+    if not groups[0].parts[0].is_details or _needs_lessons(finding, block):
         return groups, []
     if not (finding.symptom or finding.claim.failures):  # a rule on a state chooses its sentences by what it has seen
         return groups, []
@@ -168,10 +180,13 @@ def _without_further_messages(groups: list[LabelledParts], quote: Quote | None) 
     """Keep of each program only the first message."""
     speakers = {quote.speaker} if quote and quote.part and not quote.is_told else set()
     further = set()
-    for part in (part for group in groups for part in group.parts if part.words):
-        if part.speaker in speakers:
-            further.add(part)
-        speakers.add(part.speaker)
+    for group in groups:
+        for part in group.parts:
+            if not part.words:
+                continue
+            if part.speaker in speakers:
+                further.add(part)
+            speakers.add(part.speaker)
     return without_parts(groups, further.__contains__)
 
 
@@ -238,18 +253,27 @@ def _is_held_back_like_previous(related: Finding, block: Block) -> bool:
     claim = related.claim
     if claim.topic is not Topic.HELD_BACK or not claim.outages:
         return False
-    reasons = [previous.claim.chosen_clauses for previous in _findings_before(related, block)[-1:]]
-    return related.basis.names_cause and claim.chosen_clauses in reasons
+    return related.basis.names_cause and _has_clauses_of_previous(related, block)
 
 
 def _has_cause_of_previous(related: Finding, block: Block) -> bool:
-    earlier = _findings_before(related, block) if related.gist.failure else []
-    return any(related.claim.chosen_clauses == previous.claim.chosen_clauses for previous in earlier[-1:])
+    return bool(related.gist.failure) and _has_clauses_of_previous(related, block)
+
+
+def _has_clauses_of_previous(related: Finding, block: Block) -> bool:
+    """Say whether a trouble is explained by the same clauses as the finding directly above it."""
+    earlier = _findings_before(related, block)
+    return bool(earlier) and related.claim.chosen_clauses == earlier[-1].claim.chosen_clauses
 
 
 def _findings_before(related: Finding, block: Block) -> list[Finding]:
-    others = takewhile(lambda finding: finding is not related, (each.finding for each in block.related_troubles))
-    return [*filter(None, [block.headline.finding]), *others]
+    """Return the findings of a block above a related trouble, the headline's first."""
+    findings = [block.headline.finding] if block.headline.finding else []
+    for trouble in block.related_troubles:
+        if trouble.finding is related:
+            break
+        findings.append(trouble.finding)
+    return findings
 
 
 def needed_quotation(related: Finding, block: Block) -> Part | None:
@@ -322,7 +346,7 @@ def _is_told_message(words: str, block: Block) -> bool:
 
 def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     """Say whether a part is told by something else in its block, or does not bear on the answer."""
-    if part.addition == "":
+    if part.addition == "":  # it adds nothing to the headline; None would mean that all of it is new
         return True
     if part.words:
         return _is_told_message(part.words, block)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from itertools import groupby, takewhile
+from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase, with_full_stop
@@ -58,7 +58,7 @@ class StepCommand(NamedTuple):
 
     @property
     def guesses(self) -> tuple[str, ...]:
-        """The blanks that hold a value which was worked out.  All others are in capitals, or have a word in capitals."""
+        """The blanks that hold an inferred value to confirm.  The others are placeholders, written in capitals."""
         return tuple(word for word in self.blanks if not (word.isupper() or re.search("[A-Z]{4}", word)))
 
     @property
@@ -178,7 +178,7 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
 
 def _choice(step: Step, *, is_lettered: bool) -> StepChoice:
     """Put the warnings first, unless the sentence is to begin with its condition."""
-    labelled = set()
+    labelled = set()  # the warnings that the label of a command already gives
     for command in step.commands:
         if command.interruption and _interruption_label(command):
             labelled.add(command.interruption.warning)
@@ -223,9 +223,12 @@ def closing_line(plan: Sequence[RemedyStep]) -> str | None:
 def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
     """Group consecutive steps under their heading; instead of repeating a heading, use "Further steps"."""
     by_heading: dict[str, list[RemedyStep]] = {}
-    for heading, (first, *others) in groupby(steps, lambda step: step.heading):
-        is_further = not first.is_check and (heading in by_heading or FURTHER_STEPS_HEADING in by_heading)
-        by_heading.setdefault(FURTHER_STEPS_HEADING if is_further else heading, []).extend((first, *others))
+    for heading, group in groupby(steps, lambda step: step.heading):
+        run = list(group)
+        # Once "Further steps" has begun, it takes all later steps but the checks.
+        is_further = not run[0].is_check and (heading in by_heading or FURTHER_STEPS_HEADING in by_heading)
+        shown_heading = FURTHER_STEPS_HEADING if is_further else heading
+        by_heading.setdefault(shown_heading, []).extend(run)
     return list(by_heading.items())
 
 
@@ -305,11 +308,12 @@ def _clean_ups_after_search(steps: Sequence[Step]) -> set[int]:
     if any(step.kind is not StepKind.SEARCH for step in others):
         return set()
     examined = {step.subject for step in others}
-    return set(
-        takewhile(
-            lambda number: _only_clears(repairs[number]) and repairs[number].subject not in examined, reversed(repairs)
-        )
-    )
+    numbers = set()
+    for number, step in reversed(repairs.items()):
+        if not _only_clears(step) or step.subject in examined:
+            break
+        numbers.add(number)
+    return numbers
 
 
 def _only_clears(step: Step) -> bool:

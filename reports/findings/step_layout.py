@@ -44,7 +44,10 @@ def step_items(step: RemedyStep) -> list[StepItem]:
 
 
 def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[StepItem]:
-    """Return a step with one tool, and without the commands of open choices, or of choices that only get a spare back."""
+    """Return a step in short form, with the commands of a single tool.
+
+    Choices are listed without commands if the files leave them open, or if they only get a spare back.
+    """
     can_wait = step.is_spare_repair and step.alternatives and step.all_commands
     if can_wait or has_open_choices(step):
         worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
@@ -68,8 +71,11 @@ def without_repeated_sentences(plan: Iterable[RemedyStep]) -> Iterator[RemedySte
 
 
 def _repeat_key(step: RemedyStep) -> str | int:
+    """Return the sentence of a step that may point to an earlier one; otherwise its number, which no other step has."""
     is_mild = all(command.effect in ("reads", "changes") for command in step.commands)
-    return step.sentence if step.sentence and step.commands and is_mild and len(step.choices) == 1 else step.number
+    if step.sentence and step.commands and is_mild and len(step.choices) == 1:
+        return step.sentence
+    return step.number
 
 
 def has_open_choices(step: RemedyStep) -> bool:
@@ -77,7 +83,12 @@ def has_open_choices(step: RemedyStep) -> bool:
     with_commands = [choice for choice in step.choices if choice.commands]
     if len(step.choices) < _MANY_CHOICES or not with_commands:
         return False
-    return all(any(each.blanks != each.guesses for each in choice.commands) for choice in with_commands)
+    return all(map(_has_placeholder, with_commands))
+
+
+def _has_placeholder(choice: StepChoice) -> bool:
+    """Say whether a command has a blank for which not even a guess is known."""
+    return any(command.blanks != command.guesses for command in choice.commands)
 
 
 def _lettered(step: RemedyStep) -> Iterator[tuple[str, StepChoice]]:
@@ -97,11 +108,13 @@ def _with_one_tool(commands: Sequence[StepCommand]) -> tuple[StepCommand, ...]:
     """Replace the commands for crm and pcs by those of Pacemaker, if it has them all."""
     if not all(command.neutral_text for command in commands if command.shell):
         return tuple(commands)
-    return tuple(
-        command._replace(text=command.neutral_text or "", shell=None) if command.shell else command
-        for command in commands
-        if command.shell in (None, SHELLS[0])
-    )
+    kept = []
+    for command in commands:
+        if command.shell is None:
+            kept.append(command)
+        elif command.shell == SHELLS[0]:  # its twin for the other shell is dropped
+            kept.append(command._replace(text=command.neutral_text or "", shell=None))
+    return tuple(kept)
 
 
 def _on_one_node(commands: tuple[StepCommand, ...], absent_nodes: Collection[str]) -> tuple[StepCommand, ...]:
@@ -123,13 +136,16 @@ def _runs(commands: Sequence[StepCommand]) -> tuple[CommandRun, ...]:
         own = tuple(alike)
         labels = _labels_of(own)
         is_other_spelling = shell not in (None, first_shell) and labels == previous
-        words = (shell_label(shell, first_shell), *(() if is_other_spelling else labels))
+        words = [shell_label(shell, first_shell)]
+        if not is_other_spelling:  # the same commands for the other shell need no labels of their own
+            words += labels
         runs.append(CommandRun(Phrase.joined(words, ", "), own[0].effect, own))
         previous = labels
     return tuple(runs)
 
 
 def _labels_of(commands: Iterable[StepCommand]) -> tuple[str, ...]:
+    """Return the labels of a run: those of its first command, with the blanks of all."""
     first, *others = commands
     blanks = dict.fromkeys(blank for command in (first, *others) for blank in command.blanks)
     return first._replace(blanks=tuple(blanks)).labels_with(first.effect_label)

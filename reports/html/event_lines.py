@@ -27,7 +27,10 @@ class EventLine(NamedTuple):
 
 
 def event_lines(view: Report, block: Block, changes: Sequence[DatedChange]) -> Iterator[EventLine]:
-    """Yield the events and changes.  The first that a further trouble explains has its title, so that it is told once."""
+    """Yield the events and changes.
+
+    The first event of a related trouble shows that trouble's title, so that the trouble needs no line of its own.
+    """
     untold = {related.finding.number: related for related in block.troubles_beside_nodes}
     events, numbers = view.answer.events, count(1)
     for link, row in zip(merged_by_time(events, changes), rows_with_changes(view, events, changes), strict=True):

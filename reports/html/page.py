@@ -169,7 +169,8 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "anchor": row_of_line,
         "further_reading": further_reading,
     }
-    answers, listed = None, {finding.number for finding in report.findings}
+    listed = {finding.number for finding in report.findings}
+    answers = None
     if report.placement_answers and report.placement_answers.resources:
         answers = PlacementTable(report.placement_answers)
     jinja.globals |= {
@@ -217,7 +218,7 @@ def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBel
     answers = report.answer, *(tab.answer for tab in report.tabs)
     links = {finding.number for answer in answers for finding in answer.findings[:MAX_FINDINGS]}
     below = [finding for finding in report.findings_below if finding.number not in folded]
-    listed = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or finding.number in links]
+    listed = [finding for position, finding in enumerate(below) if position < MAX_FINDINGS or finding.number in links]
     if not has_overview:
         return FindingsBelow(listed, [], advice, len(below) - len(listed))
     current = {finding.number for finding in report.answer.findings}

@@ -65,7 +65,7 @@ class Panel(NamedTuple):
 
     @property
     def so_far(self) -> str:
-        """For how long its services have been down.  An incident has that of its main service, which may be another."""
+        """How long its services have been down.  That is known only if the incident's main service is among them."""
         entry = self.entry
         if entry is None or not entry.so_far:
             return ""
@@ -78,21 +78,24 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
     facts = {fact.id: fact for fact, _ in report.facts}
     entries = {entry.number: entry for entry in report.incidents if entry.number}
     panels: list[Panel] = []
-    counts, anchored = Counter[int](), set[int | None]()
+    counts: Counter[int] = Counter()  # of the panels of each incident
+    anchored: set[int | None] = set()  # the findings that an earlier panel owns
     for view, block in _blocks(report):
+        is_first = not panels
+        is_of_answer = len(panels) < len(report.answer.blocks)  # and not of another incident
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
         reason, explanation, changes = _explained(block, view)
         headline, failure = _heading(block.headline, explanation)
         related, omitted_related = related_worth_listing(block, view.answer)
-        others, omitted_others = worth_listing([] if panels else view.answer.remaining_troubles, view.answer)
-        answer = report.answer if len(panels) < len(report.answer.blocks) else view.answer
+        others, omitted_others = worth_listing(view.answer.remaining_troubles if is_first else [], view.answer)
+        answer = report.answer if is_of_answer else view.answer
         panel = Panel(
             key=f"{number}-{counts[number]}" if counts[number] > 1 else str(number),
             view=view,
             block=block,
             entry=entries.get(number),
-            is_down=bool(block.services) and len(panels) < len(report.answer.blocks),
+            is_down=bool(block.services) and is_of_answer,
             owns_finding=finding is not None and finding.number not in anchored,
             headline=view.answer.maintenance or headline,
             reason=reason,
@@ -129,7 +132,8 @@ def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:
     without_events = replace(report, answer=report.answer._replace(events=(), undated_failures=(), notes=()))
     for block in others:
         is_of_headline = block.incident is not None and block.incident == first.incident
-        yield report if is_of_headline else views.get(block.incident, without_events), block
+        view = report if is_of_headline else views.get(block.incident, without_events)
+        yield view, block
     told = {block.incident for block in report.answer.blocks}
     for number in reversed(views):
         if number not in told:
@@ -137,11 +141,15 @@ def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:
 
 
 def _steps_before(block: Block, answer: Answer) -> str | None:
-    """The way for each service begins where the one before ends, for example with a node out of standby."""
+    """Return a sentence on the services whose steps precede those of a block, if there are any.
+
+    The steps for each service assume that the earlier ones are done, for example that a node is out of standby.
+    """
     own = {step.restores for step in block.steps}
     restoring = [step for step in answer.plan if step.restores and step.subject]
     earlier = [*takewhile(lambda step: step.restores not in own, restoring)]
-    if len(earlier) in (0, len(restoring)):
+    has_own_step = len(earlier) < len(restoring)
+    if not (earlier and has_own_step):
         return None
     services = [*dict.fromkeys(filter(None, (step.subject for step in earlier)))]
     return Phrase("In the plan, these steps follow those for {services}.", services=abbreviated_list(services))
@@ -155,7 +163,8 @@ def _explained(block: Block, view: Report) -> tuple[str | None, Explanation, lis
     """Return the sentences below a headline, the evidence, and the changes for the events, whose proof is folded."""
     whole = explanation_of(block, view)
     if view.answer.maintenance:  # its sentence says it all
-        return None, Explanation(None, None, [], whole.first + whole.rest), without_changes(whole)[1]
+        _, changes = without_changes(whole)
+        return None, Explanation(None, None, [], whole.first + whole.rest), changes
     reason, whole = _split_off_reason(whole)
     whole = _with_clues_to_fault(whole, block, view)
     explanation, changes = without_changes(whole)

@@ -76,16 +76,27 @@ def _counts(lines: Sequence[StateLine], worst: StateLine | None) -> list[StateLi
 
 
 def _tone(answer: Answer, worst: StateLine | None) -> str:
-    tone, finding = worst.kind if worst else "plain", answer.headline.finding
-    is_unwell = finding is not None and finding.claim.at_end.is_live_warning
-    if tone == "good" and answer.data_warnings:
+    """Return the tone of the worst line.  A warning on data, or one that still holds, rules out "good"."""
+    if worst is None:
         return "plain"
-    return "doubtful" if tone == "good" and is_unwell else tone
+    if worst.kind != "good":
+        return worst.kind
+    if answer.data_warnings:
+        return "plain"
+    finding = answer.headline.finding
+    is_unwell = finding is not None and finding.claim.at_end.is_live_warning
+    return "doubtful" if is_unwell else "good"
 
 
 def _is_told(line: StateLine, told: Sequence[StateLine]) -> bool:
-    names = {name for each in told if (each.kind, each.trouble) == (line.kind, line.trouble) for name in each.names}
-    return names.issuperset(line.names) if line.names else line in told
+    """Say whether the `told` lines have this one, or say the same of all that it names."""
+    if not line.names:
+        return line in told
+    names: set[str] = set()
+    for other in told:
+        if other.kind == line.kind and other.trouble == line.trouble:
+            names.update(other.names)
+    return names.issuperset(line.names)
 
 
 def _is_count(line: StateLine) -> bool:

@@ -73,8 +73,10 @@ def _row_of(event: AccountLink | DatedChange, clock: TimeFormatter) -> AccountRo
     if isinstance(event, DatedChange):
         return AccountRow(clock(event.time_us), event.text)
     row = account_row(event, clock)
-    time = row.time or (Phrase("now") if event.holds or event.states_time else "")
-    if event.step_number and not time:
+    time = row.time
+    if not time and (event.holds or event.states_time):
+        time = Phrase("now")
+    elif not time and event.step_number:
         time = Phrase("first") if event.step_number == 1 else Phrase("then")
     return AccountRow(time, event.title or row.text)
 

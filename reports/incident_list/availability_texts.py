@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from reports.incident_list.entry_texts import compact_length_text
 from reports.incident_list.model import Overview, ServiceAvailability, Share
 
-_ALWAYS = 100
+_ALWAYS = 100  # per cent
 _MAX_DECIMALS = 6
 
 
@@ -41,15 +41,21 @@ def _observed_text(row: ServiceAvailability) -> str:
     observed_s = row.observed.length_us / SECOND
     rounded_up = duration_text(observed_s, math.ceil)
     least_us, most_us = row.listed.downtime
-    if most_us and most_us - (least_us or 0) > SECOND and duration_text(most_us / SECOND, math.ceil) == rounded_up:
-        return rounded_up
+    if most_us:
+        is_range = most_us - (least_us or 0) > SECOND
+        if is_range and duration_text(most_us / SECOND, math.ceil) == rounded_up:
+            return rounded_up
     return duration_text(observed_s)
 
 
 def decimals_for(shares: Iterable[Share]) -> int:
     """Return how many decimals show what each share has lost: none for a tenth or more, else at least one."""
-    losses = (_ALWAYS - (share.most if share.least is None else share.least) for share in shares)
-    smallest = min(filter(None, losses), default=_ALWAYS)
+    losses = []
+    for share in shares:
+        available = share.most if share.least is None else share.least
+        if available != _ALWAYS:
+            losses.append(_ALWAYS - available)
+    smallest = min(losses, default=_ALWAYS)
     if smallest >= _ALWAYS / 10:
         return 0
     return min(max(-math.floor(math.log10(smallest)), 1), _MAX_DECIMALS)
@@ -59,10 +65,12 @@ def percent_text(share: Share, decimals: int) -> str:
     """Return "100%" or "99.91–99.95%".  The bounds are rounded outwards; if they are then neighbours, the lower stands."""
     _, least, most = share
     if most == _ALWAYS and least in (None, 0, _ALWAYS):
-        return "100%" if least else Phrase("not known")
+        return "100%" if least == _ALWAYS else Phrase("not known")
     scale = 10**decimals
-    lower, upper = math.floor(round((least or 0) * scale, 3)), math.ceil(round(most * scale, 3))
-    lower = min(lower, _ALWAYS * scale - 1)
+    # In units of the last decimal.  round() first removes the error of floating-point arithmetic.
+    lower = math.floor(round((least or 0) * scale, 3))
+    upper = math.ceil(round(most * scale, 3))
+    lower = min(lower, _ALWAYS * scale - 1)  # any downtime keeps it below 100%
     if (lower, upper) == (0, _ALWAYS * scale):
         return Phrase("not known")
     low, high = (f"{bound / scale:.{decimals}f}" for bound in (lower, upper))

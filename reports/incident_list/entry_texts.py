@@ -19,7 +19,9 @@ def compact_length_text(length: Bounds) -> str:
     if not isinstance(text, Phrase) or "least" not in text.words:
         return text
     least, most = text.words["least"], text.words["most"]
-    return Phrase.joined([least.words["count"] if least.template == most.template else least, most], "–")
+    has_same_unit = least.template == most.template
+    lower = least.words["count"] if has_same_unit else least
+    return Phrase.joined([lower, most], "–")
 
 
 def downtime_text(entry: IncidentEntry, *, compact: bool = False) -> str:

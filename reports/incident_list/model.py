@@ -98,7 +98,7 @@ class UnnoticedEntry(NamedTuple):
 
 
 class ListedTotals(NamedTuple):
-    """The sums of a service's rows in the list, as far as they lie in the period.  What a row leaves open, so do they."""
+    """The sums of a service's rows in the list, within the period.  If a row lacks a bound, so does its sum."""
 
     downtime: Bounds
     planned_downtime: Bounds
@@ -132,7 +132,7 @@ class ServiceAvailability(NamedTuple):
     incidents: int
     downtime: Bounds
     planned_downtime: Bounds
-    in_service: Share  # of the time in which it existed; its lower bound takes what was not observed for downtime
+    in_service: Share  # of the time in which it existed; its lower bound counts unobserved time as downtime
     observed: Share  # of the part of that time that the files show
     listed: ListedTotals
     unseen_us: int  # outside its outages, for which the files cannot tell; all upper bounds but `listed` include it

@@ -47,22 +47,16 @@ def text_of(report: Report, say: Language) -> str:
     origin = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
     )
-    footer = (
-        "\n\n".join(filter(None, (details.versions_line(report, say), details.cluster_line(report, say), origin)))
-        + "\n"
-    )
+    footer_lines = details.versions_line(report, say), details.cluster_line(report, say), origin
+    footer = "\n\n".join(line for line in footer_lines if line) + "\n"
     printed = set[Hashable]()  # facts, parts and steps, to print each once
     top = fit_top([*state_blocks(report, say), *cause_and_remedy_blocks(report, say, printed)], say)
     other_error_count = sum(finding.severity == "error" for finding in report.other_findings)
-    room = max(
-        min(BASE_BUDGET + other_error_count * BUDGET_PER_OTHER_ERROR, MAX_BYTES) - byte_size(top + footer),
-        MIN_SECTIONS_BUDGET,
-    )
-    chart, changes, story = (
-        gantt(report, say),
-        evidence.changes_section(report, say),
-        details.story_section(report, say),
-    )
+    budget = min(BASE_BUDGET + other_error_count * BUDGET_PER_OTHER_ERROR, MAX_BYTES)
+    room = max(budget - byte_size(top + footer), MIN_SECTIONS_BUDGET)
+    chart = gantt(report, say)
+    changes = evidence.changes_section(report, say)
+    story = details.story_section(report, say)
     chart_pieces = ["\n".join(code_block(chart, "mermaid"))] if chart else []
     sections = [
         evidence.proof_section(report, say),
@@ -89,10 +83,14 @@ def text_of(report: Report, say: Language) -> str:
 def fit_sections(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
     """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
     needs = [byte_size(section.render_within(room, say)) / section.weight for section in sections]
-    weights, texts = sum(section.weight for section in sections), [""] * len(sections)
-    for number in sorted(range(len(sections)), key=needs.__getitem__):
-        texts[number] = sections[number].render_within(room * sections[number].weight // weights, say)
-        room, weights = room - byte_size(texts[number]), weights - sections[number].weight
+    remaining_weight = sum(section.weight for section in sections)
+    texts = [""] * len(sections)
+    smallest_need_first = sorted(range(len(sections)), key=lambda number: needs[number])
+    for number in smallest_need_first:
+        section = sections[number]
+        texts[number] = section.render_within(room * section.weight // remaining_weight, say)
+        room -= byte_size(texts[number])
+        remaining_weight -= section.weight
     return texts
 
 

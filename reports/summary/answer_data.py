@@ -126,7 +126,8 @@ class Block(NamedTuple):
     def findings(self) -> tuple[Finding, ...]:
         """The findings that it shows, the headline's first."""
         related = (each.finding for each in self.troubles_beside_nodes)
-        return *filter(None, [self.headline.finding]), *related, *self.causes_on_nodes
+        leading = [self.headline.finding] if self.headline.finding else []
+        return *leading, *related, *self.causes_on_nodes
 
     @property
     def causes_on_nodes(self) -> list[Finding]:
@@ -183,7 +184,7 @@ class Answer(NamedTuple):
     @property
     def main_headline(self) -> Headline:
         """The headline, or that of the fault behind a loss of data."""
-        return (self.from_first_fault if self.data_loss else self).headline
+        return self.from_first_fault.headline if self.data_loss else self.headline
 
     @property
     def main_finding(self) -> Finding | None:

@@ -60,9 +60,9 @@ def lines_below_headline(block: Block, explanation: Explanation, report: Summary
     for alike in report.answer.alike:
         if alike.first is block.headline.finding:
             yield from terminal.wrapped(alike.sentence, _INDENT, _DEEPER)
-    for group in sorted(
-        _with_quote(explanation.first, explanation.quote), key=lambda each: each.aspect not in _FACT_ASPECTS
-    ):
+    groups = _with_quote(explanation.first, explanation.quote)
+    facts_first = sorted(groups, key=lambda group: group.aspect not in _FACT_ASPECTS)
+    for group in facts_first:
         yield from _group_lines(group, terminal)
     finding = block.headline.finding
     if finding and finding.claim.over_us and finding.outcome and not report.answer.events:  # they would tell its end
@@ -97,11 +97,14 @@ def _message_lines(label: str, parts: Sequence[Part], terminal: Terminal) -> Ite
     cited_files: set[str] = set()
     for position, part in enumerate(parts):
         text = quotation(part.words) if part.words else part.sentence
-        if position or not label:
-            lines = terminal.wrapped(text, _DEEPER if label else _INDENT, _DEEPER)
-        else:
+        if not label:
+            lines = terminal.wrapped(text, _INDENT, _DEEPER)
+        elif position == 0:
             lines = terminal.wrapped(f"{terminal.say.text(label)}  {terminal.say.text(text)}", _INDENT, _DEEPER)
-        for line in part.proof[:1] if lines else ():
+        else:
+            lines = terminal.wrapped(text, _DEEPER, _DEEPER)
+        if lines and part.proof:
+            line = part.proof[0]
             place = file_and_line(line).removeprefix(terminal.folder)
             if display_width(f"{lines[-1]}  {place}") <= terminal.width:
                 lines[-1] += "  " + terminal.paint(place, "soft")

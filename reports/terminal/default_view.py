@@ -1,6 +1,6 @@
 """What `show` prints by default: the state, the cause with its proof, the events and the steps.
 
-A line is left to `--all` for what it says, and never for lack of room.
+Whether a line is left to `--all` depends on what it says, never on the room that remains.
 """
 
 from collections.abc import Iterator, Sequence
@@ -72,7 +72,11 @@ def _plan_below_blocks(report: Report) -> Iterator[Step]:
 
 
 def _steps_to_show(answer: Answer, plan: list[RemedyStep]) -> list[RemedyStep]:
-    """Return the steps, without a last check of a repair.  A healthy cluster's only end what somebody has set on purpose."""
+    """Return the steps, without the checks if there is a repair.
+
+    A healthy cluster with no node to rejoin gets only those that protect data: the others would undo what somebody has
+    set on purpose.
+    """
     if answer.headline.is_healthy and not any(step.rejoin for step in answer.plan):
         return [step for step in plan if step.purpose is Purpose.PROTECT]
     has_repair = any(command.effect not in ("reads", "side effects") for step in plan for command in step.commands)

@@ -96,7 +96,9 @@ def timeline_section(report: Report, terminal: Terminal, encoding: str) -> Itera
     begin, end = clock_text(report.timeline.begin, day), clock_text(report.timeline.end, day)
     rows = terminal_plot.rows(report.timeline, encoding, say, columns)
     yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
-    yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + name_width + columns)
+    end_width = max(columns - len(begin) - 1, 0)
+    axis = f"{begin} {end:>{end_width}}"
+    yield axis.rjust(2 + name_width + columns)
     for row in rows:
         name = padded(terminal_plot.short_name(row.name), name_width)
         yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
@@ -143,11 +145,9 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
 def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
-    above = {
-        each.number
-        for each in (report.headline.reminder, *(related.finding for related in report.answer.related_troubles))
-        if each
-    }
+    above = {related.finding.number for related in report.answer.related_troubles}
+    if report.headline.reminder:
+        above.add(report.headline.reminder.number)
     findings = [each for each in report.other_findings if not each.claim.is_about_future and each.number not in above]
     if findings:
         yield from terminal.heading(say("Also found"))

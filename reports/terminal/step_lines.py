@@ -109,10 +109,13 @@ def command_line(command: StepCommand, terminal: Terminal) -> str:
     """Return a command on one line, to be copied; with a placeholder it is a comment, which no shell runs."""
     if not command.blanks:
         return f"$ {terminal.paint(one_line(command.text), 'command')}"
-    pieces = (
-        terminal.paint(one_line(piece if piece in command.guesses else f"<{piece}>"), "mark")
-        if number % 2
-        else terminal.paint(one_line(f"|{piece}|")[1:-1], "command")
-        for number, piece in enumerate(command.pieces)
-    )
+    pieces = []
+    for number, piece in enumerate(command.pieces):
+        is_blank = number % 2 == 1
+        if is_blank:
+            text = piece if piece in command.guesses else f"<{piece}>"
+            pieces.append(terminal.paint(one_line(text), "mark"))
+        else:
+            text = one_line(f"|{piece}|")[1:-1]  # the bars keep one_line from stripping the spaces at the ends
+            pieces.append(terminal.paint(text, "command"))
     return f"$ # {''.join(pieces)}"

@@ -85,7 +85,11 @@ class _Player:
             self._screen = self._shell
 
     def _return(self, following: str) -> None:
-        """Go to the first column.  A shell also does that after it has written a space beyond the last."""
+        """Go to the first column, before the `following` characters of the recording.
+
+        A shell wraps a long command by writing a space beyond the last column and then a carriage return.  That
+        reveals the width of the window.
+        """
         screen = self._screen
         is_after_space = _NARROWEST < screen.column == len(screen.text) and screen.text.endswith(" ")
         goes_on = following.isprintable() and not screen.text.startswith(following)
@@ -100,7 +104,8 @@ class _Player:
                 self._screen = Screen(self._shell.width, self._shell.number)
             return
         first, _, second = parameters.partition(";")
-        if function in "ABCDG@PXKb" or (function == "J" and not _number(first)):
+        erases_below = function == "J" and not _number(first)
+        if function in "ABCDG@PXKb" or erases_below:
             _edit(self._screen, function, _number(first))
         elif self._screen is not self._shell:
             _draw(self._screen, function, _number(first), _number(second))
@@ -120,7 +125,8 @@ def _edit(screen: Screen, function: str, parameter: int) -> None:
     elif function == "B":
         screen.move_down(count)
     elif function in "CD":
-        screen.move_to(screen.row, screen.column + (1 if function == "C" else -1) * count)
+        direction = 1 if function == "C" else -1
+        screen.move_to(screen.row, screen.column + direction * count)
     elif function == "G":
         screen.move_to(screen.row, count - 1)
     elif function == "@":
@@ -133,7 +139,7 @@ def _edit(screen: Screen, function: str, parameter: int) -> None:
         screen.erase_in_row(parameter)
     elif function == "J":
         screen.erase_below()
-    else:
+    else:  # "b" repeats the character before the cursor
         screen.write(screen.text[screen.column - 1 : screen.column] * count)
 
 

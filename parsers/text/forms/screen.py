@@ -89,7 +89,8 @@ class Screen:
         if part == 1:
             row.text = " " * (self.column + 1) + row.text[self.column + 1 :]
         else:
-            row.text, row.is_wrapped = row.text[: self.column] if part == 0 else "", False
+            row.text = row.text[: self.column] if part == 0 else ""
+            row.is_wrapped = False
 
     def erase_below(self) -> None:
         """Blank all from the cursor on (ED)."""
@@ -102,17 +103,23 @@ class Screen:
 
     def scroll(self, count: int, first: int | None = None) -> None:
         """Move the region up by some rows, or down if `count` is negative; from the row `first` on (SU, SD, DL, IL)."""
-        first, end = self._region[0] if first is None else first, self._region[1] + 1
+        top, bottom = self._region
+        if first is None:
+            first = top
+        end = bottom + 1
         self._rows += [_Row(self.number) for _ in range(end - len(self._rows))]
         rows = self._rows[first:end]
         empty = [_Row(self.number) for _ in rows[: abs(count)]]
-        self._rows[first:end] = (
-            [*rows[len(empty) :], *empty] if count > 0 else [*empty, *rows[: len(rows) - len(empty)]]
-        )
+        if count > 0:
+            self._rows[first:end] = [*rows[len(empty) :], *empty]
+        else:
+            self._rows[first:end] = [*empty, *rows[: len(rows) - len(empty)]]
 
     def feed_in_region(self, step: int) -> None:
         """Go a row down (1) or up (-1); at the edge of the region, scroll instead (LF, RI)."""
-        if self.row == self._region[step > 0]:
+        top, bottom = self._region
+        edge = bottom if step > 0 else top
+        if self.row == edge:
             self.scroll(step)
         else:
             self.jump_to(self.row + step, self.column)
@@ -149,7 +156,8 @@ def _lines_of(rows: list[_Row]) -> Iterator[NumberedLine]:
     for row in rows:
         parts.append(row)
         if not row.is_wrapped or row is rows[-1]:
-            line = parts[0].number, "".join(part.text for part in parts)
-            if line[1] or line != previous:
+            text = "".join(part.text for part in parts)
+            line = parts[0].number, text
+            if text or line != previous:
                 yield line
             parts, previous = [], line

@@ -43,15 +43,17 @@ class _Break(NamedTuple):
 def _breaks(head: str) -> tuple[list[str], list[_Break]]:
     """Return the first lines of a log, and where they may have been broken."""
     lines = [line.strip("\r\0") for line in head.split("\n")[:_SAMPLE_LINES]]
-    begins = [_LOG_LINE_START.match(line) is not None for line in lines]
-    if not any(begins) or is_sar_text(head):
+    begins_log_line = [_LOG_LINE_START.match(line) is not None for line in lines]
+    if not any(begins_log_line) or is_sar_text(head):
         return lines, []
-    return lines, [
-        _Break(len(line), len(following.partition(" ")[0]), line.endswith(" "))
-        for (line, following), (begins_line, begins_following) in zip(pairwise(lines), pairwise(begins), strict=False)
-        if not _STATUS_LINE_START.match(following)
-        if following.strip() and not begins_following and (begins_line or len(line) >= _MIN_WIDTH) and line.strip()
-    ]
+    breaks = []
+    for index, (line, following) in enumerate(pairwise(lines)):
+        if begins_log_line[index + 1] or _STATUS_LINE_START.match(following):
+            continue
+        may_be_broken = begins_log_line[index] or len(line) >= _MIN_WIDTH
+        if may_be_broken and line.strip() and following.strip():
+            breaks.append(_Break(len(line), len(following.partition(" ")[0]), line.endswith(" ")))
+    return lines, breaks
 
 
 def looks_wrapped(head: str) -> bool:
@@ -75,19 +77,16 @@ def _wrap_width(head: str) -> int | None:
     # Mail programs do not break long paths, so a few lines may exceed the width.
     lengths = sorted((len(line) for line in lines if " " in line.strip()), reverse=True) or [0]
     widest = lengths[0]
-    usual_widths = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL_WIDTHS]
+    next_widest = lengths[1 : 1 + len(lengths) // 20]  # a twentieth of the lines
+    usual_widths = [length for length in dict.fromkeys(next_widest) if length in _USUAL_WIDTHS]
     # A terminal breaks at exactly its width, whatever that is.
     frequent_widths = [
         length for length, count in Counter(line.length for line in broken).items() if count >= _MIN_EQUAL_LENGTHS
     ]
-    return next(
-        (
-            width
-            for width in (widest, *usual_widths, *frequent_widths)
-            if _explains_breaks(width, broken, is_usual=width in _USUAL_WIDTHS)
-        ),
-        None,
-    )
+    for width in (widest, *usual_widths, *frequent_widths):
+        if _explains_breaks(width, broken, is_usual=width in _USUAL_WIDTHS):
+            return width
+    return None
 
 
 def _explains_breaks(width: int, broken: list[_Break], *, is_usual: bool) -> bool:
@@ -102,22 +101,22 @@ def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
     head = "\n".join(text for _, text in all_lines[:_SAMPLE_LINES])
     width = _wrap_width(head)
     splits_words = width is not None and _is_of_terminal(width, _breaks(head)[1])
-    line_number, joined_line, last, parts = 0, "", "", 0
+    line_number, joined_line, last, part_count = 0, "", "", 0
     for number, text in all_lines:
-        if parts and width and parts < _MAX_PARTS and _continues(last, text, width):
+        if width and 0 < part_count < _MAX_PARTS and _continues(last, text, width):
             if _BROKEN_WORD.search(joined_line):
                 joined_line = joined_line.rstrip()
             else:
                 joined_line += _separator(last, text, width, splits_words=splits_words)
             continuation = _QUOTE.sub("", text) if joined_line.startswith(">") else text
             joined_line += continuation.lstrip(" ")
-            parts += 1
+            part_count += 1
         else:
-            if parts:
+            if part_count:
                 yield line_number, joined_line
-            line_number, joined_line, parts = number, text, 1
+            line_number, joined_line, part_count = number, text, 1
         last = text
-    if parts:
+    if part_count:
         yield line_number, joined_line
 
 
@@ -137,8 +136,10 @@ def _is_of_terminal(width: int, broken: list[_Break]) -> bool:
 
 def _separator(before: str, text: str, width: int, *, splits_words: bool) -> str:
     """Return the separator lost at a break: a terminal breaks inside words, a mail program between them."""
-    if before.endswith(" ") or text.startswith(" "):
-        return " " if text.startswith(" ") and not before.endswith(" ") else ""
+    if before.endswith(" "):
+        return ""
+    if text.startswith(" "):
+        return " "
     return "" if len(before) == width and splits_words else " "
 
 

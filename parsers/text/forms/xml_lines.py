@@ -43,7 +43,7 @@ def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
     in_tag = False
     for line in lines:
         begin, end = line.rfind("<"), line.rfind(">")
-        if begin != end:
+        if begin != end:  # they are equal only if the line has neither
             in_tag = begin > end
         if in_tag:
             yield line
@@ -61,11 +61,11 @@ def _is_embedded_xml(head: str) -> bool:
     begin = xml_begin(head)
     if begin is None or is_known_non_xml(head[: begin.start()]) or separate_xml(head):
         return False
-    document, end, after = head[begin.start() :].partition(_closing_tag(begin[1], head))
+    document, closing_tag, after = head[begin.start() :].partition(_closing_tag(begin[1], head))
     is_main_content = len(document) * 2 > len(head)  # a script may contain one, too
-    return is_main_content and bool(
-        head[: begin.start()].strip() or (end and not _FENCE_CHARACTERS.issuperset(after.strip()))
-    )
+    has_text_before = bool(head[: begin.start()].strip())
+    has_text_after = bool(closing_tag) and not _FENCE_CHARACTERS.issuperset(after.strip())
+    return is_main_content and (has_text_before or has_text_after)
 
 
 def _closing_tag(root: str, text: str) -> str:
