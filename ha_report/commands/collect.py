@@ -98,7 +98,7 @@ def _collect(options: CollectOptions) -> None:
 
 
 def _print_plan(job: CollectJob) -> None:
-
+    """Print what would run on each node.  The nodes whose items are None get the whole program, which is printed once."""
     for node, item_names in job.items_by_node.items():
         heading = f"# {node}: here" if node == job.local_node else f"# {node}: over ssh"
         if item_names:

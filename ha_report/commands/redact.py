@@ -93,7 +93,10 @@ def _write_redacted_copy(cleaner: BundleCleaner, source: Path, out: Path) -> Non
         cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaner.left_out)
         try:
             _write_map(cleaner.pseudonyms, out)
-            pack.pack(folder, out) if suffix else destination.move_into_place(cleaned, out)
+            if suffix:
+                pack.pack(folder, out)
+            else:
+                destination.move_into_place(cleaned, out)
         except BaseException:
             if cleaner.pseudonyms:
                 with suppress(OSError):  # keep the original error

@@ -57,10 +57,10 @@ class ViewOptions(NamedTuple):
     pager: bool = True
     redact: bool = True
     asked_us: int | None = None  # when `status` was asked about the present
-    old_failures: tuple[FailedOperation, ...] = ()  # `status` tells these by itself
+    old_failures: tuple[FailedOperation, ...] = ()  # `status` reports these itself
     told: tuple[StateLine, ...] = ()  # what `status` has printed before the answer
     is_live: bool = False  # `status` has read the running cluster
-    scripts: Path | None = None  # where to write those of the plan
+    scripts: Path | None = None  # the folder for the scripts of the plan
 
     @property
     def terminal(self) -> "Terminal":
@@ -84,7 +84,8 @@ class ViewOptions(NamedTuple):
             "--trace": self.trace,
             f"--format {form}": form != "text",
         }
-        if len(given := [name for name, is_given in views.items() if is_given]) > 1:
+        given = [name for name, is_given in views.items() if is_given]
+        if len(given) > 1:
             raise click.UsageError(f"Give {given[0]} or {given[1]}, not both.")
         if has_choice and (self.trace or form in ("nagios", "prometheus")):
             raise click.UsageError(f"{given[0]} is about the whole cluster: leave out --incident.")
@@ -172,8 +173,9 @@ def show(
 def answer_on(
     data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
 ) -> Printout:
-    """Diagnose a cluster whose files are open.  With `arguments`, another command reads the same files."""
-    mask, question = Mask(data, secrets=view.redact), Question(chosen, view.asked_us, view.old_failures)
+    """Diagnose a cluster whose files are open.  `arguments` name these files in the commands that the report suggests."""
+    mask = Mask(data, secrets=view.redact)
+    question = Question(chosen, view.asked_us, view.old_failures)
     print_problems(mask.warnings)
     if view.is_default_screen and not (view.check or view.scripts):
         findings = findings_for_screen(data, question)

@@ -49,15 +49,14 @@ def state_parts(live: LiveState) -> tuple[StateLine, ...]:
 
 def has_changed(first: LiveState, later: LiveState) -> bool:
     """Say whether other services or nodes are in trouble than before, or a service has failed again."""
-    before, after = (
-        (
-            live.is_own_view,
-            list(_parts(live, undated_service_state(live.data))),
-            services_in_doubt(live.data, later.time_us),
-        )
-        for live in (first, later)
-    )
-    return before != after
+    now_us = later.time_us
+    return _troubles_of(first, now_us) != _troubles_of(later, now_us)
+
+
+def _troubles_of(live: LiveState, now_us: int) -> tuple[object, ...]:
+    """Return what `has_changed` compares.  `now_us` decides which failures are recent."""
+    parts = list(_parts(live, undated_service_state(live.data)))
+    return live.is_own_view, parts, services_in_doubt(live.data, now_us)
 
 
 def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
@@ -80,6 +79,6 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
 
 
 def _nodes_in_trouble(live: LiveState, state: ServiceState) -> list[tuple[str, list[str]]]:
-    members = [node.name for node in live.data.nodes if node.is_unclean and not node.is_offline]
-    absent = [node for node in state.members.down if node.name not in members]
-    return [(Phrase("Node to be fenced"), members), *absent_nodes_by_label(absent)]
+    to_be_fenced = [node.name for node in live.data.nodes if node.is_unclean and not node.is_offline]
+    absent = [node for node in state.members.down if node.name not in to_be_fenced]
+    return [(Phrase("Node to be fenced"), to_be_fenced), *absent_nodes_by_label(absent)]

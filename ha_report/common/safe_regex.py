@@ -22,10 +22,12 @@ def anchor_leading_runs(regex: str) -> str:
     The result of a search is unchanged, since the leftmost match starts there anyway.  But a crafted run of 100,000
     characters is scanned once instead of 100,000 times.
     """
-    return "|".join(
-        _LEADING_RUN.sub(lambda match: f"{match[1]}(?<!{match[3]}){match[2]}{match[3]}+", alternative)
-        for alternative in _alternatives(regex)
-    )
+    return "|".join(_LEADING_RUN.sub(_with_look_behind, alternative) for alternative in _alternatives(regex))
+
+
+def _with_look_behind(leading_run: re.Match[str]) -> str:
+    optional_words, group_opening, character_class = leading_run.groups()
+    return f"{optional_words}(?<!{character_class}){group_opening}{character_class}+"
 
 
 def _alternatives(regex: str) -> list[str]:
@@ -54,13 +56,16 @@ def required_literals(regex: str) -> tuple[str, ...]:
 
 def always_contains(regex: str, texts: Collection[str]) -> bool:
     """Return whether every match of `regex` provably contains one of `texts`."""
-    return not _FLAGS.match(regex) and all(
-        any(text in run for run in _literal_runs(alternative) for text in texts)
-        or any(always_contains(group, texts) for group in _required_groups(alternative))
-        for alternative in _alternatives(regex)
-    )
+    if _FLAGS.match(regex):
+        return False
+    for alternative in _alternatives(regex):
+        is_in_literal = any(text in run for run in _literal_runs(alternative) for text in texts)
+        if not is_in_literal and not any(always_contains(group, texts) for group in _required_groups(alternative)):
+            return False
+    return True
 
 
+# One pair for each alternative of a regex: its literals, and the requirements of its groups.
 Requirement = list[tuple[list[str], list["Requirement"]]]
 
 
@@ -103,7 +108,9 @@ def _literal_runs(regex: str) -> list[str]:
         if piece in "?*{":  # the preceding character may be optional
             runs[-1] = runs[-1][:-1]
         depth += (piece in "({") - (piece in ")}")
-        if depth or piece in "?*+.^$)}" or piece[0] == "[" or (piece[0] == "\\" and piece[1].isalnum()):
+        if (
+            depth or piece in "?*+.^$)}" or piece[0] == "[" or (piece[0] == "\\" and piece[1].isalnum())
+        ):  # in a group or a count, a metacharacter, or a class
             runs.append("")
         else:
             runs[-1] += piece.removeprefix("\\")

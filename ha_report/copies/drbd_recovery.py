@@ -23,7 +23,7 @@ from ha_report.history.last_state import cluster_nodes, current_away_periods, is
 
 
 def state_of_copy(data: ClusterData, status: DrbdStatus) -> CopyState:
-    """Return the state of the copy that a status shows.  If its resource or node is unknown, it is the only witness."""
+    """Return the state of the copy that a status shows.  If its resource or node is unknown, go by the status alone."""
     resource = cluster_resource_of(data, status.own.device)
     states = copy_history(data, resource.id).get(status.node) if resource and status.node else None
     return states[-1].state if states else own_disk_state(status.own)
@@ -91,7 +91,9 @@ def may_be_forced(data: ClusterData, resource: str, node: str) -> bool:
 
 def _has_usable_copy(data: ClusterData, resource: str) -> bool:
     """Say whether a copy is current, or DRBD would promote one without force."""
-    return bool(final_resources(data).promoted_nodes(resource)) or any(
+    if final_resources(data).promoted_nodes(resource):
+        return True
+    return any(
         state_of_copy(data, status) in CURRENT or UP_TO_DATE in (row.disk, row.peer_disk)
         for status in _statuses_of(data, resource)
         for row in status.connections

@@ -56,12 +56,8 @@ class ProgramMessage(NamedTuple):
             return Clarity.NOTHING
         if self.is_exit_message:
             return Clarity.REASON
-        if (
-            self.origin is MessageOrigin.SERVICE
-            and self.level > LogLevel.LOW
-            and not is_generic_error(self.words)
-            and error_class_symptom(self.words)
-        ):
+        may_be_error_of_service = self.origin is MessageOrigin.SERVICE and self.level > LogLevel.LOW
+        if may_be_error_of_service and not is_generic_error(self.words) and error_class_symptom(self.words):
             return Clarity.REASON
         if self.origin is not MessageOrigin.AGENT and self.level is LogLevel.NONE and not is_complaint(self.words):
             return Clarity.NOTHING
@@ -178,7 +174,7 @@ class Decision(NamedTuple):
 
     @property
     def fact(self) -> Cause | None:
-        """The broken object that stands beside a quotation, or beside how it ended, as no message confirms it."""
+        """A broken object that no message confirms, to be shown if no cause is named.  One with a clause is preferred."""
         if self.cause.basis.names_cause:
             return None
         faults = (fault for fault in self.other_faults if fault.clause or fault.fix)

@@ -62,7 +62,7 @@ def is_failed_result(
     if is_probe:
         return rc not in _NORMAL_PROBE_RCS and rc not in _HARMLESS_RC
     if operation == "monitor" and rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
-        return expected_rc is not None
+        return expected_rc is not None  # it is running, so it has failed only if another result was expected
     return rc not in _HARMLESS_RC
 
 

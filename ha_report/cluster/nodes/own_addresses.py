@@ -10,7 +10,8 @@ from ha_report.cluster.nodes.node_network import NodeNetwork, ip_of, last_networ
 def owner_of_address(data: ClusterData, address: str) -> tuple[str, Address] | None:
     """Return the node whose own address this is, and its row there.
 
-    It is if corosync uses it, or if the node has no other in a network in which the other nodes have theirs.
+    An address is a node's own if corosync uses it, or if it is the node's only one in a network in which other nodes
+    have static addresses.
     """
     ip = ip_of(address)
     held = {}
@@ -20,14 +21,18 @@ def owner_of_address(data: ClusterData, address: str) -> tuple[str, Address] | N
     for member in corosync_node_list(data):
         if member.name in held and ip in map(ip_of, member.addresses):
             return member.name, held[member.name]
-    connected = [network.node for network in last_networks(data) if _has_static_address(data, network, address)]
-    lacking = [node for node, row in held.items() if node not in connected and not row.secondary]
-    if not connected or len(lacking) != 1 or held[lacking[0]].interface == "lo":
+    with_static = [network.node for network in last_networks(data) if _has_static_address(data, network, address)]
+    candidates = [node for node, row in held.items() if node not in with_static and not row.secondary]
+    if not with_static or len(candidates) != 1:
         return None
-    return lacking[0], held[lacking[0]]
+    owner = candidates[0]
+    if held[owner].interface == "lo":
+        return None
+    return owner, held[owner]
 
 
 def _has_static_address(data: ClusterData, network: NodeNetwork, address: str) -> bool:
+    """Say whether a node has another address in the network of `address`, which no resource has put there."""
     static = (row for row in network.addresses if ip_of(row.address) not in _addresses_of_resources(data))
     others = (row for row in static if ip_of(row.address) != ip_of(address))
     return any(network_contains(f"{row.address}/{row.prefix}", ip_of(address)) for row in others)

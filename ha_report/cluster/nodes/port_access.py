@@ -66,6 +66,11 @@ def port_access(data: ClusterData, node: str, protocol: str, port: int, address:
         return PortAccess(Access.UNKNOWN) if is_redirected else PortAccess(Access.DROPPED, (answer.blocked_by,))
     if answer.state is ProbeState.SOUND:
         return PortAccess(Access.OPEN, (answer.accepted_by,) if answer.accepted_by else ())
+    return _access_by_samples(data, node, packet)
+
+
+def _access_by_samples(data: ClusterData, node: str, packet: Packet) -> PortAccess:
+    """Try several senders and interfaces.  A port is restricted if some get through and others are dropped."""
     answers = [
         _ask(data, node, packet._replace(sender=sender, interfaces=interfaces))
         for sender in _senders_to_try(data, node, packet)
@@ -197,11 +202,11 @@ def _ask(data: ClusterData, node: str, packet: Packet) -> FirewallAnswer:
 
 def has_no_rules(data: ClusterData, node: str) -> bool:
     """Say whether the latest collection listed the node's rules, and there were none."""
-    if not data.manifests:  # the look of `status` has none, and keeps only the outputs of commands that succeeded
+    if not data.manifests:  # `status` writes no manifest, and keeps only the outputs of commands that succeeded
         skipped = {entry.path: entry.skipped for entry in data.inputs}
         return skipped.get(f"{node}/firewall.txt") == EMPTY_FILE and f"{node}/listeners.txt" in skipped
-    latest = max(data.manifests.values(), key=lambda manifest: manifest.created, default=None)
-    items = (item for record in (latest.nodes if latest else ()) if record.name == node for item in record.items)
+    latest = max(data.manifests.values(), key=lambda manifest: manifest.created)
+    items = (item for record in latest.nodes if record.name == node for item in record.items)
     return any(item.name == "firewall.txt" and item.status == EMPTY for item in items)
 
 
@@ -228,9 +233,12 @@ def _rules_that_may_apply(data: ClusterData, node: str, packet: Packet) -> Itera
 def _senders_to_try(data: ClusterData, node: str, packet: Packet) -> list[str]:
     """Return a stranger, and an address for each rule that names senders; those for this port come first."""
     rules = _rules_that_may_apply(data, node, packet._replace(sender=None))
-    conditions = (rule.condition("sender") for rule in sorted(rules, key=lambda rule: not rule.condition("port")))
-    ranges = (address_range(condition.values[0]) for condition in conditions if condition)
-    senders = dict.fromkeys(str(bounds[0]) for bounds in ranges if bounds and bounds[0].version == packet.ip_version)
+    senders: dict[str, None] = {}
+    for rule in sorted(rules, key=lambda rule: not rule.condition("port")):
+        condition = rule.condition("sender")
+        bounds = address_range(condition.values[0]) if condition else None
+        if bounds and bounds[0].version == packet.ip_version:
+            senders[str(bounds[0])] = None
     return [STRANGER, *islice(senders, _MAX_SENDERS)]
 
 
@@ -246,7 +254,7 @@ def _interfaces_to_try(data: ClusterData, node: str, packet: Packet) -> list[tup
 
 @per_cluster
 def _openings(data: ClusterData, node: str, protocol: str, port: int, address: str | None) -> dict[str, FirewallRule]:
-    """Return the rules that name a port or its address and let clients in, each by a sender that it admits."""
+    """Map each sample sender to the rule that lets it in, if that rule names a port or a receiving address."""
     packet = client_packet(data, node, protocol, port, address)
     rules = {}
     for sender in _senders_to_try(data, node, packet):
@@ -269,8 +277,10 @@ def _is_stricter(data: ClusterData, node: str, peer: str, packet: Packet) -> boo
         return True
     if not filters_in_the_way(data, node, packet):
         return False
-    own, other = (
-        {rule.text for rule in _rules_that_may_apply(data, name, packet) if rule.verdict != "drop"}
-        for name in (node, peer)
-    )
-    return own < other
+    own_rules = _rules_that_may_accept(data, node, packet)
+    peer_rules = _rules_that_may_accept(data, peer, packet)
+    return own_rules < peer_rules
+
+
+def _rules_that_may_accept(data: ClusterData, node: str, packet: Packet) -> set[str]:
+    return {rule.text for rule in _rules_that_may_apply(data, node, packet) if rule.verdict != "drop"}

@@ -25,7 +25,8 @@ from ha_report.knowledge.actions import Place
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
 
-_MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step
+_MARGIN = 1.5  # the advised timeout is the pause times this
+_STEP_S = 5  # and is rounded up to a multiple of this
 _MAX_TOLERATED_PAUSE_MS = 40_000  # no value is advised for longer pauses: a failover would take minutes
 
 
@@ -96,9 +97,11 @@ def stall_steps(data: ClusterData, node: str, seconds: float | None, time_us: in
     """Yield the steps to find out why a machine froze, and to make the cluster tolerate such pauses."""
     yield _stall_search(data, node, time_us)
     timeout = token_timeout(data, node)
-    if timeout and seconds and seconds * SECOND_MS < timeout.length_ms and not token_timeout_at(data, node, time_us):
-        return  # it has been raised since
-    if timeout is None or seconds is None or not timeout.length_ms < seconds * SECOND_MS <= _MAX_TOLERATED_PAUSE_MS:
+    pause_ms = (seconds or 0) * SECOND_MS
+    is_tolerated_now = timeout and pause_ms and pause_ms < timeout.length_ms
+    if is_tolerated_now and not token_timeout_at(data, node, time_us):
+        return  # another timeout was in force then, so it has been raised since
+    if timeout is None or seconds is None or not timeout.length_ms < pause_ms <= _MAX_TOLERATED_PAUSE_MS:
         yield Step(
             Phrase("If such pauses cannot be avoided, set a longer token in corosync.conf (deadtime in ha.cf).")
         ).with_purpose(Purpose.PREVENT)
@@ -161,7 +164,8 @@ def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterat
     """Yield the steps to bring back a node that was fenced after a failure, and has been away ever since."""
     absences = [fact for fact in facts_of(data, FactKind.ABSENT) if fact.node == node and fact.span[1] > failed_us]
     fencings = [fact for fact in facts_of(data, FactKind.FENCED) if fact.node == node and fact.span[1] >= failed_us]
-    if not (fencings and absences and absences[0].lasts) or is_node_up(data, node) is not False:
+    is_away_since_fencing = fencings and absences and absences[0].lasts
+    if not is_away_since_fencing or is_node_up(data, node) is not False:
         return
     if outside_cluster(data, node):
         yield from rejoin(data, node)
@@ -175,9 +179,8 @@ def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterat
 def second_link_advice(data: ClusterData) -> Iterator[Step]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
     numbers = {fact.specifics_as(BrokenLink).number for fact in facts_of(data, FactKind.LINK_DOWN)}
-    has_several = (
-        len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in corosync_node_list(data))
-    )
+    logs_show_several = len(numbers) > 1 or "1" in numbers  # links are numbered from 0
+    has_several = logs_show_several or any(len(node.addresses) > 1 for node in corosync_node_list(data))
     if not has_several:
         yield Step(
             Phrase("Give the cluster a second link over another card, so that it survives the loss of one.")

@@ -31,10 +31,14 @@ def link_step(data: ClusterData, path: Path) -> Step:
 
 def route_step(data: ClusterData, path: Path, check: Check) -> Step:
     """Return the step that adds the default route of a peer, with a command if the node can reach its gateway."""
-    gateway, network = check.route and check.route.gateway, network_at(data, path.node, None)
-    is_link_local = bool(gateway and gateway.lower().startswith("fe80:"))
-    nics = [name for name, _ in network.in_segment(path.address if is_link_local else gateway)] if gateway and network else []  # fmt: skip
-    if not nics or (check.route and check.route.table not in (None, "main")):
+    gateway = check.route.gateway if check.route else None
+    network = network_at(data, path.node, None)
+    nics = []
+    if gateway and network:
+        is_link_local = gateway.lower().startswith("fe80:")  # such an address does not identify an interface
+        nics = [name for name, _ in network.in_segment(path.address if is_link_local else gateway)]
+    is_in_other_table = check.route and check.route.table not in (None, "main")
+    if not nics or is_in_other_table:
         return Step(Phrase("Give {node} a default route, as {peer} has.", node=path.node, peer=check.nodes[0]))
     return Step.run(
         Phrase("Add the default route on {node}, also in its network configuration:", node=path.node),
@@ -51,13 +55,14 @@ def firewall_steps(data: ClusterData, path: Path, check: Check) -> Steps:
 def colocation_step(data: ClusterData, address: str, services: tuple[str, ...]) -> Step:
     """Return the step that keeps an address with its service.  A promoted instance stays where it is."""
     outermost = list(dict.fromkeys(outermost_resource(data, name) for name in services))
-    words, top = {"address": address, "service": listed(outermost)}, outermost_resource(data, address)
+    words = {"address": address, "service": listed(outermost)}
+    outermost_of_address = outermost_resource(data, address)
     if len(outermost) > 1:
         return Step(Phrase("If {address} is for one of {service}, add a colocation with that one.", **words))
     if is_promotable(data, services[0]):
-        commands = add_colocation(data, top, services[0])
+        commands = add_colocation(data, outermost_of_address, services[0])
     else:
-        commands = add_colocation(data, outermost[0], top)
+        commands = add_colocation(data, outermost[0], outermost_of_address)
     return Step.run(Phrase("If clients reach {service} through {address}, keep them on one node:", **words), *commands)
 
 
@@ -80,7 +85,8 @@ def listener_steps(data: ClusterData, path: Path, check: Check, service: str) ->
     else:
         edit = Phrase("On each node, make {service} listen on all addresses, in {place}.", place=place, **words)
     restarted = outermost_resource(data, service) if service in multi_node_resources(data) else service
-    return Step(edit), Step.run(
+    restart_step = Step.run(
         Phrase("Restart {service}. That interrupts it, and what depends on it:", **words),
         *restart(data, restarted, path.node),
     )
+    return Step(edit), restart_step

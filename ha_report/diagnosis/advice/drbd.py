@@ -36,7 +36,9 @@ def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:
     statuses, resource = drbd_statuses(data)[device], cluster_resource_of(data, device)
     if cannot_have_diverged(data, device):
         name = resource.parameters.get("drbd_resource") if resource else None
-        yield from _steps_to_resume(statuses, name or (Blank("DRBD_RESOURCE") if is_numbered(device) else device))
+        if not name:
+            name = Blank("DRBD_RESOURCE") if is_numbered(device) else device
+        yield from _steps_to_resume(statuses, name)
         return
     victim = copy_to_discard(data, device)
     yield Step.run(

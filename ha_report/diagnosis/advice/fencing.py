@@ -319,7 +319,7 @@ def timeout_parameter(data: ClusterData) -> str | None:
 
 
 def _fencing_action(data: ClusterData) -> str | None:
-    """Return the configured action, or without the properties that of a fencing which a status lists."""
+    """Return the configured fencing action.  If the properties are not known, go by the fencings that a status lists."""
     if properties_of(data):
         return fencing_option(data, "action")[1]
     actions = [fencing.operation for snapshot in data.snapshots for fencing in snapshot.fencings]
@@ -337,7 +337,8 @@ def set_fencing_timeout(data: ClusterData, device: str, value: str) -> tuple[Com
 def _may_need_fencing(data: ClusterData, node: str) -> bool:
     if name_if_known(node) is None:
         return False
-    is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(data, node)[-1:])
+    away_periods = current_away_periods(data, node)
+    is_fenced = bool(away_periods) and away_periods[-1].state is Membership.FENCED
     return not (is_fenced or is_online(data, node) or is_idle_outsider(data, node))
 
 

@@ -43,22 +43,26 @@ def step_to_restore_link(node: str, *nics: str) -> Step:
 
 def _may_have_lost_default_route(data: ClusterData, node: str) -> bool:
     """Say whether a node has no default route, and no other node shows whether it should."""
-    routed = [network for network in last_networks(data) if network.routes]
-    if [network.node for network in routed] != [node] or not routed[0].is_whole:
+    with_routes = [network for network in last_networks(data) if network.routes]
+    is_only_node_with_routes = len(with_routes) == 1 and with_routes[0].node == node
+    if not is_only_node_with_routes or not with_routes[0].is_whole:
         return False
-    return check_route(data, routed[0], _ANY_IPV4_ADDRESS, ()).verdict is not Verdict.HOLDS
+    return check_route(data, with_routes[0], _ANY_IPV4_ADDRESS, ()).verdict is not Verdict.HOLDS
 
 
 def _bring_up(data: ClusterData, node: str, nic: str) -> tuple[Command, ...]:
     """Return the commands that bring an interface up, with the default route that it lost and the other nodes have."""
     set_up = networking.SET_UP.fill(nic=nic)
     network = network_at(data, node, None)
-    lacking = check_route(data, network, _ANY_IPV4_ADDRESS, known_nodes(data)).route if network else None
-    if not (network and lacking and lacking.gateway) or lacking.table not in (None, "main"):
+    if not network:
         return (set_up,)
-    if [name for name, _ in network.down_in_segment(lacking.gateway)] != [nic]:
+    peer_route = check_route(data, network, _ANY_IPV4_ADDRESS, known_nodes(data)).route
+    if not peer_route or not peer_route.gateway or peer_route.table not in (None, "main"):
         return (set_up,)
-    return set_up, networking.ADD_DEFAULT_ROUTE.fill(gateway=lacking.gateway, nic=nic)
+    down_nics_to_gateway = [name for name, _ in network.down_in_segment(peer_route.gateway)]
+    if down_nics_to_gateway != [nic]:
+        return (set_up,)
+    return set_up, networking.ADD_DEFAULT_ROUTE.fill(gateway=peer_route.gateway, nic=nic)
 
 
 def remove_address(data: ClusterData, network: NodeNetwork, held: Address) -> tuple[Command, ...]:

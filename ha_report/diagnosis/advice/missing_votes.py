@@ -28,17 +28,19 @@ def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFa
         yield Step(Phrase("Repair the network between the nodes. They regain quorum once they see each other."))
     else:
         yield Step(Phrase("Power the missing nodes on, or repair the network to them."))
-    if (
-        votes
-        and votes.device_votes is None
-        and (votes.expected_votes or 0) > len(cluster_nodes(data) or corosync_node_list(data))
-    ):
+    if votes and _expects_more_votes_than_nodes(data, votes):
         yield Step(
             Phrase(
                 "If corosync also counts nodes that no longer exist, remove them from the cluster with its tools, and from"
                 " corosync.conf on all nodes."
             )
         )
+
+
+def _expects_more_votes_than_nodes(data: ClusterData, votes: StackFacts) -> bool:
+    if votes.device_votes is not None:  # a quorum device has votes, too
+        return False
+    return (votes.expected_votes or 0) > len(cluster_nodes(data) or corosync_node_list(data))
 
 
 def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
@@ -61,11 +63,12 @@ def _is_powered_on(data: ClusterData, node: str) -> bool:
 
 
 def steps_to_start_other_nodes(data: ClusterData, missing: Sequence[str]) -> Steps:
-    """Return the steps to end the wait."""
+    """Return the steps for a cluster that waits for its `missing` nodes, which is empty if their names are not known."""
     if missing and unjoined_nodes(data).issuperset(missing):
         return _steps_for_starting_nodes(missing)
-    if missing and all(steps := [tuple(rejoin(data, node)) for node in missing]):
-        return tuple(step for node_steps in steps for step in node_steps)
+    rejoin_steps = [tuple(rejoin(data, node)) for node in missing]
+    if missing and all(rejoin_steps):  # each of them is up, but outside the cluster
+        return tuple(step for node_steps in rejoin_steps for step in node_steps)
     start = Step.run(
         Phrase("Start the cluster on {nodes}:", nodes=listed(missing) or Phrase("the other nodes")),
         start_cluster(data).on(missing or Place.UNKNOWN),

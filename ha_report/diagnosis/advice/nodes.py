@@ -103,12 +103,14 @@ def set_utilization(data: ClusterData, owner: str, name: str, value: str) -> tup
     """Return the commands that set how much of a capacity a resource needs, or a node has."""
     if resource_of(data, owner):
         noun, action = "resource", Action(Verb.SET_UTILIZATION, owner, name=name, value=value)
-        own = f"crm_resource --resource {quote(owner)} --utilization --set-parameter {quote(name)} --parameter-value"
+        neutral = (
+            f"crm_resource --resource {quote(owner)} --utilization --set-parameter {quote(name)} --parameter-value"
+        )
     else:
         noun, action = "node", Action(Verb.SET_UTILIZATION, node=owner, name=name, value=value)
-        own = f"{_node_attribute(data, owner, name)} --utilization --update"
+        neutral = f"{_node_attribute(data, owner, name)} --utilization --update"
     if "pcs" in shells(data) and not accepts(data, Form.PCS_UTILIZATION):
-        return (cluster_command(f"{own} {quote(value)}", action),)
+        return (cluster_command(f"{neutral} {quote(value)}", action),)
     crm = f"crm {noun} utilization {quote(owner)} set {quote(name)} {quote(value)}"
     return for_each_shell(data, action, crm, f"pcs {noun} utilization {quote(owner)} {quote(f'{name}={value}')}")
 
@@ -214,7 +216,7 @@ def start_cluster(data: ClusterData) -> Command:
 
 
 def _start_units(data: ClusterData, units: str) -> Command:
-    """Add the daemon of the quorum device, which no other unit starts."""
+    """Return the command that starts units, and the daemon of a quorum device, which no other unit starts."""
     return _start_node(f"systemctl start {units}{' corosync-qdevice' if has_quorum_device(data) else ''}")
 
 
@@ -275,12 +277,8 @@ def remove_stray_address(data: ClusterData, resource: str, ip: str, holders: lis
     commands: list[Command] = []
     for network in holders:
         address = network.find_address(ip)
-        if (
-            address
-            and address.prefix
-            and location.running
-            and network.node not in (*location.running, *location.possibly)
-        ):
+        runs_only_elsewhere = location.running and network.node not in (*location.running, *location.possibly)
+        if address and address.prefix and runs_only_elsewhere:
             commands += (command.on(network.node) for command in remove_address(data, network, address))
     return commands or [
         networking.REMOVE_ADDRESS.fill(ip=ip, cidr_netmask=Blank("PREFIX"), nic=Blank("INTERFACE")).on(Place.UNKNOWN)
@@ -297,9 +295,11 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
     if transient is None or is_true(transient) == is_true(action.value):
         return commands
     deletion = delete_attribute(data, node, attribute)  # a transient value takes precedence
-    if action.value:
+    if action.value:  # the mode takes effect only once the transient "off" is gone
         return *commands, replace(deletion, action=action, effect=commands[0].effect)
-    return (*commands, deletion) if is_true(permanent) else (deletion,)
+    if is_true(permanent):
+        return *commands, deletion
+    return (deletion,)
 
 
 def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tuple[Command, ...]:
@@ -315,7 +315,8 @@ def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tu
     noun = "node"
     if attribute == "standby" and not accepts(data, Form.PCS_NODE_STANDBY):
         noun = "cluster"
-    crm, pcs = f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}", f"pcs {noun} {verb} {quote(node)}"
+    crm = f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}"
+    pcs = f"pcs {noun} {verb} {quote(node)}"
     return tuple(command.with_effect(effect) for command in for_each_shell(data, action, crm, pcs, neutral=neutral))
 
 

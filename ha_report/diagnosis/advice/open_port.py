@@ -44,7 +44,7 @@ class Opening(NamedTuple):
     hosts: tuple[str, ...] = ()  # the addresses or networks at the other end; none: all
     service: str | None = None  # firewalld's name for the port, together with those that belong to it
     interface: str | None = None  # if only packets that come in through it are to pass
-    address: str | None = None  # if only those for this address of the node are
+    address: str | None = None  # if only packets for this address of the node are to pass
     is_last: bool = False  # the rule follows the others in its chain, where it can
 
 
@@ -60,25 +60,34 @@ class _Repair(NamedTuple):
 
 class _Proposal(NamedTuple):
     repairs: list[_Repair]
-    filters: list[PacketFilter]  # all of the node, after the repairs
+    filters: list[PacketFilter]  # all filters of the node, after the repairs
 
 
 def steps_to_open_port(data: ClusterData, node: str, protocol: str, port: int, address: str | None = None) -> Steps:
     """Return the step that opens a port for the clients of a working peer, or else for all."""
     packet = client_packet(data, node, protocol, port, address)
     clients = wanted_clients(data, node, packet)
-    proposals = (_proposal(data, node, opening) for opening in _openings_to_try(clients))
-    repairs = next((each.repairs for each in proposals if each and clients.are_admitted_by(each.filters)), [])
-    return (_step(node, [packet], repairs, clients.peer),)
+    for opening in _openings_to_try(clients):
+        proposal = _proposal(data, node, opening)
+        if proposal and clients.are_admitted_by(proposal.filters):
+            return (_step(node, [packet], proposal.repairs, clients.peer),)
+    return (_step(node, [packet], [], clients.peer),)
 
 
 def _openings_to_try(clients: WantedClients) -> Iterator[Opening]:
-    """Yield the simplest rule first."""
-    if not (clients.is_known and clients.count) or len(hosts := clients.networks()) > _MAX_HOSTS:
+    """Yield the rules that may admit the clients: the simplest first, then those limited to an interface or address."""
+    if not (clients.is_known and clients.count):
         return
-    packet, ip = clients.example, ip_of(clients.example.receiver)
-    is_named = len(packet.interfaces) == 1 and _PLAIN_INTERFACE.fullmatch(packet.interfaces[0])
-    addresses, interfaces = [None, str(ip)] if ip else [None], [None, *packet.interfaces] if is_named else [None]
+    hosts = clients.networks()
+    if len(hosts) > _MAX_HOSTS:
+        return
+    packet = clients.example
+    addresses: list[str | None] = [None]
+    if ip := ip_of(packet.receiver):
+        addresses.append(str(ip))
+    interfaces: list[str | None] = [None]
+    if len(packet.interfaces) == 1 and _PLAIN_INTERFACE.fullmatch(packet.interfaces[0]):
+        interfaces.append(packet.interfaces[0])
     for address, interface, is_last in product(addresses, interfaces, (False, True)):
         yield Opening(packet, hosts, interface=interface, address=address, is_last=is_last)
 
@@ -96,12 +105,14 @@ def step_to_admit_nodes(data: ClusterData, node: str, openings: Sequence[Opening
 
 
 def _limiting_peer(data: ClusterData, node: str, packet: Packet) -> str | None:
-    peers = (peer for peer in known_nodes(data) if peer != node and filters_of(data, peer))
-    limited = (Access.RESTRICTED, Access.UNKNOWN)
-    return next(
-        (each for each in peers if port_access(data, each, str(packet.protocol), packet.port or 0).access in limited),
-        None,
-    )
+    """Return the first peer whose firewall admits, or may admit, only some hosts to the port of a packet."""
+    for peer in known_nodes(data):
+        if peer == node or not filters_of(data, peer):
+            continue
+        access = port_access(data, peer, str(packet.protocol), packet.port or 0).access
+        if access in (Access.RESTRICTED, Access.UNKNOWN):
+            return peer
+    return None
 
 
 def _step(node: str, packets: Sequence[Packet], repairs: Sequence[_Repair], peer: str | None = None) -> Step:
@@ -138,15 +149,17 @@ def _admitted(openings: Sequence[Opening], peer: str | None) -> str:
 
 def _proposal(data: ClusterData, node: str, opening: Opening) -> _Proposal | None:
     """Return a repair for each filter that is in the way; None if one is not known, or would not help."""
-    passed, changed, repairs = filters_for(data, node, opening.packet), filters_of(data, node), []
+    filters_of_packet = filters_for(data, node, opening.packet)
+    changed = filters_of(data, node)
+    repairs = []
     for position, drop in filters_in_the_way(data, node, opening.packet).items():
-        packet_filter = passed[position]
+        packet_filter = filters_of_packet[position]
         repair = _repair(packet_filter, drop, opening)
         if repair is None:
             return None
         rule = FirewallRule("", tuple(_conditions(repair.opening)), "accept", drop.source)
         if outcomes_in(_with_rule(packet_filter, rule, repair), opening.packet).get("drop") is drop:
-            return None
+            return None  # the same rule would still drop the packet
         table = packet_filter.program, packet_filter.table
         changed = [
             _with_rule(each, rule, repair) if repair.is_managed or (each.program, each.table) == table else each
@@ -190,41 +203,53 @@ def _repair(packet_filter: PacketFilter, drop: FirewallRule, opening: Opening) -
 def _with_firewalld(packet_filter: PacketFilter, drop: FirewallRule, opening: Opening) -> _Repair | None:
     if packet_filter.hook != "input" or opening.interface:  # only its zones select interfaces
         return None
-    is_ahead = not (packet_filter.is_from_zones or is_catch_all(drop))  # of the rich rule that refuses it
-    packet, zone = opening.packet, _zone_of(packet_filter, opening.packet)
+    # If a rich rule refuses the packet, the new rule must go ahead of it.
+    is_ahead = not (packet_filter.is_from_zones or is_catch_all(drop))
+    packet = opening.packet
+    zone = _zone_of(packet_filter, packet)
     if opening.service and not is_ahead:
-        additions, opening = [("service", opening.service)], opening._replace(hosts=())
+        additions = [("service", opening.service)]
+        opening = opening._replace(hosts=())  # a service is open to the whole zone
     elif opening.hosts or opening.address or is_ahead:
         additions = [("rich-rule", _rich_rule(opening, host, is_ahead=is_ahead)) for host in opening.hosts or (None,)]
     else:
         additions = [("port", f"{packet.port}/{packet.protocol}")]
     templates = (networking.OPEN_ZONE, networking.OPEN_ZONE_PERMANENTLY)
     commands = [template.fill(zone=zone, kind=kind, opening=text) for kind, text in additions for template in templates]
-    zones = [zone] if zone else [match[1] for match in map(_ZONE_CHAIN.fullmatch, packet_filter.chains) if match]
-    chains = [f"{prefix}IN_{each}_{'pre' if is_ahead else 'allow'}" for each in zones for prefix in ("", "filter_")]
+    chains = _firewalld_chains(packet_filter, zone, is_ahead=is_ahead)
+    return _Repair(commands, opening, chains, is_last=not is_ahead, is_managed=True)
+
+
+def _firewalld_chains(packet_filter: PacketFilter, zone: str | None, *, is_ahead: bool) -> tuple[str, ...]:
+    """Return the chains in which firewalld may put a new rule: those of the zone, or of all zones if it is not known."""
     if packet_filter.is_from_zones:
-        chains = [packet_filter.first_chain]
-    return _Repair(commands, opening, tuple(chains), is_last=not is_ahead, is_managed=True)
+        return (packet_filter.first_chain,)
+    zones = [zone] if zone else [match[1] for match in map(_ZONE_CHAIN.fullmatch, packet_filter.chains) if match]
+    suffix = "pre" if is_ahead else "allow"
+    return tuple(f"{prefix}IN_{each}_{suffix}" for each in zones for prefix in ("", "filter_"))
 
 
 def _rich_rule(opening: Opening, host: str | None, *, is_ahead: bool) -> str:
     packet = opening.packet
-    parts = [
-        "rule",
-        is_ahead and "priority=-32768",
-        (host or opening.address) and f"family=ipv{packet.ip_version}",
-        host and f"source address={host}",
-        opening.address and f"destination address={opening.address}",
-        f"port port={packet.port} protocol={packet.protocol} accept",
-    ]
-    return " ".join(part for part in parts if isinstance(part, str))
+    parts = ["rule"]
+    if is_ahead:
+        parts.append("priority=-32768")
+    if host or opening.address:
+        parts.append(f"family=ipv{packet.ip_version}")
+    if host:
+        parts.append(f"source address={host}")
+    if opening.address:
+        parts.append(f"destination address={opening.address}")
+    parts.append(f"port port={packet.port} protocol={packet.protocol} accept")
+    return " ".join(parts)
 
 
 def _zone_of(packet_filter: PacketFilter, packet: Packet) -> str | None:
     """Return the zone to which firewalld's rules hand a packet; None if it may be one of several."""
     if packet_filter.is_from_zones:
         return packet_filter.table or None
-    dispatch = sorted(filter(_ZONE_DISPATCH.fullmatch, packet_filter.chains), reverse=True)  # senders come first
+    # In reverse order, ZONES_SOURCE comes before ZONES: the sender chooses the zone before the interface does.
+    dispatch = sorted(filter(_ZONE_DISPATCH.fullmatch, packet_filter.chains), reverse=True)
     zones = set()
     for rule in (rule for chain in dispatch for rule in packet_filter.chains[chain]):
         zone = _ZONE_CHAIN.fullmatch(rule.target or "")

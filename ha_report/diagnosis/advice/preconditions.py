@@ -19,7 +19,7 @@ _Names = Mapping[str, str]
 
 
 def _is_not_running_there(data: ClusterData, names: _Names) -> bool:
-    """Say whether the resource has not come to run on the node: the command would then hit the service itself."""
+    """Say whether the resource is not running on the node.  If it were, the command would hit the service itself."""
     return "resource" not in names or names.get("node") not in present_state(data).location(names["resource"]).running
 
 

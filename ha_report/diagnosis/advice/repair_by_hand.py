@@ -107,13 +107,12 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     It may recover only if the files show that no other node has taken its place.  A server in single-user mode
     recovers, takes no connections, and closes its data.  Source: postgres(1); `pgsql_start()` of PAF.
     """
-    present = present_state(data)
-    location = present.location(resource)
-    is_known = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
-    primaries = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
-    if node in location.running or not is_known or {*primaries, present.last_promoted_node(resource)} - {node, None}:
-        if node not in location.running:
-            yield from rebuild_replica(data, resource, node)
+    location = present_state(data).location(resource)
+    if node in location.running:
+        return
+    is_stopped_elsewhere = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
+    if not is_stopped_elsewhere or _has_other_primary(data, resource, node):
+        yield from rebuild_replica(data, resource, node)
         return
     yield from keep_newest_data(data, resource)
     configured = client_values(data, resource)
@@ -136,6 +135,13 @@ def recover_crashed_primary(data: ClusterData, resource: str, node: str) -> Iter
     )
 
 
+def _has_other_primary(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether another node has the primary copy, or was the last to be promoted."""
+    primaries = {copy.node for copy in copies_at(data, resource) if copy.state is CopyState.PRIMARY}
+    last_promoted = present_state(data).last_promoted_node(resource)
+    return any(other not in (node, None) for other in (*primaries, last_promoted))
+
+
 def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
     """Yield the steps for a PostgreSQL server that only a fresh copy can help."""
     if recipe := steps_to_rejoin(data, Rejoin(resource, node, Means.COPY)):
@@ -147,9 +153,8 @@ def rebuild_replica(data: ClusterData, resource: str, node: str) -> Iterator[Ste
 
 def _copy_without_recipe(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
     """Yield an outline: without the state of the copies, no script can make its checks."""
-    if node in (only_current_copy(data, resource), *present_state(data).promoted_nodes(resource)) or erased_primary(
-        data, resource
-    ):
+    has_newest_data = node in (only_current_copy(data, resource), *present_state(data).promoted_nodes(resource))
+    if has_newest_data or erased_primary(data, resource):
         return
     step = Phrase(
         "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
@@ -331,9 +336,11 @@ def _was_promoted(data: ClusterData, failure: Failure) -> bool:
         for event in between(results_of(data, failure.resource), START_OF_TIME, failure.time_us or END_OF_TIME)
         if event.node == failure.node and event.operation in ("start", "promote", "demote") and event.rc == OcfRc.OK
     ]
-    if changes or not (failure.node and failure.time_us):
-        return changes[-1:] == ["promote"]
-    # The logs begin after its promotion, but its recovery begins with a demotion.
+    if changes:
+        return changes[-1] == "promote"
+    if not (failure.node and failure.time_us):
+        return False
+    # The logs may begin after its promotion.  If it was promoted, its recovery begins with a demotion.
     later = between(results_of(data, failure.resource), failure.time_us, END_OF_TIME)
     operations = (event.operation for event in later if event.node == failure.node)
     return next((name for name in operations if name not in ("monitor", "notify")), None) == "demote"

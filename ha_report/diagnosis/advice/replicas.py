@@ -156,6 +156,7 @@ def alter_galera_account(data: ClusterData, resource: str, account: str, file: s
     name = account.replace("`", "``")
     values = {**client_values(data, resource), "statement": f"ALTER USER `{name}`@localhost {option}"}
     command = replace(databases.CHANGE_MYSQL.fill(**values), blanks=blanks_of(option))
-    yield Step.run(step, command.on(next(iter(present.promoted_nodes(resource)), Place.UNKNOWN)))
+    primary = next(iter(present.promoted_nodes(resource)), Place.UNKNOWN)
+    yield Step.run(step, command.on(primary))
     if borrows_root:
         yield Step.run(Phrase("Let the agent use {account} again:", account=account), use_account)

@@ -15,7 +15,10 @@ from ha_report.results.step import Step
 
 
 def where_mounted(data: ClusterData, step: Step, resource: str | None) -> Step:
-    """Return a step for a resource so that it reaches its files.  For a Filesystem resource, they are the mount points."""
+    """Return a step whose commands run where the files that they touch are mounted.
+
+    The steps of a Filesystem resource stay as they are, since they are about the mount points.
+    """
     if not cluster_mounts(data) or (resource and agent_type(agent_of(data, resource)) == "Filesystem"):
         return step
     step = replace(step, alternatives=tuple(where_mounted(data, other, resource) for other in step.alternatives))
@@ -25,7 +28,8 @@ def where_mounted(data: ClusterData, step: Step, resource: str | None) -> Step:
             continue
         mounted = _mounted_now(data, directory)
         holders = [node for node, is_mounted in mounted.items() if is_mounted]
-        if not any(mounted.get(node) is False for node in command.nodes):
+        runs_where_unmounted = any(mounted.get(node) is False for node in command.nodes)
+        if not runs_where_unmounted:
             continue
         if not holders:
             return _postponed(data, step, directory)

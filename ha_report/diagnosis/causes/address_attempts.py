@@ -3,6 +3,7 @@
 Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-agents 1.0 to 4.18.
 """
 
+import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
@@ -103,32 +104,38 @@ class Attempt(NamedTuple):
         match = None if self.misread_route else NO_NIC.search(self.messages)
         if match and match["unlisted"] and ":" in (self.address or ""):
             return None  # for IPv6, findif.sh also says this of an interface that has no IPv6 address
-        return next(filter(None, match.groups()), None) if match else None
+        return _interface_in(match) if match else None
 
     @property
     def misread_route(self) -> bool:
-        """Whether the agent took a word of an IPv6 route that is not connected, such as its gateway, for the interface."""
+        """Whether the agent misread an IPv6 route that is not connected, and took "dev" or the gateway for the interface."""
         match = NO_NIC.search(self.messages)
-        word = next(filter(None, match.groups()), "") if match else ""
-        return word == "dev" or (":" in word and ip_of(word) is not None and self.nic is None)
+        word = _interface_in(match) if match else None
+        if word is None:
+            return False
+        is_ipv6_address = ":" in word and ip_of(word) is not None
+        return word == "dev" or (is_ipv6_address and self.nic is None)
 
     @property
     def is_misconfigured(self) -> bool:
         """Whether a parameter is invalid on any node."""
-        return bool(_INVALID_PARAMETER.search(self.messages)) or (
-            self.address is not None and ip_of(self.address) is None
-        )
+        if _INVALID_PARAMETER.search(self.messages):
+            return True
+        return self.address is not None and ip_of(self.address) is None
+
+
+def _interface_in(match: re.Match[str]) -> str | None:
+    """Return the interface in a match of `NO_NIC`, each of whose alternatives has a group of its own."""
+    return next((name for name in match.groups() if name), None)
 
 
 def attempt_of(data: ClusterData, failure: Failure) -> Attempt:
     """Collect what is known of a failed start of an address."""
     texts = [text for event in lines_of_agent(data, failure) for text in (agent_message(event), event.text)]
-    parameters, network = (
-        parameters_at(data, failure.resource, failure.time_us),
-        network_at(data, failure.node, failure.time_us),
-    )
+    parameters = parameters_at(data, failure.resource, failure.time_us)
+    network = network_at(data, failure.node, failure.time_us)
     if (parameters or {}).get("network_namespace"):
-        network = None
+        network = None  # the node's files show nothing of that namespace
     faults = start_faults(data, failure.resource, network.node, failure.time_us) if network else ()
     fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
     had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))

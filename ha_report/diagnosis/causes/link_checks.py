@@ -20,7 +20,8 @@ def is_failed_link_check(data: ClusterData, failure: Failure) -> bool:
         return True
     if agents := package_version(data, "resource-agents"):
         return agents >= _FIRST_TO_CHECK_LINK
-    return not () < pacemaker_version(data) < _OLDEST_PACEMAKER_WITH_IT
+    pacemaker = pacemaker_version(data)
+    return not pacemaker or pacemaker >= _OLDEST_PACEMAKER_WITH_IT
 
 
 def inquiry_on(data: ClusterData, failure: Failure) -> Inquiry:

@@ -85,9 +85,9 @@ def probed_causes(data: ClusterData, trouble: Trouble, said: tuple[ProgramMessag
 
 
 def _can_prevent_start(inquiry: Inquiry, fault: Fault) -> bool:
-    """Say whether a fault matters although no message agrees with it.  It does not if one has another complaint about it."""
+    """Say whether a fault matters although no message agrees with it."""
     if any(fault.culprit in message.paths for message in inquiry.messages) and fault.kind == "no-access":
-        return False
+        return False  # a message names the path, but complains of something else
     if was_ended_from_outside(inquiry.data, inquiry.trouble):
         return False
     return bool(fault.title and (fault.rc or fault.is_new))
@@ -189,29 +189,30 @@ def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[s
     """Yield the same fault on other nodes, including nodes where the resource was never tried."""
     data = first.data
     for node in cluster_nodes(data):
-        if node != first.node and node not in present_state(data).location(first.resource).running:
-            inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
-            node_trouble = _unresolved_failures(data, first.resource).get(node)
-            is_unit_fault = cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked")  # its own journal decides
-            is_similar = node_trouble and (
-                is_unit_fault or any(cause.culprit in line.words for line in leads_of(data, node_trouble))
-            )
-            if node_trouble and is_similar:
-                faults = _find_faults(inquiry._replace(trouble=node_trouble))
-            else:
-                faults = _find_faults(inquiry)
-            yield from (
-                (node, fault) for fault in faults if (fault.culprit, fault.title) == (cause.culprit, cause.title)
-            )
+        if node == first.node or node in present_state(data).location(first.resource).running:
+            continue
+        inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
+        node_trouble = _unresolved_failures(data, first.resource).get(node)
+        if node_trouble and _may_show_same_fault(data, node_trouble, cause):
+            inquiry = inquiry._replace(trouble=node_trouble)
+        for fault in _find_faults(inquiry):
+            if (fault.culprit, fault.title) == (cause.culprit, cause.title):
+                yield node, fault
+
+
+def _may_show_same_fault(data: ClusterData, trouble: Trouble, cause: Fault) -> bool:
+    """Say whether another node is to be probed for a fault with its own failure, rather than with the first node's."""
+    if cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked"):  # that node's own journal decides
+        return True
+    return any(cause.culprit in line.words for line in leads_of(data, trouble))
 
 
 def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
     """Yield a sentence that names the other nodes with the same fault, unless they all share the same proof."""
-    if cause.parts and (
-        different := {
-            node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
-        }
-    ):
+    if not cause.parts:
+        return
+    different = {node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts}
+    if different:
         proof = tuple(line for part in different.values() for line in part.proof[:1])
         sentence = Phrase("The same is true of {nodes}.", nodes=listed(different))
         yield Part(cause.parts[0].aspect, sentence, proof, needs_context=True)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
@@ -59,6 +60,12 @@ _READ_LOG = (RowStep(Phrase("Read what its agent logged:"), (Advice("agent_log",
 _LONGEST_CLAUSE = 95  # characters; beyond that, "A, because B" is reduced to "B"
 
 
+class _TestedCandidate(NamedTuple):
+    candidate: CandidateCause
+    result: TestResult
+    message: str | None  # that matches the candidate's pattern
+
+
 def row_cause(
     data: ClusterData, trouble: Trouble, match: FoundSymptom, result: Cause, nodes: str | None
 ) -> tuple[Cause, list[Cause]]:
@@ -75,25 +82,20 @@ def row_cause(
         context=tuple(Message(without_header(line)) for line in proof),
         named=placeholder_values(data, trouble, match, nodes),
     )
-    texts = [
-        match.message,
-        *map(agent_message, trouble.reports[-_MAX_LINES:]),
-        *trouble.reasons,
-        *map(without_header, proof),
-        *_lines_about_account(inquiry),
-    ]
-    results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in symptom.candidates]
-    results = [(candidate, tested, text) for candidate, tested, text in results if candidate.say or tested.holds]
-    row = _plain_row(inquiry, match, proof, [candidate for candidate, tested, _ in results if tested.holds is None])
-    candidates = [_candidate_cause(inquiry, match, row, *tested) for tested in results]
+    tested = _tested_candidates(inquiry, match, proof)
+    open_causes = [each.candidate for each in tested if each.result.holds is None]
+    row = _plain_row(inquiry, match, proof, open_causes)
+    candidates = [_candidate_cause(inquiry, match, row, each) for each in tested]
     test = TESTS[symptom.test].run(inquiry) if symptom.test else TestResult(None)
     if test.holds is False and test.is_sure:
         return _contradicted(inquiry, row, test), []
     if test.holds and match.agent_known:
         row = row._replace(basis=Basis.CONFIRMED, confidence=CERTAIN, sources=(*row.sources, *test.sources))
-    if holding := [candidate for candidate in candidates if candidate.kind is CauseKind.ROW]:
-        row, candidates = holding[0], []
-    if test.holds is False:  # the fact is of another time
+    holding = [candidate for candidate in candidates if candidate.kind is CauseKind.ROW]
+    if holding:  # the first candidate that holds replaces the row
+        row = holding[0]
+        candidates = []
+    if test.holds is False:  # but not surely, as the fact is of another time
         row = row._replace(parts=(*row.parts, inquiry.fact(test.fact, *test.sources)))
     if row.confidence == CERTAIN and (test.holds is False or _matches_bare_error(match)):
         row = row._replace(confidence=LIKELY)
@@ -105,6 +107,23 @@ def row_cause(
         row = row._replace(details=match.details)
     has_several_causes = sum(candidate.confidence == POSSIBLE for candidate in candidates) > 1
     return _with_basis(inquiry, match, row, has_several_causes=has_several_causes), candidates
+
+
+def _tested_candidates(inquiry: Inquiry, match: FoundSymptom, proof: list[Evidence]) -> list[_TestedCandidate]:
+    """Test the candidates of a row.  One without a clause of its own (`say`) is kept only if it holds."""
+    texts = [
+        match.message,
+        *map(agent_message, inquiry.trouble.reports[-_MAX_LINES:]),
+        *inquiry.trouble.reasons,
+        *map(without_header, proof),
+        *_lines_about_account(inquiry),
+    ]
+    tested = []
+    for candidate in match.symptom.candidates:
+        result, message = _test_candidate(inquiry, candidate, texts)
+        if candidate.say or result.holds:
+            tested.append(_TestedCandidate(candidate, result, message))
+    return tested
 
 
 def without_textbook(row: Cause, reason: ProgramMessage) -> Cause:
@@ -156,7 +175,10 @@ def _matched_line(data: ClusterData, trouble: Trouble, match: FoundSymptom) -> P
     if (logged := match.logged) is None:
         return locate_message(data, trouble, match.message)
     lines = [line for line, _ in lines_of(logged)]
-    return next((line for line in lines if any(map(line.text.__contains__, match.symptom.anchors))), lines[0])
+    for line in lines:
+        if any(anchor in line.text for anchor in match.symptom.anchors):
+            return line
+    return lines[0]
 
 
 def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause, *, has_several_causes: bool) -> Cause:
@@ -212,7 +234,7 @@ def _as_ending(inquiry: Inquiry, row: Cause) -> Cause:
     end = service_end(inquiry.data, trouble)
     if end is None or end.by is not EndedBy.ERROR:
         return row._replace(basis=Basis.NONE)
-    sources = (*row.sources, *filter(None, [end.source]))
+    sources = (*row.sources, end.source) if end.source else row.sources
     return row._replace(basis=Basis.NONE, clause=exit_status_clause(end.status), details="", sources=sources)
 
 
@@ -258,18 +280,15 @@ def match_candidate(candidate: CandidateCause, texts: Sequence[str]) -> tuple[Te
     matches = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
     if not matches:
         return TestResult(None), None
-    names = max(map(values_in, matches), key=len)
-    return TestResult(holds=True, names=names), matches[0].string if matches[0].string in lines else None
+    names = max(map(values_in, matches), key=len)  # of the match that captures most
+    first_text = matches[0].string
+    is_single_line = first_text in lines
+    return TestResult(holds=True, names=names), (first_text if is_single_line else None)
 
 
-def _candidate_cause(
-    inquiry: Inquiry,
-    symptom_match: FoundSymptom,
-    row: Cause,
-    candidate: CandidateCause,
-    result: TestResult,
-    message: str | None,
-) -> Cause:
+def _candidate_cause(inquiry: Inquiry, symptom_match: FoundSymptom, row: Cause, tested: _TestedCandidate) -> Cause:
+    """Return the row as a candidate refines it, or a cause of the kind CANDIDATE if that is open or ruled out."""
+    candidate, result, message = tested
     data, symptom = inquiry.data, symptom_match.symptom
     inquiry = inquiry._replace(named={**inquiry.named, **result.names})
     if not (candidate.say or candidate.title):  # a variant that only narrows the row's explanation and steps
@@ -310,10 +329,8 @@ def _candidate_cause(
 def _fill_text(symptom: Symptom, template: str, names: Mapping[str, str]) -> str:
     """Fill in a symptom's text. Daemons' texts are whole sentences, so a leading value is capitalized."""
     if symptom.programs and template.startswith("{"):
-        names = {
-            **names,
-            **{name: names[name][:1].upper() + names[name][1:] for name in _CLAUSE_GROUPS if name in names},
-        }
+        capitalized = {name: names[name][:1].upper() + names[name][1:] for name in _CLAUSE_GROUPS if name in names}
+        names = {**names, **capitalized}
         if template.startswith("{node") and isinstance(names.get("node"), Phrase):
             names = {**names, "node": Phrase("This node")}
     return fill_sentence(template, names)
@@ -339,11 +356,11 @@ def _remedy(inquiry: Inquiry, steps: Sequence[RowStep]) -> Steps:
         return (is_stopped and _queries_service(entry)) or (has_system_log and _reads_system_log(entry))
 
     steps = without_searches_of_read_logs(inquiry, steps)
-    steps, instead = without_edits_of_sound_file(inquiry, steps)
+    steps, leave_file_steps = without_edits_of_sound_file(inquiry, steps)
     useful = tuple(expand_steps(data, steps, with_faulty_line(inquiry), is_useless))
-    if instead:
+    if leave_file_steps:
         has_actions = any(step.actions for step in useful)
-        return useful if has_actions else (*instead, *useful)
+        return useful if has_actions else (*leave_file_steps, *useful)
     if is_stopped and not any(commands_in(useful)):
         return *expand_steps(data, _READ_LOG, inquiry.named), *useful
     return useful

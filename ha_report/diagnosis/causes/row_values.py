@@ -50,7 +50,7 @@ def placeholder_values(
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))
     names |= {**symptom_match.groups, **trouble.named}
-    names = real_paths(data, trouble.node, trouble.agent, symptom) | names
+    names = real_paths(data, trouble.node, trouble.agent, symptom) | names  # only where there is no value yet
     if trouble.agent_type in TABLES and trouble.node and trouble.time_us:
         logged = in_own_logs(data, trouble, trouble.node, TimeRange(trouble.time_us - TROUBLE_ONSET, trouble.time_us))
         if logged and logged[-1].origin:
@@ -121,7 +121,8 @@ def with_faulty_line(inquiry: Inquiry) -> Mapping[str, str]:
         named["faulty_line"] = Phrase("line {line} of {path}", line=number, path=path) if number else path
     failed = words_in([named["nodes"]]) if isinstance(named.get("nodes"), Phrase) else [inquiry.node]
     others = nodes_with_faulty_file(inquiry)
-    if others and set(failed) <= set(known_nodes(inquiry.data)):  # a long list ends with a count
+    # A long list of nodes ends with a count instead of names, and so cannot be extended.
+    if others and set(failed) <= set(known_nodes(inquiry.data)):
         named["nodes"] = listed([*failed, *others])
     return named
 
@@ -153,4 +154,5 @@ def _faulty_position(inquiry: Inquiry) -> tuple[str | None, str | int | None]:
     lines = [line for line in service_lines(inquiry) if key_of(line) == name] if name else []
     if len({line.path for line in lines}) != 1:
         return None, None
-    return lines[0].path, lines[0].number if len(lines) == 1 else None
+    number = lines[0].number if len(lines) == 1 else None
+    return lines[0].path, number

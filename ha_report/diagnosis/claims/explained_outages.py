@@ -28,15 +28,7 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
     claim, down = finding.claim, present_state(data).unintended_outages
     if not down or not _may_keep_down(data, finding):
         return finding
-    names = set(affected_resources(data, finding))
-    blockers: set[str | None] = set(names)
-    if claim.topic in (Topic.FENCING, Topic.LOST_NODE):
-        blockers.add(finding.node)
-    names.update(claim.at_end.blocked_resources)
-    for blocker in blockers:
-        names.update(_resources_by_blocker(data).get(blocker, ()))
-    if claim.topic == Topic.LOST_NODE:
-        names |= _resources_queued_behind(data, names)
+    names = _affected_and_waiting_resources(data, finding)
     outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
     if have_run_since(data, outages, finding) and _bars_no_node(data, finding):
         return finding
@@ -47,6 +39,21 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
             if facts and facts[-1].lasts:
                 stated.append(facts[-1].id)
     return finding._replace(claim=claim._replace(outages=outages, stated=tuple(stated)))
+
+
+def _affected_and_waiting_resources(data: ClusterData, finding: Finding) -> set[str]:
+    """Return the resources that a claim affects, and those that wait for one of them or for its lost node."""
+    claim = finding.claim
+    names = set(affected_resources(data, finding))
+    blockers: set[str | None] = set(names)
+    if claim.topic in (Topic.FENCING, Topic.LOST_NODE):
+        blockers.add(finding.node)
+    names.update(claim.at_end.blocked_resources)
+    for blocker in blockers:
+        names.update(_resources_by_blocker(data).get(blocker, ()))
+    if claim.topic == Topic.LOST_NODE:
+        names |= _resources_queued_behind(data, names)
+    return names
 
 
 def _may_keep_down(data: ClusterData, finding: Finding) -> bool:

@@ -22,13 +22,18 @@ def finished_steps(data: ClusterData, finding: Finding) -> Steps:
 
 
 def finished_checks(data: ClusterData, finding: Finding) -> Steps:
-    """Return the checks likewise.  One on a value that the steps replace would fail although all is well."""
-    replaced = {
-        (parameters_of(data, action.resource) or {}).get(action.name)
-        for step in finding.steps
-        for action in (each for each in step.actions if each.verb is Verb.SET_PARAMETER)
-        if action.resource and action.name
-    }
+    """Return the checks of a finding as they apply to this cluster.
+
+    A check that uses a value which the steps replace would fail although all is well, so the status is shown instead.
+    """
+    replaced: set[str | None] = set()
+    for step in finding.steps:
+        for action in step.actions:
+            if action.verb is not Verb.SET_PARAMETER:
+                continue
+            if action.resource and action.name:
+                parameters = parameters_of(data, action.resource) or {}
+                replaced.add(parameters.get(action.name))
     checks = (status_check(data) if _uses_any(check, replaced) else check for check in finding.checks)
     return for_this_cluster(data, located_steps(data, finding, tuple(dict.fromkeys(checks))))
 
@@ -41,7 +46,8 @@ def _uses_any(step: Step, values: Collection[str | None]) -> bool:
 
 def located_steps(data: ClusterData, finding: Finding, steps: Steps) -> Steps:
     """Return steps with the subject and the nodes of a finding, where they have none."""
-    nodes, subject = _default_nodes(data, finding) or None, finding.resource or finding.node
+    nodes = _default_nodes(data, finding) or None
+    subject = finding.resource or finding.node
     located = (replace(step.by_default_on(nodes), subject=step.subject or subject) for step in steps)
     return tuple(where_mounted(data, step, finding.resource) for step in located)
 
@@ -53,4 +59,7 @@ def _default_nodes(data: ClusterData, finding: Finding) -> list[str]:
     resource = finding.resource and base_name(finding.resource)
     facts = (fact_with_id(data, fact_id) for fact_id in finding.claim.facts)
     failed = {fact.node for fact in facts if fact.kind is FactKind.FAILED and fact.resource == resource}
-    return sorted(filter(None, failed)) or list(filter(None, [finding.node]))
+    failed_nodes = sorted(node for node in failed if node)
+    if failed_nodes:
+        return failed_nodes
+    return [finding.node] if finding.node else []

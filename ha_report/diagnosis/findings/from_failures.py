@@ -132,9 +132,13 @@ def _reusable_finding(
     ends_of = series_ends_by_failure(data)
     if not all(failure in ends_of for failure in failures):
         return None
-    ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[failure] for failure in failures), strict=True))
-    first, latest = (_investigated_once(data, end, conclude, consequences_of) for end in ends)
-    return first.findings[0] if len(first.findings) == 1 and first.causes == latest.causes else None
+    first_failures = tuple(dict.fromkeys(ends_of[failure][0] for failure in failures))
+    latest_failures = tuple(dict.fromkeys(ends_of[failure][1] for failure in failures))
+    first = _investigated_once(data, first_failures, conclude, consequences_of)
+    latest = _investigated_once(data, latest_failures, conclude, consequences_of)
+    if len(first.findings) == 1 and first.causes == latest.causes:
+        return first.findings[0]
+    return None
 
 
 def _investigated_once(
@@ -143,8 +147,9 @@ def _investigated_once(
     conclude: partial[Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> _Investigation:
-    """Return what a rule finds on failures.  The ends of a series are asked for by each failure between them."""
-    cache, key = _investigations(data), (conclude.func, *conclude.keywords.items(), *failures)
+    """Return what a rule finds on failures.  It is cached, as each failure in a series asks for the series' two ends."""
+    cache = _investigations(data)
+    key = (conclude.func, *conclude.keywords.items(), *failures)
     if key not in cache:
         findings = [*_investigate_failures(data, [*failures], conclude, consequences_of)]
         cache[key] = _Investigation(findings, [(finding.confidence, cause_key(finding)) for finding in findings])
@@ -192,6 +197,7 @@ def _investigate_failures(
     conclude: Callable[[list[Failure]], Cause],
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
+    """Decide the cause of each failure by itself, and yield one finding for each group with the same cause."""
     offer = _with_clean_up(data, failures, conclude(failures))
     draft = _draft(data, failures, draft_for(offer), consequences_of(failures))
     supported = with_support(offer, draft)
@@ -205,7 +211,7 @@ def _investigate_failures(
             group_offer = _with_clean_up(data, group_failures, conclude(group_failures))
             group_draft = _draft(data, group_failures, draft_for(group_offer), consequences_of(group_failures))
         best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
-        if len(failures) > 1:  # the same choice, with steps for all nodes
+        if len(failures) > 1:  # decide again, to get the same cause with steps for all nodes
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
             best = decide(data, best.trouble, with_support(group_offer, group_draft), nodes=nodes)
         yield _finding_of(data, group_failures, group_draft, best, group)
@@ -260,6 +266,7 @@ def _with_clean_up(data: ClusterData, failures: list[Failure], offer: Cause) -> 
 
 
 def _frame(data: ClusterData, failures: list[Failure], cause: Cause) -> FindingFrame:
+    """Return the steps that go before and after the fix of a cause."""
     before: Steps = ()
     after = cleanup_steps(data, failures)
     if cause.symptom is None and not cause.rests_on_rule:  # rows and rules have these steps of their own
@@ -300,11 +307,12 @@ def _draft(
 
 def _with_consequences(data: ClusterData, failures: list[Failure], finding: Finding, also_on: Sequence[str]) -> Finding:
     """Add the consequences of the failures.  `also_on` lists other nodes with the same fault."""
-    first, last_time = failures[0], failures[-1].operations[-1].time
+    first, last = failures[0], failures[-1]
+    last_time = last.operations[-1].time
     is_obsolete = last_time is not None and is_superseded(data, first.resource, microseconds(last_time))
     limits = () if is_obsolete else failover_limit_parts(data, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
-    remedy, last = _steps_still_needed(data, failures, finding.steps), failures[-1]
+    remedy = _steps_still_needed(data, failures, finding.steps)
     if last.operation == "stop" and last.node and last_time:
         remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
     repair = finding.claim.repair._replace(faulty_nodes=_faulty_nodes(data, failures, also_on))
@@ -346,10 +354,12 @@ def _steps_still_needed(data: ClusterData, failures: list[Failure], steps: Steps
     untried = {failure.node for failure in starts if failure.node} - restarted
     if restarted and untried and present_state(data).location(failures[0].resource).runs:
         return untested_repair_steps(data, failures[0], set(filter(None, restarted)), untried)
-    needless = cleanup(data, failures[0].resource, None).action
-    return without_void(
-        step.with_commands(lambda command: None if command.action == needless else command) for step in steps
-    )
+    clean_up = cleanup(data, failures[0].resource, None).action
+
+    def unless_clean_up(command: Command) -> Command | None:
+        return None if command.action == clean_up else command
+
+    return without_void(step.with_commands(unless_clean_up) for step in steps)
 
 
 def _failure_evidence(data: ClusterData, failure: Failure) -> Iterator[Evidence]:

@@ -26,18 +26,7 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
     if cause.headline:
         return Gist(with_fencing(data, failures, cause.headline))
     if cause.basis.names_cause and clause:
-        *effects, root = cause.chain or (clause,)
-        if cause.kind is CauseKind.EARLIER:  # it makes no sense without the operation
-            return Gist(with_fencing(data, failures, framed(failures, clause, None)))
-        alone = _standing_alone(root, failures[0].resource)
-        if node := _unnamed_faulty_node(cause, failures, alone):
-            alone = Phrase("{what} on {node}", what=alone, node=node)
-        return Gist(
-            with_fencing(data, failures, alone),
-            failure=framed(failures, Phrase.joined(effects, "; "), None),
-            has_effects=bool(effects),
-            with_failure=with_fencing(data, failures, framed(failures, clause, None)),
-        )
+        return _gist_of_known_cause(data, failures, cause, clause)
     if _is_exit_reason(decision):
         clause = ""
     if decision.fact and decision.fact.clause:
@@ -47,6 +36,22 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
     if len(headline) > LONGEST_HEADLINE:
         headline = framed(failures, clause, None)
     return Gist(with_fencing(data, failures, headline))
+
+
+def _gist_of_known_cause(data: ClusterData, failures: list[Failure], cause: Cause, clause: str) -> Gist:
+    """Make the root of a cause the headline, and keep the failure and the effects that lead to it apart."""
+    if cause.kind is CauseKind.EARLIER:  # it makes no sense without the operation
+        return Gist(with_fencing(data, failures, framed(failures, clause, None)))
+    *effects, root = cause.chain or (clause,)
+    headline = _standing_alone(root, failures[0].resource)
+    if node := _unnamed_faulty_node(cause, failures, headline):
+        headline = Phrase("{what} on {node}", what=headline, node=node)
+    return Gist(
+        with_fencing(data, failures, headline),
+        failure=framed(failures, Phrase.joined(effects, "; "), None),
+        has_effects=bool(effects),
+        with_failure=with_fencing(data, failures, framed(failures, clause, None)),
+    )
 
 
 def gist_of_trouble(decision: Decision, frame: FindingFrame) -> Gist:
@@ -92,7 +97,7 @@ def _about_lost_node(decision: Decision) -> str | None:
 
 
 def with_messages(gist: Gist, decision: Decision, parts: Sequence[Part], told: tuple[str, ...]) -> Gist:
-    """Add the message that the cause rests on, and those whose words its clause has `told`."""
+    """Add the message that the cause rests on, and `told`: the messages whose words are already in its clause."""
     quotation = _quotation(decision, [part for part in parts if part.words])
     if not (decision.cause.quotation or _is_exit_reason(decision)):
         return gist._replace(quotation=quotation, told_messages=told)
@@ -109,6 +114,7 @@ def without_message(decision: Decision) -> Decision:
 
 
 def _quotation(decision: Decision, said: Sequence[Part]) -> Part | None:
+    """Return the part that quotes the message of a cause: the one with the same words, or else one that cites its line."""
     if message := decision.cause.message:
         cited = (part for part in said if any((line.file, line.line) == message.source for line in part.proof))
         return next((part for part in said if part.words == message.words), None) or next(cited, None)

@@ -1,4 +1,4 @@
-"""Words that several nodes have one address, and gives the steps that leave it to the right one."""
+"""Reports an address that is up on several nodes, with the steps that leave it to the right one."""
 
 from collections.abc import Iterator
 

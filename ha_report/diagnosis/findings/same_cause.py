@@ -33,13 +33,17 @@ def _have_same_cause(data: ClusterData, first: Decision, second: Decision) -> bo
     """
     if {CauseKind.INSTANCE, CauseKind.WAIT} & {first.cause.kind, second.cause.kind}:
         return first.cause.key == second.cause.key
-    is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
-    proved = [side.cause.kind is CauseKind.PROBE and side.cause.confidence == CERTAIN for side in (first, second)]
-    if all(proved) or (is_unit and all(side.cause.kind is CauseKind.PROBE for side in (first, second))):
+    are_on_two_nodes = first.trouble.node != second.trouble.node
+    is_unit_on_two_nodes = unit_name(first.trouble.agent) is not None and are_on_two_nodes
+    are_both_probed = first.cause.kind is CauseKind.PROBE and second.cause.kind is CauseKind.PROBE
+    are_both_proved = _is_proved_by_probe(first) and _is_proved_by_probe(second)
+    if are_both_proved or (is_unit_on_two_nodes and are_both_probed):
         return first.cause.key == second.cause.key
-    if is_unit and (any(proved) or first.cause.basis.names_cause != second.cause.basis.names_cause):
+    is_one_proved = _is_proved_by_probe(first) or _is_proved_by_probe(second)
+    is_only_one_explained = first.cause.basis.names_cause != second.cause.basis.names_cause
+    if is_unit_on_two_nodes and (is_one_proved or is_only_one_explained):
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
-    if first.trouble.node != second.trouble.node and _quote_different_reasons(first, second):
+    if are_on_two_nodes and _quote_different_reasons(first, second):
         return False
     if _did_not_log_reason(data, first, second) or _did_not_log_reason(data, second, first):
         return False
@@ -47,6 +51,10 @@ def _have_same_cause(data: ClusterData, first: Decision, second: Decision) -> bo
         return first.row.key == second.row.key
     have_no_reason = not (first.row or second.row or first.reason or second.reason)
     return have_no_reason or first.trouble.rc == second.trouble.rc
+
+
+def _is_proved_by_probe(decision: Decision) -> bool:
+    return decision.cause.kind is CauseKind.PROBE and decision.cause.confidence == CERTAIN
 
 
 def _did_not_log_reason(data: ClusterData, silent: Decision, other: Decision) -> bool:

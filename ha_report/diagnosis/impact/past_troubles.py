@@ -23,11 +23,14 @@ from ha_report.results.step import Step, Steps
 def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     """If the trouble is over, say by when, and drop the disruptive steps.  Otherwise drop only those that are done."""
     finding = with_check_of_edited_file(data, finding)
-    end_us, outage = finding.claim.over_us, _last_outage_of_service(data, finding)
+    end_us = finding.claim.over_us
+    outage = _last_outage_of_service(data, finding)
     if end_us is None or (outage and outage.end is None and _has_failed_again(data, outage, end_us)):
         lasting = finding._replace(claim=finding.claim._replace(over_us=None))
         return lasting._replace(steps=without_needless_changes(data, lasting))
-    back_us = outage.end.latest_us if outage and outage.end and _is_ended_by(data, finding, outage) else None
+    back_us = None
+    if outage and outage.end and _is_ended_by(data, finding, outage):
+        back_us = outage.end.latest_us
     outcome = Phrase("resolved by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
     return finding._replace(outcome=outcome, steps=_harmless_steps(data, finding))
 
@@ -47,7 +50,10 @@ def _last_outages(data: ClusterData, incident_number: int) -> dict[str, ServiceO
 
 
 def _is_ended_by(data: ClusterData, finding: Finding, outage: ServiceOutage) -> bool:
-    """Say whether failures are over when an outage is.  An instance of a clone can stay broken while the service runs."""
+    """Say whether the end of an outage also ends a finding's failures.
+
+    It may not for a clone, an instance of which can stay broken while the service runs.
+    """
     failures = [fact_with_id(data, fact_id) for fact_id in finding.claim.failures]
     end_us = outage.end and outage.end.latest_us
     if end_us is None or any(failure.span[1] > end_us for failure in failures):

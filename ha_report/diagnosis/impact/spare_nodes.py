@@ -45,17 +45,20 @@ def no_spare_warning(data: ClusterData, failure: Failure) -> Iterator[str]:
 
     A failed start bans a resource from a node until a clean-up, unless start-failure-is-fatal is off (Pacemaker Explained).
     """
-    name, running = failure.resource, present_state(data).location(failure.resource).running
+    name = failure.resource
+    running = present_state(data).location(name).running
     is_clone = any(parent.kind in CLONES for parent in parents_of(data, name))
-    expires = failure_timeout_of(data, name) or properties_of(data).get("start-failure-is-fatal") == "false"
-    if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(data, failure):
+    is_ban_passing = failure_timeout_of(data, name) or properties_of(data).get("start-failure-is-fatal") == "false"
+    if failure.operation != "start" or len(running) != 1 or is_clone:
+        return
+    if is_ban_passing or is_cleaned_up(data, failure):
         return
     service = service_of(data, name)
     if service and not present_state(data).unintended_outages.isdisjoint(service.resources):
-        return  # that one member runs would read as if the service did
-    spares = (failures_at(data, name, node) for node in active_nodes(data) if node not in running)
-    have_failed = all(any(other.operation == "start" for other in node_failures) for node_failures in spares)
-    if len(data.nodes) > 1 and failure.node not in running and have_failed:
+        return  # a part of the service is down, and "It now runs" would suggest otherwise
+    failures_of_spares = (failures_at(data, name, node) for node in active_nodes(data) if node not in running)
+    failed_on_all_spares = all(any(other.operation == "start" for other in of_spare) for of_spare in failures_of_spares)
+    if len(data.nodes) > 1 and failure.node not in running and failed_on_all_spares:
         yield Phrase(
             "It now runs on {node}, and has no node left to fail over to until the failure is fixed.",
             node=next(iter(running)),

@@ -102,7 +102,9 @@ def _site_symptom_events(data: ClusterData) -> Iterator[Event]:
     if not symptoms:
         return
     for event in data.event_rows:
-        if not _may_report_problem(event) and any(
+        if _may_report_problem(event):
+            continue
+        if any(
             event.program in symptom.programs and symptom.search(event.text[:MAX_TEXT_LENGTH]) for symptom in symptoms
         ):
             yield event
@@ -128,7 +130,8 @@ def _reported_problems(data: ClusterData) -> list[DaemonProblem]:
         if symptom.id == "fence-device-check-failed" and has_agent_messages(data, event) and not fencings(data):
             continue  # the rule on fence devices reports it, with the agent's reason
         kind = symptom.id, event.writer
-        key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
+        title_values = {value for name, value in names.items() if name in symptom.title_names}
+        key = (*kind, *sorted(title_values))
         if key not in groups:
             counts_by_kind[kind] += 1
             if counts_by_kind[kind] > _MAX_PROBLEMS:
@@ -184,17 +187,9 @@ def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
 def _is_expected(data: ClusterData, problem: DaemonProblem) -> bool:
     """Say whether a healthy cluster also logs the problem, or the finding for a lost node covers it."""
     symptom = problem.symptom
-    excusing_events = events_of(data, *symptom.expected_near) if symptom.expected_near else []
-    dated_texts = {
-        event.text for event in problem.events if event.time_us is not None
-    }  # `systemctl status` repeats them
-    reports = (
-        event
-        for event in problem.events
-        if event.time_us is not None or not excusing_events or event.text not in dated_texts
-    )
-    unexpected = [event for event in reports if not _is_near(excusing_events, event)]
-    if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(data, problem.events[-1])):
+    if len(_unexcused_reports(data, problem)) < symptom.least:
+        return True
+    if symptom.down == DAEMON_DOWN and _kept_running(data, problem.events[-1]):
         return True
     return symptom.departure and any(
         abs(departure.time_us - event.time_us) <= DAEMONS_RECONNECT
@@ -202,6 +197,21 @@ def _is_expected(data: ClusterData, problem: DaemonProblem) -> bool:
         for event in problem.events
         if event.time_us is not None
     )
+
+
+def _unexcused_reports(data: ClusterData, problem: DaemonProblem) -> list[Event]:
+    """Return the reports that are not near an event at which healthy clusters log the same."""
+    kinds = problem.symptom.expected_near
+    excusing_events = events_of(data, *kinds) if kinds else []
+    dated_texts = {event.text for event in problem.events if event.time_us is not None}
+    unexcused = []
+    for event in problem.events:
+        is_undated_copy = event.time_us is None and event.text in dated_texts  # as `systemctl status` prints them
+        if is_undated_copy and excusing_events:
+            continue  # the dated report decides
+        if not _is_near(excusing_events, event):
+            unexcused.append(event)
+    return unexcused
 
 
 def _kept_running(data: ClusterData, report: Event) -> bool:
@@ -241,7 +251,7 @@ def _had_ended_before(data: ClusterData, cause: DaemonProblem, problem: DaemonPr
 
 
 def explains(cause: Symptom, symptom: Symptom) -> bool:
-    """Say whether `symptom` is a consequence of `cause`."""
+    """Say whether `symptom` is a consequence of `cause`.  If each follows from the other, the earlier row is the cause."""
     if not symptom.follows_from(cause):
         return False
     symptoms = daemon_symptoms()
@@ -257,7 +267,8 @@ def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
 def _with_consequences(
     problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
 ) -> DaemonProblem:
-    consequences = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
+    """Add the first report of each problem that this one explains.  `causes` is keyed by the `id()` of a problem."""
+    consequences = [other.events[0] for other in problems if problem in causes[id(other)]]
     return problem._replace(consequences=tuple(consequences))
 
 
@@ -282,12 +293,19 @@ def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, st
     for symptom in _candidate_symptoms(program, text.translate(_NO_DIGITS)):
         if (match := symptom.pattern.search(text)) is not None and has_usable_values(symptom, match):
             names = {**_disk_of_servant(program, text), **match.groupdict()}
-            return symptom, {
-                name: stripped
-                for name, value in names.items()
-                if value and not re.search(r"[{}\0]", value) and (stripped := strip_trailing_punctuation(value))
-            }
+            return symptom, _cleaned_values(names)
     return None
+
+
+def _cleaned_values(names: Mapping[str, str | None]) -> dict[str, str]:
+    """Strip trailing punctuation, and leave out the values that are empty or contain a brace or a NUL."""
+    cleaned = {}
+    for name, value in names.items():
+        if not value or re.search(r"[{}\0]", value):
+            continue
+        if stripped := strip_trailing_punctuation(value):
+            cleaned[name] = stripped
+    return cleaned
 
 
 def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:

@@ -42,8 +42,9 @@ class ToldParts:
             return
         self._dated |= paragraphs
         time_us = microseconds(finding.time)
-        first_us, last_us = self._hours.get(time_us // RECURRENCE_PAUSE, (time_us, time_us))
-        self._hours[time_us // RECURRENCE_PAUSE] = min(first_us, time_us), max(last_us, time_us)
+        hour = time_us // RECURRENCE_PAUSE
+        first_us, last_us = self._hours.get(hour, (time_us, time_us))
+        self._hours[hour] = min(first_us, time_us), max(last_us, time_us)
 
     def is_apart(self, source: Source, time_us: int | None) -> bool:
         """Say whether a line is in a paste, and in no part that is told."""

@@ -115,7 +115,7 @@ def pasted_lines(data: ClusterData) -> list[PastedLine]:
     lines = [line for entry in files for line in _lines_of(data, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
     lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
-    if not data.failed_operations:  # else any line may be its reason
+    if not data.failed_operations:  # otherwise any line may give the reason for a failure
         lines = [line for line in lines if not is_about_other_unit(data, line.writer, line.message)]
     if not lines:
         return []
@@ -168,19 +168,23 @@ def lines_before(data: ClusterData, stamps: Iterable[PartialTimestamp], length_s
     """Return the `pasted_lines` from the `length_s` seconds before any of `stamps`, and the undated ones."""
     lines, index = pasted_lines(data), _line_indexes_by_minute(data)
     indexes = set(index.get(None, ()))
+    lag_s = LOG_LAG // SECOND
     for stamp in stamps:
+        # A stamp with a day matches the lines of that day and those without one.  A stamp without a day matches any.
         days = {stamp.day, None} if stamp.day else {stamp.day, _ANY_DAY}
-        for minute in range((stamp.second - length_s) // 60, (stamp.second + LOG_LAG // SECOND) // 60 + 1):
-            keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in days)
-            near = (number for key in keys for number in index.get(key, ()))
-            indexes |= {
-                number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, LOG_LAG // SECOND)
-            }
+        first_minute = (stamp.second - length_s) // 60
+        last_minute = (stamp.second + lag_s) // 60
+        for minute in range(first_minute, last_minute + 1):
+            for day in days:
+                for number in index.get(PartialTimestamp(minute * 60 % DAY_S, day), ()):
+                    if (lines[number].stamp or stamp).is_near(stamp, length_s, lag_s):
+                        indexes.add(number)
     return [lines[number] for number in sorted(indexes)]
 
 
 @per_cluster
 def _line_indexes_by_minute(data: ClusterData) -> dict[PartialTimestamp | None, list[int]]:
+    """Index the `pasted_lines` by minute, both under their own day and under `_ANY_DAY`.  Undated ones are under None."""
     indexes: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
     for number, line in enumerate(pasted_lines(data)):
         minute = line.stamp and _minute_of(line.stamp)
@@ -204,11 +208,12 @@ def _lines_near_troubles(data: ClusterData, lines: list[PastedLine]) -> Iterator
     last_stamps = () if is_cluster_active else _last_stamps(data)
     stamps = chain(cluster_stamps, last_stamps, *(stamps_of(data, trouble) for trouble in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
-    is_near = cache(
-        lambda minute: any(
-            minute.is_near(other, CAUSE_TO_EFFECT // SECOND, CAUSE_TO_EFFECT // SECOND) for other in minutes
-        )
-    )
+    margin_s = CAUSE_TO_EFFECT // SECOND
+
+    @cache
+    def is_near(minute: PartialTimestamp) -> bool:
+        return any(minute.is_near(other, margin_s, margin_s) for other in minutes)
+
     for line in lines:
         is_related = line.is_made_by_daemon or (line.writer and matches_program_name(line.writer.lower(), speakers))
         if line.stamp is None or is_related or is_near(_minute_of(line.stamp)):
@@ -242,9 +247,11 @@ def _minute_of(stamp: PartialTimestamp) -> PartialTimestamp:
 
 
 def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
+    """Yield the messages in a file, with their writers.  Typed commands are skipped, but tell whose output follows."""
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
-    command, shows_settings = None, False
+    command = None  # the writer of the last command's output
+    shows_settings = False  # that command prints a configuration file
     transcript = transcripts_of(data).get(entry.path)
     remarks = remark_lines(pasted_text(data)[entry.path]) if is_document or transcript else set()
     for line, event, stamp, latest_us in _lines_with_times(data, entry):
@@ -271,19 +278,21 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
         line_clarity = _clarity_of(header.program, text)
         if not header.message or line_clarity is None:
             continue
-        shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
+        # pcs and crm begin a message with the name of a node, which is not its writer.
+        shell = command if command in ("pcs", "crm") and not header.has_time else None
         resource = base_name(event.resource) if event and event.resource else header.resource
         is_relayed = header.program in _STREAMS
-        writer = resource or shell or (None if is_relayed else header.program) or kernel or command
-        names_writer = (
+        program = None if is_relayed else header.program
+        writer = resource or shell or program or kernel or command
+        is_from_program = (
             header.level
             or is_relayed
             or writer
             or ((is_log_line or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
             or _SCRIPT_ERROR.match(header.message)
         )
-        # A program name such as fail2ban is not an error.
-        is_sure = is_exit_reason or bool(line_clarity and names_writer and (header.level or clarity(header.message)))
+        # Without a level, the message itself must report the problem: a program name such as fail2ban does not count.
+        is_sure = is_exit_reason or bool(line_clarity and is_from_program and (header.level or clarity(header.message)))
         agent = header.program if header.resource else None
         yield PastedLine(
             line,
@@ -305,19 +314,22 @@ def _lines_with_times(
     """Return a file's potentially relevant lines, each with its event, its timestamp and the time of the next event."""
     events = _events_by_line(data).get(entry.path, {})
     lines = pasted_text(data)[entry.path]
-    first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
-    dated_lines, stamp = [], None
+    first_timed_line = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
+    dated_lines = []
+    stamp = None
     latest_us = entry.last_time_us if entry.is_log else None
-    for line in reversed(lines):
-        event, is_timed = events.get(line.line), _LEADING_TIME.match(line.text)
-        if event or not is_timed or _may_be_relevant(line.text.translate(_NO_DIGITS)):
-            if is_timed:
-                stamp = stamp_of(line.text)
-            elif line.line <= first:
-                stamp = None
-            if event and event.time_us:
-                latest_us = event.time_us
-            dated_lines.append((line, event, stamp, latest_us if stamp else None))
+    for line in reversed(lines):  # backwards, as a line without a time gets that of the next one
+        event = events.get(line.line)
+        is_timed = _LEADING_TIME.match(line.text)
+        if is_timed and not event and not _may_be_relevant(line.text.translate(_NO_DIGITS)):
+            continue
+        if is_timed:
+            stamp = stamp_of(line.text)
+        elif line.line <= first_timed_line:  # it is above the log
+            stamp = None
+        if event and event.time_us:
+            latest_us = event.time_us
+        dated_lines.append((line, event, stamp, latest_us if stamp else None))
     return dated_lines[::-1]
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.cluster.model.node_system import Account, PathStatus
+from ha_report.cluster.model.node_system import Account, FolderEntries, PathStatus
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_lookups import EXECUTE, READ, WRITE, has_permission, user_account_of
 from ha_report.cluster.nodes.node_paths import (
@@ -78,25 +78,27 @@ def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, 
     unit = unit_name(inquiry.trouble.agent)
     if unit and unit_on(inquiry.data, inquiry.node, unit).is_used_only_as_root(path):
         peer_account = account = "root"
-    made = {need.path for need in needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("made")}
+    # systemd sets the owner of what it makes.
+    made_by_systemd = {need.path for need in needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("made")}
     answers = []
     for status, letter in _permissions_on_the_way(inquiry, path, wanted):
-        answers.append(_is_allowed(inquiry, inquiry.node, account, status.path, letter))
-        if answers[-1] is not False:
+        is_allowed = _is_allowed(inquiry, inquiry.node, account, status.path, letter)
+        answers.append(is_allowed)
+        if is_allowed is not False:
             continue
         peer = inquiry.working_peer
         if peer and _is_allowed(inquiry, peer, peer_account, status.path, letter) is False:
-            continue
+            continue  # the service works there without this permission
         if fault := _mount_option_fault(inquiry, status, letter) or _unmounted_fault(inquiry, status, path):
             return broken(fault)
-        is_usual = letter == "w" and is_system_directory(status.path) and not _other_rights(inquiry, status)
-        if not (is_usual or status.path in made) and owner_and_mode_of(
-            status
-        ):  # systemd sets the owner of what it makes
-            denial = _denial_fault(inquiry, account, status, letter)
-            further = _steps_behind(inquiry, account, status, path, wanted)
-            return broken(denial._replace(fix=tuple(dict.fromkeys((*denial.fix, *further)))))
-    if answers and None not in answers and (known or accounts):
+        is_usual_denial = letter == "w" and is_system_directory(status.path) and not _other_rights(inquiry, status)
+        if is_usual_denial or status.path in made_by_systemd or not owner_and_mode_of(status):
+            continue
+        denial = _denial_fault(inquiry, account, status, letter)
+        further = _steps_behind(inquiry, account, status, path, wanted)
+        return broken(denial._replace(fix=tuple(dict.fromkeys((*denial.fix, *further)))))
+    is_account_known = known or accounts
+    if answers and None not in answers and is_account_known:
         return sound()
     return NOT_KNOWN
 
@@ -107,7 +109,9 @@ def _steps_behind(inquiry: Inquiry, name: str, directory: PathStatus, path: str,
     The collector's test fails for everything in that directory, so owner and mode decide.  Only a peer can show
     that a file was not always closed, as a private key is.
     """
-    account, done = _account(inquiry, inquiry.node, name, directory), set(path_ancestors(directory.path))
+    account = _account(inquiry, inquiry.node, name, directory)
+    done = set(path_ancestors(directory.path))
+    # The repair of such a directory already gives everything in it to the account.
     is_given_whole = (
         directory.owner != name and not inquiry.on_peer(directory.path) and has_only_files_of_owner(inquiry, directory)
     )
@@ -171,8 +175,10 @@ def _mount_option_fault(inquiry: Inquiry, status: PathStatus, letter: str) -> Fa
 
 def _unmounted_fault(inquiry: Inquiry, status: PathStatus, path: str) -> Fault | None:
     """Return a fault if a path only seems closed, as the file system that belongs there is not mounted."""
-    fault = probe_mount(inquiry, status.path).fault and probe_mount(inquiry, path).fault
-    return fault and fault._replace(kind="other-mount")
+    if not probe_mount(inquiry, status.path).fault:
+        return None
+    fault = probe_mount(inquiry, path).fault
+    return fault._replace(kind="other-mount") if fault else None
 
 
 def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) -> Fault:
@@ -186,14 +192,7 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
     elif letter == "x" and status.kind == "file":
         title = Phrase("{path} is not executable", **words)
         sentence = Phrase("On {node}, {account} cannot execute {path} ({rights}).", **words)
-    fault = _uid_mismatch_fault(inquiry, account, path) if status.owner != name else None
-    fault = fault or _other_rights(inquiry, status)
-    if (
-        fault is None
-        and status.group
-        and has_permission(account._replace(groups=(status.group,)), status, _BITS[letter])
-    ):
-        fault = _group_membership_fault(inquiry, name, status.group, path)
+    fault = _reason_for_denial(inquiry, name, account, status, letter)
     has_known_reason = fault is not None
     is_new = has_known_reason or inquiry.has_changed(status)
     fault = fault or Fault(POSSIBLE, path, title, (), inquiry.on_node(_step_to_grant(inquiry, account, status, letter)))
@@ -201,6 +200,17 @@ def _denial_fault(inquiry: Inquiry, name: str, status: PathStatus, letter: str) 
     if has_known_reason:
         fact = fact._replace(restates_message=True)
     return fault._replace(confidence=POSSIBLE, parts=(fact, *fault.parts), kind="no-access", is_new=is_new)
+
+
+def _reason_for_denial(inquiry: Inquiry, name: str, account: Account, status: PathStatus, letter: str) -> Fault | None:
+    """Return the difference from another node that explains a denial: a UID, the owner or mode, or a lacking group."""
+    if status.owner != name and (fault := _uid_mismatch_fault(inquiry, account, status.path)):
+        return fault
+    if fault := _other_rights(inquiry, status):
+        return fault
+    if status.group and has_permission(account._replace(groups=(status.group,)), status, _BITS[letter]):
+        return _group_membership_fault(inquiry, name, status.group, status.path)
+    return None
 
 
 def _step_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, letter: str) -> Step:
@@ -247,7 +257,9 @@ def _commands_to_grant(inquiry: Inquiry, account: Account, status: PathStatus, l
         return
     elif status.owner != account.name:
         yield repairs.GIVE_TO.fill(owner=account.name, path=status.path)
-    owned, wanted = status._replace(owner=account.name), letter + wanted_access(inquiry, status.path)
+    # The account owns the path by now, but the owner's bits may not be enough.
+    owned = status._replace(owner=account.name)
+    wanted = letter + wanted_access(inquiry, status.path)
     if lacking := [name for name, bit in _BITS.items() if name in wanted and not has_permission(account, owned, bit)]:
         yield repairs.SET_MODE.fill(mode=f"u+{''.join(lacking)}", path=status.path)
 
@@ -261,9 +273,14 @@ def _is_shared_through_group(inquiry: Inquiry, account: Account, status: PathSta
 
 def _step_to_correct_account(inquiry: Inquiry, account: str, status: PathStatus) -> Step | None:
     """Return the step that runs the service as the account that owns a path in its parameters."""
-    resource, own, meant = inquiry.resource, inquiry.parameters, status.owner
-    name = next((name for name, value in own.items() if value == account and ACCOUNT_PARAMETER.search(name)), None)
-    if not (name and meant and belongs_to_other_account(status, account) and status.path in own.values()):
+    resource, parameters, meant = inquiry.resource, inquiry.parameters, status.owner
+    account_parameters = (
+        name for name, value in parameters.items() if value == account and ACCOUNT_PARAMETER.search(name)
+    )
+    name = next(account_parameters, None)
+    if not name or not meant:
+        return None
+    if not belongs_to_other_account(status, account) or status.path not in parameters.values():
         return None
     commands = correct_parameter(inquiry.data, resource, name, Guess(meant))
     sentence = Phrase("If {meant} is meant, set {name} of {resource} to it:", meant=meant, name=name, resource=resource)
@@ -286,16 +303,23 @@ def other_rights_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Return the last part of a path that has another owner or mode than on a peer, if the service reports a denial."""
     if not inquiry.reports(Error.DENIED):
         return None
-    statuses = filter(None, map(inquiry.status, reversed(path_ancestors(path))))
-    changed = (each for each in statuses if not (inquiry.is_unchanged(each) or probe_mount(inquiry, each.path).fault))
-    faults = (_other_rights(inquiry, status) for status in changed)
-    return next(filter(None, faults), None)
+    for part in reversed(path_ancestors(path)):
+        status = inquiry.status(part)
+        if not status or inquiry.is_unchanged(status) or probe_mount(inquiry, status.path).fault:
+            continue
+        if fault := _other_rights(inquiry, status):
+            return fault
+    return None
 
 
 def _other_rights(inquiry: Inquiry, status: PathStatus) -> Fault | None:
-    peer, good = inquiry.on_peer(status.path) or (None, status)
+    """Return a fault if a path has another owner or mode than on a peer.  In each pair below, this node comes first."""
+    on_peer = inquiry.on_peer(status.path)
+    if on_peer is None:
+        return None
+    peer, good = on_peer
     rights = owner_and_mode_of(status), owner_and_mode_of(good)
-    if peer is None or None in rights or rights[0] == rights[1]:
+    if None in rights or rights[0] == rights[1]:
         return None
     words = {"path": status.path, "node": inquiry.node, "peer": peer}
     owners = [f"{side.owner}:{side.group}" for side in (status, good)]
@@ -336,38 +360,32 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
     for entry_group in sorted(entry_groups, key=lambda entries: is_other_account(entries.owner, account.name)):
         folder = status_of(inquiry.data, inquiry.node, entry_group.folder)
         is_relevant = any(is_below(path, entry_group.folder) for path in paths) or not paths
-        if (
-            is_relevant
-            and folder
-            and not is_system_directory(entry_group.folder)
-            and folder.owner == account.name != entry_group.owner
-            and "w" not in entry_group.mode[4:]
-        ):
-            words = {
-                "path": entry_group.folder,
-                "owner": entry_group.owner,
-                "account": account.name,
-                "node": inquiry.node,
-            }
-            fact = Phrase(
-                "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
-                count=sum(
-                    entry.number
-                    for entry in entry_groups
-                    if (entry.folder, entry.owner) == (entry_group.folder, entry_group.owner)
-                ),
-                **words,
-            )
-            part = inquiry.fact(fact, entry_group.source)
-            if uid_fault := _uid_mismatch_fault(inquiry, account, entry_group.folder):
-                return uid_fault._replace(parts=(part, *uid_fault.parts))
-            title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
-            instruction = Phrase("Make {account} the owner of the files in {path} on {node}:", **words)
-            step = Step.run(instruction, repairs.GIVE_ALL_TO.fill(**words))
-            if not may_take_entries(inquiry, entry_group.folder, entry_group.owner, account.name):
-                step = _step_without_change(inquiry, entry_group.folder, account.name)
-            return Fault(LIKELY, entry_group.folder, title, (part,), inquiry.on_node(step))
+        if not is_relevant or not folder or is_system_directory(entry_group.folder):
+            continue
+        is_foreign = folder.owner == account.name and entry_group.owner != account.name
+        group_and_other_bits = entry_group.mode[4:]  # of "-rw-r--r--"
+        if is_foreign and "w" not in group_and_other_bits:
+            return _foreign_entries_fault(inquiry, account, entry_group)
     return None
+
+
+def _foreign_entries_fault(inquiry: Inquiry, account: Account, entry_group: FolderEntries) -> Fault:
+    folder, owner = entry_group.folder, entry_group.owner
+    words = {"path": folder, "owner": owner, "account": account.name, "node": inquiry.node}
+    entry_groups = system_of(inquiry.data, inquiry.node).folder_entries
+    count = sum(each.number for each in entry_groups if each.folder == folder and each.owner == owner)
+    fact = Phrase(
+        "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.", count=count, **words
+    )
+    part = inquiry.fact(fact, entry_group.source)
+    if uid_fault := _uid_mismatch_fault(inquiry, account, folder):
+        return uid_fault._replace(parts=(part, *uid_fault.parts))
+    title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
+    instruction = Phrase("Make {account} the owner of the files in {path} on {node}:", **words)
+    step = Step.run(instruction, repairs.GIVE_ALL_TO.fill(**words))
+    if not may_take_entries(inquiry, folder, owner, account.name):
+        step = _step_without_change(inquiry, folder, account.name)
+    return Fault(LIKELY, folder, title, (part,), inquiry.on_node(step))
 
 
 @per_inquiry  # called for every path in the configuration
@@ -380,7 +398,7 @@ def service_account(inquiry: Inquiry) -> Account | None:
         names += [user.value for user in unit_on(data, node, unit).all("User")[-1:] if user.value]
     names += [match[1] for line in service_lines(inquiry) if (match := _RUNS_AS.fullmatch(line.text))]
     owners = {status.owner: status for status in statuses_of(data, node).values()}
-    by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
+    by_name = sorted(inquiry.service_names & (owners.keys() - {"root"})) if inquiry.trouble.failure else []
     for name in dict.fromkeys(names or by_name):
         account = user_account_of(data, node, name)
         if account is None and name in owners:

@@ -52,15 +52,22 @@ def address_setup_faults(inquiry: Inquiry) -> Iterator[Fault]:
         yield from _broadcast_for_ipv6(inquiry)
     if failure.timed_out and failure.operation == "start":
         yield from _long_announcement(inquiry)
-    if not inquiry.has_valid_facts or "network_namespace" in inquiry.parameters:
-        return
+    if inquiry.has_valid_facts and "network_namespace" not in inquiry.parameters:
+        yield from _faults_of_node(inquiry, said, is_refused=is_refused)
+
+
+def _faults_of_node(inquiry: Inquiry, said: str, *, is_refused: bool) -> Iterator[Fault]:
+    """Report the fault in the node's programs or network that agrees with what the agent `said`."""
     network = network_at(inquiry.data, inquiry.node, inquiry.failed_us)
     if match := _NO_PROGRAM.search(said):
         yield from _broken_program(inquiry, match[1] or match[2], network)
     elif _IS_HELD.search(said) and (own := _own_address_fault(inquiry)):
         yield own
     elif is_refused and network:
-        yield from _leftover_address(inquiry, network) if _ALREADY_THERE.search(said) else _small_mtu(inquiry, network)
+        if _ALREADY_THERE.search(said):
+            yield from _leftover_address(inquiry, network)
+        else:
+            yield from _small_mtu(inquiry, network)
 
 
 def _fact_on_parameter(inquiry: Inquiry, name: str, sentence: str) -> tuple[Part, ...]:
@@ -79,14 +86,12 @@ def _malformed_values(inquiry: Inquiry) -> Iterator[Fault]:
         if name == "ip" and value and not ip_of(value):
             title = Phrase('ip="{value}" is not a valid address', **words)
             commands = correct_address(data, resource, value)
-        elif value.split() not in ([value], []):
+        elif value.strip() and value.split() != [value]:
             title = Phrase('{name}="{value}" contains white space', **words)
-            is_one_word = len(value.split()) == 1
-            commands = (
-                set_parameter(data, resource, name, value.strip())
-                if is_one_word
-                else delete_parameter(data, resource, name)
-            )
+            if len(value.split()) == 1:
+                commands = set_parameter(data, resource, name, value.strip())
+            else:
+                commands = delete_parameter(data, resource, name)
         else:
             continue
         parts = _fact_on_parameter(inquiry, name, Phrase("The program ip does not accept such a value."))
@@ -110,14 +115,16 @@ def _broadcast_for_ipv6(inquiry: Inquiry) -> Iterator[Fault]:
 def _long_announcement(inquiry: Inquiry) -> Iterator[Fault]:
     """Report announcements that the start waits for, and that take longer than it ran."""
     parameters, failure = inquiry.parameters, inquiry.trouble.failure
-    in_background = parameters.get("arp_bg") or ("false" if ":" in parameters.get("ip", "") else "true")
+    is_ipv6 = ":" in parameters.get("ip", "")
+    arp_bg = parameters.get("arp_bg") or ("false" if is_ipv6 else "true")
+    in_foreground = arp_bg.lower() in ("false", "no", "off", "0")
     count = whole_number(parameters.get("arp_count"))
     took_ms = failure.first.exec_ms if failure else None
-    if in_background.lower() not in ("false", "no", "off", "0") or not (took_ms and count):
+    if not (in_foreground and took_ms and count):
         return
     # For IPv4, Linux's send_arp ignores the interval, and sends one a second.
     interval_ms = whole_number(parameters.get("arp_interval")) or _DEFAULT_ARP_INTERVAL_MS
-    pause_ms = interval_ms if ":" in parameters.get("ip", "") else 1000
+    pause_ms = interval_ms if is_ipv6 else 1000
     if (count - 1) * pause_ms >= took_ms:
         sentence = Phrase("Have {resource} announce its address in the background:", resource=inquiry.resource)
         yield Fault(
@@ -130,11 +137,12 @@ def _long_announcement(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _broken_program(inquiry: Inquiry, program: str, network: NodeNetwork | None) -> Iterator[Fault]:
-    """Report a program that is not found although its package is installed, or `which` if the collector could run ip."""
+    """Report a program that the agent did not find.  If that is ip, which the collector could run, blame `which`."""
     data, node = inquiry.data, inquiry.node
     installed, package = packages_of(data, node), usual_package(data, program)
     changes = (change for change in system_of(data, node).package_changes if change.package == package)
-    if any((change.time_us or 0) > (inquiry.failed_us or 0) for change in changes) or not (package and installed):
+    is_changed_since = any((change.time_us or 0) > (inquiry.failed_us or 0) for change in changes)
+    if is_changed_since or not (package and installed):
         return
     output_of_ip = [route.source for route in network.routes if route.scope] if network else []
     words = {"program": program, "node": node, "package": package}
@@ -155,13 +163,8 @@ def _broken_program(inquiry: Inquiry, program: str, network: NodeNetwork | None)
     if package in installed:
         sentence = Phrase("Install {package} again on {node}:", **words)
     fix = Step.run(sentence, *install_package(data, package, again=package in installed))
-    yield Fault(
-        LIKELY if culprit != program and package in installed else CERTAIN,
-        culprit,
-        title,
-        (fact,),
-        inquiry.on_node(fix),
-    )
+    is_inferred = culprit != program and package in installed  # `which` is blamed although its package is there
+    yield Fault(LIKELY if is_inferred else CERTAIN, culprit, title, (fact,), inquiry.on_node(fix))
 
 
 def _own_address_fault(inquiry: Inquiry) -> Fault | None:
@@ -201,7 +204,9 @@ def _leftover_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]
 
 def _small_mtu(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:
     nic = base_interface_name(inquiry.parameters.get("nic", ""))
-    for interface in network.interfaces if ":" in inquiry.parameters.get("ip", "") else ():
+    if ":" not in inquiry.parameters.get("ip", ""):
+        return
+    for interface in network.interfaces:
         if interface.name == nic and interface.mtu and interface.mtu < LEAST_IPV6_MTU:
             yield Fault(
                 CERTAIN,

@@ -55,8 +55,9 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def _route_fault(inquiry: Inquiry, ip: Ip, confidence: Confidence) -> Fault | None:
-    """Return the fault of a route.  One that no node has matters only if a message names the address."""
-    fault, network = probe_route(inquiry, ip).fault_with(confidence), _whole_network(inquiry)
+    """Return the fault of a route.  A route that no peer has either matters only if a message names the address."""
+    fault = probe_route(inquiry, ip).fault_with(confidence)
+    network = _whole_network(inquiry)
     if fault is None or network is None or _reject_route(network, ip):
         return fault
     if route_to(network, ip):  # the default route may lead there, too
@@ -83,7 +84,8 @@ def probe_name(inquiry: Inquiry, name: str) -> ProbeResult:
         return sound(own.source)
     for peer in inquiry.peers:
         words = {"name": name, "node": node, "peer": peer}
-        entry, good = host_entry(data, peer, name), need_tests_on(data, peer).lookup(name)
+        entry = host_entry(data, peer, name)
+        good = need_tests_on(data, peer).lookup(name)
         if tested and good and ip_of(good.first_answer):
             differs = Phrase(
                 "{name} resolves to {good} on {peer}, but does not resolve on {node}.", good=good.first_answer, **words
@@ -145,7 +147,10 @@ def probe_address(inquiry: Inquiry, ip: Ip) -> ProbeResult:
 
 
 def _step_to_correct_address(inquiry: Inquiry, line: ConfigLine, old: Ip) -> Step:
-    """Return the step for a line with an address that nobody has.  The service's only cluster address replaces it."""
+    """Return the step for a line with an address that nobody has.
+
+    If the cluster starts just one address before the service, and no line uses it yet, that is the replacement.
+    """
     earlier = (
         each for each in configured_resources(inquiry.data) if "ip" in each.parameters and _precedes(inquiry, each)
     )
@@ -158,7 +163,10 @@ def _step_to_correct_address(inquiry: Inquiry, line: ConfigLine, old: Ip) -> Ste
 
 
 def step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
-    """Return the step that starts what a service needs first, on its node.  No command adds a loop, or ties a clone to one node."""
+    """Return the step that starts what a service needs first, on its node.
+
+    The step only shows the constraints if new ones would form a loop, or tie a clone to one node.
+    """
     words = {"resource": resource, "owner": owner}
     group = next(iter(parents_of(data, resource)), None)
     if group and group.kind == "group" and owner in group.children:
@@ -193,8 +201,11 @@ def _precedes(inquiry: Inquiry, owner: ConfiguredResource) -> bool:
 
 def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
     yield from text.addresses
-    entries = filter(None, (host_entry(inquiry.data, inquiry.node, name) for name in text.names))
-    yield from (ip for entry in entries if (ip := ip_of(entry.address)) and not ip.is_loopback)
+    for name in text.names:
+        entry = host_entry(inquiry.data, inquiry.node, name)
+        ip = ip_of(entry.address) if entry else None
+        if ip and not ip.is_loopback:
+            yield ip
 
 
 def probe_route(inquiry: Inquiry, ip: Ip) -> ProbeResult:
@@ -217,7 +228,8 @@ def probe_route(inquiry: Inquiry, ip: Ip) -> ProbeResult:
         return broken(fault._replace(parts=(inquiry.fact(fact, reject_route.source),), fix=fix))
     own = route_to(network, ip)
     for peer, good in _routes_of_peers(inquiry, ip):
-        if own and (own.destination != "default" or good.destination == "default"):
+        is_own_as_good = own and (own.destination != "default" or good.destination == "default")
+        if is_own_as_good:
             continue
         words |= {"network": good.destination, "peer": peer}
         if own:
@@ -243,6 +255,7 @@ def _reject_route(network: NodeNetwork, ip: Ip) -> Route | None:
 
     Such default routes are ignored: old kernels add one for IPv6, as does a VRF, and the routing table is not known.
     """
+    # Each is keyed by a copy without its type ("blackhole 10.0.0.0/8"), which `route_to` weighs like any other route.
     reject_routes = {
         route._replace(destination=route.destination.partition(" ")[2]): route
         for route in network.routes

@@ -78,7 +78,7 @@ def _fault_by_state(inquiry: Inquiry, network: NodeNetwork, interface: Interface
     """Follow the interface down to the cards, as long as all that is below it is dead, too."""
     data, node = inquiry.data, inquiry.node
     dead = [interface]
-    for _ in network.interfaces:  # at most, should the output be circular
+    for _ in network.interfaces:  # limits the depth, in case the interfaces form a loop
         lower = _lower_interfaces(network, dead[0])
         if len(dead) > 1 or dead[0].up is False or not lower:
             break
@@ -117,7 +117,7 @@ def _logged_loss(inquiry: Inquiry, network: NodeNetwork | None, nic: str | None)
     if failure is None or failed_us is None:
         return None
     since_us = failed_us - (failure.first.interval_ms or _LONG_INTERVAL_MS) * 1000 - DEFAULT_TIMEOUT
-    losses: dict[str | None, Event] = {}
+    losses: dict[str | None, Event] = {}  # by interface, which such an event has as its `reason`
     for event in logged_by(inquiry.data, inquiry.node, since_us, failed_us + ROUNDING, "nic-link"):
         if event.value_text.lower() in _LOST:
             losses[event.reason] = event
@@ -136,7 +136,10 @@ def _logged_loss(inquiry: Inquiry, network: NodeNetwork | None, nic: str | None)
 
 
 def _fault_by_line(inquiry: Inquiry, loss: Event, *, is_own: bool, is_back: bool) -> Fault:
-    """`is_own`: the address is known to depend on that link.  `is_back`: it has a carrier again."""
+    """Return the fault of a link whose loss only a log line shows.
+
+    `is_own`: the address is known to depend on that link.  `is_back`: it has a carrier again.
+    """
     nic, node = str(loss.reason), inquiry.node
     changes = logged_by(inquiry.data, node, loss.time_us or 0, END_OF_TIME, "nic-link")
     states = [event.value_text.lower() for event in changes if event.reason == nic]

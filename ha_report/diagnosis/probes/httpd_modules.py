@@ -49,7 +49,7 @@ def httpd_module_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _is_named_after(directive: str, module: str) -> bool:
-    """As php_admin_flag is after php, and Header after headers."""
+    """Say whether a directive is named after a module, as php_admin_flag is after php, and Header after headers."""
     return directive.lower().replace("_", "").startswith(module.replace("_", "").removesuffix("s"))
 
 
@@ -67,8 +67,11 @@ def _modules_only_on(inquiry: Inquiry, peer: str) -> list[_Module]:
     own, files = _modules_on(inquiry, inquiry.node), config_files(inquiry.data, inquiry.node)
     lacking = []
     for name, module in _modules_on(inquiry, peer).items():
-        status, file = inquiry.status(module.line.path), files.get(module.line.path)
-        if name not in own and ((status and not status.exists) or (file and file.is_whole)):
+        status = inquiry.status(module.line.path)
+        file = files.get(module.line.path)
+        is_file_missing = status and not status.exists
+        is_file_known = file and file.is_whole
+        if name not in own and (is_file_missing or is_file_known):
             lacking.append(module)
     return lacking
 
@@ -87,7 +90,8 @@ def _step_to_load(inquiry: Inquiry, peer: str, module: _Module) -> Step:
     library = inquiry.status(module.library)
     package = _package_of(inquiry, peer, module)
     is_installed = package in packages_of(inquiry.data, inquiry.node)
-    if package and (not library.exists if library else not is_installed):
+    has_library = library.exists if library else is_installed
+    if package and not has_library:
         sentence = Phrase("Install {package} on {node}:", package=package, **words)
         return Step.run(sentence, *install_package(inquiry.data, package, again=is_installed))
     folder, file = posixpath.split(module.line.path)
@@ -101,9 +105,10 @@ def _package_of(inquiry: Inquiry, peer: str, module: _Module) -> str | None:
     """Return the peer's package with a module: by its own record, or else by a name such as mod_ssl."""
     if recorded := need_tests_on(inquiry.data, peer).package_of(module.library):
         return recorded
-    installed, named = packages_of(inquiry.data, inquiry.node), []
+    installed = packages_of(inquiry.data, inquiry.node)
+    named = []
     for package in packages_of(inquiry.data, peer):
         suffix = package.replace("_", "-").partition("mod-")[2]
         if package not in installed and suffix.rstrip("0123456789.") == module.name.replace("_", "-"):
             named.append(package)
-    return max(named, key=len, default=None)  # the shorter one only depends on it
+    return max(named, key=len, default=None)  # a package without a version in its name only depends on the one with it

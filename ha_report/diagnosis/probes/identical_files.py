@@ -36,7 +36,10 @@ def node_that_accepts(inquiry: Inquiry, path: str) -> str | None:
 
 
 def _accepts(inquiry: Inquiry, node: str, status: PathStatus) -> bool:
-    """A service that merely runs may have been started before the file was changed."""
+    """Say whether the resource has started on a node since the file last changed, and has not failed there since.
+
+    That it runs is not enough: it may have been started before the change.
+    """
     started_us = last_good_start(inquiry.data, inquiry.resource, node, None)
     if started_us is None or status.changed_us is None or status.changed_us + SECOND > started_us:
         return False

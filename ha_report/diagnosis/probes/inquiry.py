@@ -96,7 +96,7 @@ class Inquiry(NamedTuple):
     data: ClusterData
     trouble: Trouble
     node: str
-    peers: tuple[str, ...] = ()  # nodes without this failure, those where the resource ran first
+    peers: tuple[str, ...] = ()  # nodes without this failure; those on which the resource has run come first
     messages: tuple[Message, ...] = ()  # the messages that the finding quotes
     context: tuple[Message, ...] = ()  # its parameters and the operation's other lines, without error classes
     named: Mapping[str, str] = MappingProxyType({})  # values for a symptom's placeholders
@@ -182,8 +182,9 @@ class Inquiry(NamedTuple):
     def status(self, path: str, node: str | None = None) -> PathStatus | None:
         """Return the status of a path on this node or another, from the list of paths or else the tests of needs."""
         node = node or self.node
-        tests, listed = need_tests_on(self.data, node), status_of(self.data, node, path)
-        if listed and tests.access(path) != "-":
+        tests = need_tests_on(self.data, node)
+        listed = status_of(self.data, node, path)
+        if listed and tests.access(path) != "-":  # "-": the tests found no such path
             return listed
         return tests.status(path) or listed
 
@@ -204,10 +205,7 @@ class Inquiry(NamedTuple):
                 confidence = POSSIBLE
             else:
                 confidence = LIKELY
-            yield (
-                confidence,
-                message,
-            )
+            yield confidence, message
         yield from ((POSSIBLE, message) for message in self.context)
 
     def reports(self, *errors: Error) -> bool:
@@ -250,14 +248,12 @@ def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Re
 def best_faults(faults: Iterable[Fault | None]) -> list[Fault]:
     """Return the best-supported fault for each object, best first."""
     by_culprit: dict[str, Fault] = {}
-    for fault in sorted(
-        filter(None, faults),
-        key=lambda fault: (
-            rank_of(fault.confidence),
-            fault.only_locates,
-            not fault.title,
-            not (fault.rc or fault.is_new),
-        ),
-    ):
+    for fault in sorted(filter(None, faults), key=_best_first):
         by_culprit.setdefault(fault.culprit, fault)
     return list(by_culprit.values())
+
+
+def _best_first(fault: Fault) -> tuple[int, bool, bool, bool]:
+    """Return a sort key: by confidence, then prefer a fault that says what is wrong, has a title, and is fatal or new."""
+    is_fatal_or_new = fault.rc or fault.is_new
+    return rank_of(fault.confidence), fault.only_locates, not fault.title, not is_fatal_or_new

@@ -36,7 +36,7 @@ def step_for_key_pair(inquiry: Inquiry, path: str, peer: str) -> Step | None:
 
 
 def _missing_parts(inquiry: Inquiry, path: str) -> list[str]:
-    """Return a path that the node lacks, after the directories that it lacks for it."""
+    """Return the parts of a path that the node lacks, from the first missing directory down to the path itself."""
     parts = path_ancestors(path)
     for index, part in enumerate(parts):
         status = inquiry.status(part)
@@ -46,7 +46,7 @@ def _missing_parts(inquiry: Inquiry, path: str) -> list[str]:
 
 
 def _step_to_copy(inquiry: Inquiry, paths: list[str], peer: str) -> Step:
-    """Missing directories are copied with their modes, as these may be all that protects a key."""
+    """Return the step that copies files from a peer, with missing directories: their modes may be all that protects a key."""
     words = {"paths": listed(paths, len(paths)), "node": inquiry.node, "peer": peer}
     entries = dict.fromkeys(part for path in paths for part in _missing_parts(inquiry, path))
     remote = shlex.join(f".{entry}" for entry in entries)

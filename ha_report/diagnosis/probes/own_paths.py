@@ -77,8 +77,12 @@ def may_copy_from(inquiry: Inquiry, status: PathStatus, peer: str) -> bool:
     path, needs = status.path, needs_of(inquiry.data, peer, inquiry.resource)
     is_loaded = _is_loaded(inquiry, path, peer)
     is_installed = is_loaded or is_below(path, "/etc", "/usr") or is_program_path(path)
-    # The collector gives a tiny file only a checksum, and what it merely tests no size at all.
-    is_small = (is_loaded or bool(status.checksum)) if status.size is None else status.size <= _MAX_COPIED_BYTES
+    if (
+        status.size is None
+    ):  # the collector records no size for a tiny file, only a checksum, or for one that it only tests
+        is_small = is_loaded or bool(status.checksum)
+    else:
+        is_small = status.size <= _MAX_COPIED_BYTES
     is_written = status.content == "sqlite" or any(need.path == path for need in needs.paths("writes"))
     is_fixed = has_fixed_content(path) and not (is_written or may_be_nodes_own(inquiry, status, peer))
     return status.kind == "file" and is_small and is_installed and is_fixed
@@ -115,7 +119,11 @@ def _is_configured(inquiry: Inquiry, status: PathStatus, account: str | None) ->
     for name, value in {**defaults_of(inquiry.data, inquiry.trouble), **inquiry.parameters}.items():
         if PROGRAM_PARAMETER.fullmatch(name) and value == status.path and status.kind == "file":
             return need_tests_on(inquiry.data, inquiry.node).package_of(value) is None
-        top = inquiry.status(value) if "data" in name.lower() and value.startswith("/") else None
-        if top and is_below(status.path, top.path) and not is_shared(inquiry.data, inquiry.node, top.path, account):
-            return top.owner == account or has_only_files_of_owner(inquiry, top)
+        if "data" not in name.lower() or not value.startswith("/"):
+            continue
+        data_folder = inquiry.status(value)
+        if not data_folder or not is_below(status.path, data_folder.path):
+            continue
+        if not is_shared(inquiry.data, inquiry.node, data_folder.path, account):
+            return data_folder.owner == account or has_only_files_of_owner(inquiry, data_folder)
     return False

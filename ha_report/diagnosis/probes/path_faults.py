@@ -38,7 +38,11 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 
-_KERNEL_DIRECTORIES = ("/dev", "/proc", "/sys")  # agents create these by activating storage, so their rows know more
+_KERNEL_DIRECTORIES = (
+    "/dev",
+    "/proc",
+    "/sys",
+)  # paths here appear when an agent activates storage; its symptoms cover them
 _MAX_NAMED = 3  # more paths in one message are a search path
 _EXECUTION_WORDS = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
 _WRITING_WORDS = lazy_compile(r"(?i)\b(?:writ|creat|mkdir|read-?only)")
@@ -57,22 +61,31 @@ ERRORS_OF_PATH_FAULTS = {
 
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with each path that a message names or the service uses."""
-    naming, used = _messages_by_path(inquiry), _used_paths(inquiry)
+    naming = _messages_by_path(inquiry)
+    used = _used_paths(inquiry)
     mentioned = (path for text in inquiry.context for path in text.paths)
     for path in dict.fromkeys((*naming, *used, *mentioned, *_paths_of_service(inquiry))):
         if is_below(path, *_KERNEL_DIRECTORIES):
             continue
+        is_used_or_named = path in used or path in naming
         for fault in filter(None, _faults_of(inquiry, path, naming.get(path, []))):
-            if fault.kind == "no-path" and not (path in used or path in naming) and _is_cluster_link(inquiry, path):
+            is_missing = fault.kind == "no-path"
+            if is_missing and not is_used_or_named and _is_cluster_link(inquiry, path):
                 continue
-            is_needed = path in used or path in naming or (is_below(path, "/etc") and posixpath.dirname(path) in used)
-            is_located = fault.only_locates and any(path in message.paths for message in inquiry.messages[:1])
-            yield fault._replace(
-                confidence=agreement(inquiry, fault, path),
-                title="" if is_located else fault.title,
-                is_new=fault.is_new and is_needed and fault.kind != "no-path",  # the recorded needs judge a missing one
-            )
+            is_needed = is_used_or_named or (is_below(path, "/etc") and posixpath.dirname(path) in used)
+            # A new fault counts even if no message agrees with it.  Whether a missing path matters without a message
+            # is left to the probe of the recorded needs.
+            is_new = fault.is_new and is_needed and not is_missing
+            title = fault.title
+            if fault.only_locates and _is_in_first_message(inquiry, path):
+                title = ""  # that message already says where to look, so its own words are the better title
+            yield fault._replace(confidence=agreement(inquiry, fault, path), title=title, is_new=is_new)
     yield foreign_owner_fault(inquiry)
+
+
+def _is_in_first_message(inquiry: Inquiry, path: str) -> bool:
+    """Say whether the first of the messages that the finding quotes names a path."""
+    return bool(inquiry.messages) and path in inquiry.messages[0].paths
 
 
 def shared_volume_faults(inquiry: Inquiry) -> Iterator[Fault]:
@@ -103,13 +116,14 @@ def _is_cluster_link(inquiry: Inquiry, path: str) -> bool:
 
 
 def _faults_of(inquiry: Inquiry, path: str, messages: list[Message]) -> Iterator[Fault | None]:
+    """Probe a path's mount options, access, existence and content.  `messages` are those that name it."""
     errors = {error for message in messages for error in message.errors}
     if Error.READ_ONLY in errors:
         yield read_only_mount_fault(inquiry, path)
     denials = (text for text in (*messages, *inquiry.context) if "ermission denied" in text.words)
     if any(path in text.paths and _is_executed(inquiry, path, text) for text in denials):
         fault = noexec_mount_fault(inquiry, path)
-        yield fault and fault._replace(confidence=CERTAIN)
+        yield fault._replace(confidence=CERTAIN) if fault else None
     is_written = any(_WRITING_WORDS.search(message.words) for message in messages)
     wanted = wanted_access(inquiry, path, is_written=is_written)
     if _is_own_program(inquiry, path):
@@ -118,7 +132,8 @@ def _faults_of(inquiry: Inquiry, path: str, messages: list[Message]) -> Iterator
         wanted = wanted.replace("w", "")  # naming a path does not show that the service wants to write there
     access = probe_access(inquiry, path, wanted)
     content = probe_content(inquiry, path).fault
-    is_damaged = content is not None and not content.only_locates  # whatever replaced it may have changed its owner
+    is_damaged = content is not None and not content.only_locates
+    # Whatever damaged a file may also have changed its owner, which then matters only if a denial is reported.
     if inquiry.reports(Error.DENIED) or not is_damaged:
         yield access.fault
     if access.fault is None and (Error.DENIED in errors or access.state is ProbeState.UNKNOWN):
@@ -208,6 +223,7 @@ def _messages_by_path(inquiry: Inquiry) -> dict[str, list[Message]]:
         paths = message.paths if len(message.paths) <= _MAX_NAMED else []
         if Error.LIBRARY in message.errors:  # the others are where it searched
             paths = [path for path in paths if ".so" in path]
+        # A bare file name means a path that the service uses or else, if the message has an error, any known path.
         names = set(message.file_names)
         known = statuses_of(inquiry.data, inquiry.node) if message.errors else ()
         by_name = [path for path in _used_paths(inquiry) if posixpath.basename(path) in names]
@@ -231,9 +247,10 @@ def _used_paths(inquiry: Inquiry) -> dict[str, None]:
 def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
     """Yield the known paths below the folders of the files in /etc that parameters name, and those named after the service."""
     folders = {posixpath.dirname(value) for value in inquiry.parameters.values() if value.startswith("/etc/")}
+    folders -= SHARED_FOLDERS
     names = {*inquiry.service_names, inquiry.trouble.agent_type or inquiry.resource}
     for path in statuses_of(inquiry.data, inquiry.node):
-        if is_below(path, *folders - SHARED_FOLDERS) or not names.isdisjoint(path.split("/")):
+        if is_below(path, *folders) or not names.isdisjoint(path.split("/")):
             yield path
     yield from _configured_paths(inquiry)
 

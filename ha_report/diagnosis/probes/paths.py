@@ -82,17 +82,23 @@ def probe_path(inquiry: Inquiry, path: str) -> ProbeResult:
 def _works_without(inquiry: Inquiry, path: str, missing: str) -> bool:
     """Say whether the service runs on a node that names the same path, and lacks it too."""
     peer = inquiry.working_peer
-    if peer is None or (status := inquiry.status(missing, peer)) is None or status.exists:
+    if peer is None:
+        return False
+    status = inquiry.status(missing, peer)
+    if status is None or status.exists:
         return False
     return any(need.path == path for need in needs_of(inquiry.data, peer, inquiry.resource).paths(*PATH_KINDS))
 
 
 def missing_input_fault(inquiry: Inquiry, path: str, *, is_reported: bool) -> Fault | None:
-    """Return the fault of a missing path, unless the service would create it.  `is_reported`: it says that it cannot."""
+    """Return the fault of a missing path, unless the service would create it.
+
+    `is_reported`: a message says that the path is missing, or that access to it is denied.
+    """
     fault = probe_path(inquiry, path).fault
     if fault is None or not is_output(path):
         return fault
-    if fault.culprit == path:
+    if fault.culprit == path:  # only its last part is missing
         is_directory = "." not in posixpath.basename(path) and is_system_directory(posixpath.dirname(path))
         return fault if is_reported and is_directory else None
     return fault if is_reported or not is_volatile(path) else None
@@ -164,7 +170,10 @@ def _dangling_link_fault(inquiry: Inquiry, path: str) -> Fault | None:
 def missing_link_target(data: ClusterData, node: str, path: str) -> tuple[str, Source] | None:
     """Return the absolute target of a dangling link, and the line that shows it; None for any other path."""
     lines = collected_sections(data, node, "culprits.txt").get("links", ())
-    links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
+    links = []
+    for line in lines:
+        link, _, target = line.text.partition("\t")
+        links.append((link, target, Source(line.file, line.line)))
     if tested := need_tests_on(data, node).link(path):
         links.append((tested.path, tested.target, tested.source))
     for link, target, source in links:
@@ -229,14 +238,7 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
     keys, certificates = _public_keys(inquiry, inquiry.node)
     if (key := keys.get(status.path)) is None:
         return None
-    expected = []
-    if inquiry.peers:
-        good_keys, good_certificates = _public_keys(inquiry, inquiry.peers[0])
-        good_key = good_keys.get(status.path)
-        expected = [path for path, need in good_certificates.items() if good_key and need.checksum == good_key.checksum]
-    elif len(keys) == len(certificates) == 1:
-        files = filter(None, map(inquiry.status, (*keys, *certificates)))
-        expected = [*certificates] if any(map(inquiry.has_changed, files)) else []
+    expected = _certificates_to_fit(inquiry, status.path, keys, certificates)
     for certificate in filter(None, map(certificates.get, expected)):
         if certificate.checksum != key.checksum:
             words = {"path": certificate.path, "key": status.path, "node": inquiry.node}
@@ -255,6 +257,23 @@ def _key_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
             blamed = max(files, key=lambda file: file.changed_us or 0) if inquiry.trouble.failure else status
             return Fault(POSSIBLE, blamed.path, title, (part,), (step,), kind="other-content", is_new=True)
     return None
+
+
+def _certificates_to_fit(
+    inquiry: Inquiry, key_path: str, keys: dict[str, PublicKey], certificates: dict[str, PublicKey]
+) -> list[str]:
+    """Return the certificates that a key fits on a peer.  Without peers, the only pair counts if one of its files changed."""
+    if inquiry.peers:
+        good_keys, good_certificates = _public_keys(inquiry, inquiry.peers[0])
+        good_key = good_keys.get(key_path)
+        if not good_key:
+            return []
+        return [path for path, certificate in good_certificates.items() if certificate.checksum == good_key.checksum]
+    if len(keys) == len(certificates) == 1:
+        statuses = (inquiry.status(path) for path in (*keys, *certificates))
+        if any(status and inquiry.has_changed(status) for status in statuses):
+            return list(certificates)
+    return []
 
 
 def _public_keys(inquiry: Inquiry, node: str) -> tuple[dict[str, PublicKey], dict[str, PublicKey]]:

@@ -44,7 +44,8 @@ _LONGEST_PAIR = 100  # characters of two versions of a line that a title shows
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
-    if line_end_faults := list(_line_end_faults(inquiry, lines)) or list(carriage_return_faults(inquiry)):
+    line_end_faults = list(_line_end_faults(inquiry, lines)) or list(carriage_return_faults(inquiry))
+    if line_end_faults:
         yield from line_end_faults
         return  # the line that a message names has only used the value
     yield from _peer_difference_faults(inquiry, {line.path for line in lines})
@@ -72,10 +73,16 @@ def carriage_return_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _words_before_returns(message: Message) -> list[str]:
+    """Return the words of a message that a carriage return follows directly."""
     if "bad interpreter" in message.words:  # the script itself has such line endings, which is a known symptom
         return []
-    befores = (before.rstrip("/") for before in _INNER_RETURN.split(message.words)[:-1])
-    return [word for before in befores for word in _WORD.findall(before)[-1:] if before.endswith(word)]
+    words = []
+    for piece in _INNER_RETURN.split(message.words)[:-1]:
+        before_return = piece.rstrip("/")
+        found = _WORD.findall(before_return)
+        if found and before_return.endswith(found[-1]):
+            words.append(found[-1])
+    return words
 
 
 def _line_end_faults(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
@@ -98,7 +105,8 @@ def _line_end_faults(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[
 def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     """Return the lines of the resource's configuration files.
 
-    If several resources failed, a file's path must identify it.
+    A file is the resource's if its messages or parameters name the file or another in its folder, or if the path has
+    the service's name.  If there is no such file, and no other resource has failed, all files count.
     """
     files = config_files(inquiry.data, inquiry.node)
     if not files or not inquiry.resource:
@@ -114,12 +122,9 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
         or any(matches_program_name(part, inquiry.service_names) for part in path.split("/"))
     }
     service_files -= _other_instances_files(inquiry, service_files) - named
-    return [
-        line
-        for path, file in files.items()
-        if path in service_files or (is_only_failed_resource and not service_files)
-        for line in file.lines
-    ]
+    if not service_files and is_only_failed_resource:
+        service_files = set(files)
+    return [line for path, file in files.items() if path in service_files for line in file.lines]
 
 
 def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
@@ -154,21 +159,24 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
         status = status_of(inquiry.data, inquiry.node, path)
         file_differences = differences.get(path, [])
         if file_differences and not (status and inquiry.is_unchanged(status)):
-            named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
-            reported = (named or file_differences)[:MAX_QUOTED_LINES]
-            parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
-            if named or len(file_differences) == 1:
-                title = _difference_title(reported[0], peer)
-            else:
-                title = Phrase("{path} differs from that of {peer}", path=path, peer=peer)
-            fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
-            if len(named) == 1 and is_cured_by_copy(inquiry, peer, named[0]):
-                fix = (step_to_replace_file(inquiry, peer, path).or_else(*fix),)
-            is_rejected = any(
-                path in message.paths and message.errors <= {*CONTENT_ERRORS} for message in inquiry.messages
-            )
-            confidence = LIKELY if named or is_rejected else POSSIBLE
-            yield Fault(confidence, path, title, parts, fix, only_locates=not named)
+            yield _differing_file_fault(inquiry, path, peer, file_differences)
+
+
+def _differing_file_fault(inquiry: Inquiry, path: str, peer: str, differences: Sequence[LineDifference]) -> Fault:
+    named = [difference for difference in differences if _is_difference_mentioned(inquiry, difference)]
+    reported = (named or differences)[:MAX_QUOTED_LINES]
+    parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
+    if named or len(differences) == 1:
+        title = _difference_title(reported[0], peer)
+    else:
+        title = Phrase("{path} differs from that of {peer}", path=path, peer=peer)
+    fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
+    if len(named) == 1 and is_cured_by_copy(inquiry, peer, named[0]):
+        fix = (step_to_replace_file(inquiry, peer, path).or_else(*fix),)
+    # A message names the file, and has no error that is about anything but its content.
+    is_rejected = any(path in message.paths and message.errors <= {*CONTENT_ERRORS} for message in inquiry.messages)
+    confidence = LIKELY if named or is_rejected else POSSIBLE
+    return Fault(confidence, path, title, parts, fix, only_locates=not named)
 
 
 def _is_difference_mentioned(inquiry: Inquiry, difference: LineDifference) -> bool:
@@ -194,6 +202,11 @@ def _has_line_number(message: Message, line: ConfigLine | None) -> bool:
 
 
 def _mentions(message: Message, word: str) -> bool:
+    """Say whether a message has a word of the configuration.
+
+    A distinctive name also counts if it is spelt out, as "huge pages" for huge_pages.  An ordinary word counts only in
+    quotes, or as a port.
+    """
     if _DISTINCTIVE.match(word):
         variants = [word, word.replace("_", " ")]
         if "/" not in word and "." not in word:
@@ -292,7 +305,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     if not is_shown and _has_worked(inquiry, line):
         return None  # parsers often notice a mistake some lines later, or in the file that includes it
     if is_shown or line.text.startswith("***"):
-        title = ""
+        title = ""  # the message's own words are the better title
     return Fault(LIKELY, path, title, parts, (step,), only_locates=True)
 
 
@@ -334,17 +347,7 @@ def _denied_page_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault |
 
 def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
     """Return a fault for the few configuration lines that contain the subject of an error."""
-    named = [
-        line
-        for line in lines
-        if any(
-            word != line.path and _is_error_subject(message, word) and not _is_only_include_glob(line, word, message)
-            for message in inquiry.messages
-            if not _sets_other_path(line, message)
-            for word in _WORD.findall(line.text)
-            if not _is_existing_path(inquiry, word)
-        )
-    ]
+    named = [line for line in lines if _has_error_subject(inquiry, line)]
     if not 0 < len(named) <= MAX_QUOTED_LINES:
         return None
     fix = (
@@ -360,6 +363,19 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
     )
     parts = tuple(part for line in named for part in config_line_parts(inquiry, line))
     return Fault(LIKELY, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
+
+
+def _has_error_subject(inquiry: Inquiry, line: ConfigLine) -> bool:
+    """Say whether a word in a configuration line is the subject of one of the messages."""
+    for message in inquiry.messages:
+        if _sets_other_path(line, message):
+            continue
+        for word in _WORD.findall(line.text):
+            if _is_existing_path(inquiry, word) or word == line.path:
+                continue
+            if _is_error_subject(message, word) and not _is_only_include_glob(line, word, message):
+                return True
+    return False
 
 
 def _sets_other_path(line: ConfigLine, message: Message) -> bool:

@@ -38,7 +38,10 @@ def unmount_kill_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _kill_fault(inquiry: Inquiry, signal: Event, volume: str, own_line: Source | None) -> Fault:
-    """`own_line` shows that the process was the service's; without it, only the program's name does."""
+    """Return the fault for a signal from the agent of `volume`.
+
+    `own_line` shows that the process was the service's; without it, only the program's name does.
+    """
     data, resource = inquiry.data, inquiry.resource
     parameters = parameters_of(data, volume)
     words = {"resource": resource, "volume": volume, "directory": (parameters or {}).get("directory")}

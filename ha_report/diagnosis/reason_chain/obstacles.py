@@ -25,7 +25,7 @@ from ha_report.placement.reasons.reason import (
 )
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, reasons_without_cib
 from ha_report.results.finding import Aspect, Part
-from ha_report.results.step import Step, StepKind, Steps
+from ha_report.results.step import StepKind, Steps
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _MAX_LINKS = 6  # links of a chain that one finding shows
@@ -49,7 +49,7 @@ class Obstacles(NamedTuple):
     def parts(self, data: ClusterData, why: str = "", told: Reason | None = None) -> tuple[Part, ...]:
         """Return a part with evidence for each reason that the clause `why` does not already give.
 
-        The headline has the clause of the reason `told`.
+        `told` is the reason whose clause is in the headline.  Only its part gets the reason's `addition`.
         """
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
         causes = [link for link in chain if link.kind != CHANGE and link.text not in why][:_MAX_LINKS]
@@ -73,13 +73,15 @@ class Obstacles(NamedTuple):
 
     def remedy(self, data: ClusterData) -> Steps:
         """Return the steps that remove the reasons.  A configured constraint goes only if nothing else would help."""
+        # Reasons that are by design are left alone, unless all others are states of nodes that nothing can change.
         roots = [root for root in self.roots if not is_by_design(root)]
         if all(is_node_state(root) and not remedies(data, root) for root in roots):
             roots = [*self.roots]
         steps = tuple(dict.fromkeys(step for root in roots[:MAX_REASONS] for step in remedies(data, root)))
         removals = [*dict.fromkeys(filter(None, (constraint_removal(data, root) for root in roots[:MAX_REASONS])))]
         if removals and all(step.kind is StepKind.SEARCH for step in steps):
-            return (Step.or_else(*removals),)
+            first, *others = removals
+            return (first.or_else(*others),)
         return steps
 
 
@@ -125,7 +127,8 @@ def promotion_obstacles(data: ClusterData, name: str) -> Obstacles | None:
 
 
 def _obstacles_from(data: ClusterData, answers: list[PlacementAnswer]) -> Obstacles:
-    state, main_reasons = latest_evaluation(data), [_deciding_reason(answer) for answer in answers]
+    state = latest_evaluation(data)
+    main_reasons = [_deciding_reason(answer) for answer in answers]
     roots = dict.fromkeys(root for reason in main_reasons for root in without_dependencies(reason))
     follows_failure = any(
         is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason)
@@ -147,7 +150,10 @@ def _deciding_reason(answer: PlacementAnswer) -> Reason:
 
 
 def _reason_sort_key(reason: Reason) -> tuple[bool, bool, bool]:
-    """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
+    """Return a sort key that puts the states of nodes, and then the reasons that are by design, last.
+
+    A limit of a clone comes first, as it is more often overlooked than a constraint of the resource itself.
+    """
     return is_by_design(reason), is_node_state(reason), reason.kind != "clone-max"
 
 
@@ -190,14 +196,14 @@ def are_reasons_explicit(blocking: Obstacles) -> bool:
 
 def why_no_failover(blocking: Obstacles) -> list[Reason]:
     """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
-    roots = [
-        root
-        for root in blocking.roots[:MAX_REASONS]
-        if root.kind == "stopped-after-failure"
-        or not (
-            is_after_failure(root)
-            or is_node_state(root)
-            or root.kind in ("unexplained", "unmanaged", "maintenance-mode")
-        )
-    ]
-    return [link for root in roots if not is_by_design(root) for link in links_of(root) if link.kind != CHANGE]
+    roots = [root for root in blocking.roots[:MAX_REASONS] if _is_hidden_from_status(root) and not is_by_design(root)]
+    return [link for root in roots for link in links_of(root) if link.kind != CHANGE]
+
+
+def _is_hidden_from_status(reason: Reason) -> bool:
+    """Say whether a reason adds to what the failure and the status already tell."""
+    if reason.kind == "stopped-after-failure":  # the setting on-fail
+        return True
+    if is_after_failure(reason) or is_node_state(reason):
+        return False
+    return reason.kind not in ("unexplained", "unmanaged", "maintenance-mode")

@@ -115,7 +115,9 @@ def _promotion_score_origins(data: ClusterData, reason: Reason) -> Iterator[Reas
     warnings = events_about(data, [name], "agent-warning", "agent-error")
     recent = [event for event in warnings if time_or_end(event) >= since_us]
     warnings_about_node = [event for event in recent if has_name(event.text, node, of_node=True)]
-    for event in (warnings_about_node or [event for event in recent if event.writer == node])[-1:]:
+    candidates = warnings_about_node or [event for event in recent if event.writer == node]
+    if candidates:
+        event = candidates[-1]
         text = Phrase("The agent reported: {reason}", reason=shortened(bare_message(event.text)))
         yield Reason("agent-message", text, event.line, file=event.file)
 
@@ -164,8 +166,10 @@ def missing_vote_reasons(data: ClusterData) -> Iterator[Reason]:
     for node in dict.fromkeys((*known_nodes(data), *configured_non_members(data))):
         if is_node_up(data, node) is not True and node not in remote_nodes(data):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
-    for facts in [stack for stack in stack_facts(data) if stack.quorate is False and stack.device_votes == 0][-1:]:
-        (file, line), causes = facts.sources["device_votes"], tuple(why_no_device_vote(data))
+    without_device_vote = [stack for stack in stack_facts(data) if stack.quorate is False and stack.device_votes == 0]
+    if without_device_vote:
+        file, line = without_device_vote[-1].sources["device_votes"]
+        causes = tuple(why_no_device_vote(data))
         check = Step.run(
             Phrase("Check on each node whether the device is connected, and if not, why:"),
             cluster_daemons.QDEVICE_STATUS.on(Place.EACH_NODE),
@@ -184,6 +188,7 @@ def why_no_device_vote(data: ClusterData) -> Iterator[Reason]:
 def _withheld_vote_reasons(data: ClusterData) -> Iterator[Reason]:
     """Yield that the device is connected on a node without quorum: its server votes for one partition only."""
     stacks = stack_facts(data)
+    # The votes and the device's state can be in two files, which are of one node if they share a folder.
     folders = {dirname(stack.source.file) for stack in stacks if stack.quorate is False and stack.device_votes == 0}
     states = [stack for stack in stacks if stack.device_connected is not None and dirname(stack.source.file) in folders]
     if states and all(stack.device_connected for stack in states):
@@ -232,7 +237,7 @@ def _pending_fencing_origins(data: ClusterData, reason: Reason) -> Iterator[Reas
     if not state or reason.name != "requires":
         return
     for node in state.placement.cluster.nodes:
-        if state and node.unclean and not node.is_guest:
+        if node.unclean and not node.is_guest:
             text = Phrase("The start waits until {node} is fenced", node=node.name)
             lost = next(node_reasons(state.placement.cluster, node))
             yield Reason("fencing-pending", text, node=node.name, because=(lost,))
@@ -256,7 +261,8 @@ def _connection_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
 def unconnected_remote_reasons(data: ClusterData, answers: list[PlacementAnswer]) -> Iterator[Reason]:
     """Yield the remote nodes that have shut down, but on which the scheduler would start a resource at its next run."""
     for answer in answers:
-        node, is_planned = answer.node, any(reason.kind == "starts" for reason in answer.reasons)
+        node = answer.node
+        is_planned = any(reason.kind == "starts" for reason in answer.reasons)
         absence = lasting_absence(data, node) if is_planned and node in remote_nodes(data) else None
         if absence and absence.onset is Onset.REQUEST:
             text = Phrase("Pacemaker Remote on {node} was shut down, and the cluster has not reconnected", node=node)
@@ -271,7 +277,8 @@ def unconnected_remote_reasons(data: ClusterData, answers: list[PlacementAnswer]
 def remote_node_of(data: ClusterData, problem: DaemonProblem) -> str | None:
     """Return the remote node that a daemon's report names, by its name or its address."""
     for node in sorted(remote_nodes(data)):
-        if not {node, (parameters_of(data, node) or {}).get("server", node)}.isdisjoint(problem.names.values()):
+        server = (parameters_of(data, node) or {}).get("server", node)
+        if any(value in (node, server) for value in problem.names.values()):
             return node
     return None
 
