@@ -65,7 +65,7 @@ class FinalResources:
     def promoted_nodes(self, resource: str) -> list[str]:
         """Return the nodes on which a resource is known to be promoted at the end."""
         last = history_of(self._data).last(base_name(resource))
-        return [node for node, period in last.items() if node and period.state is State.PROMOTED]
+        return [node for node, period in last.items() if node != ANY_NODE and period.state is State.PROMOTED]
 
     def last_promoted_node(self, resource: str) -> str | None:
         """Return the node on which a resource is promoted, or else on which it was last promoted."""
@@ -127,34 +127,33 @@ class FinalResources:
         history = history_of(self._data)
         failed = failed_by_resource(self._data).keys()
         names = {base_name(instance.id) for instance in self._data.resources} | failed
-        wanted = (
-            name for name in names if is_user_service(self._data, name) and history.disabled_or_removed(name) is None
-        )
-        return frozenset(
-            name
-            for name in wanted
-            if (is_down := self.is_down(name))
-            or (
-                is_down is None
-                and (name in failed or self._was_ever_active(name))
-                and not self._is_on_maintenance_node(name)
-            )
-        )
+        down = []
+        for name in names:
+            should_run = is_user_service(self._data, name) and history.disabled_or_removed(name) is None
+            if not should_run:
+                continue
+            is_down = self.is_down(name)
+            if is_down is None:
+                has_run_or_failed = name in failed or self._was_ever_active(name)
+                if has_run_or_failed and not self._is_on_maintenance_node(name):
+                    down.append(name)
+            elif is_down:
+                down.append(name)
+        return frozenset(down)
 
     @cached_property
     def stopped(self) -> list[str]:
         """The configured resources that are stopped wherever their state is known, or that failed to start there."""
         history = history_of(self._data)
         names = dict.fromkeys(base_name(instance.id) for instance in self._data.resources)
-        return [
-            name
-            for name in names
-            if (last := history.last(name).values())
-            and history.disabled_or_removed(name) != REMOVED
-            and not any(
-                period.role or (period.state == State.POSSIBLY_RUNNING and not period.is_exact) for period in last
-            )
-        ]
+        stopped = []
+        for name in names:
+            last_periods = history.last(name).values()
+            if not last_periods or history.disabled_or_removed(name) == REMOVED:
+                continue
+            if not any(_may_be_active(period) for period in last_periods):
+                stopped.append(name)
+        return stopped
 
     @cached_property
     def promoted_nowhere(self) -> set[str]:
@@ -217,6 +216,16 @@ class FinalResources:
         )
 
 
+def _may_be_active(period: ResourcePeriod) -> bool:
+    """Say whether an instance runs, ran until it failed, or may be running since an unknown time.
+
+    A failed start in a log is none of these: the instance never had a role, and the time of the failure is known.
+    """
+    if period.role:
+        return True
+    return period.state == State.POSSIBLY_RUNNING and not period.is_exact
+
+
 def _was_found_dead(periods: Sequence[ResourcePeriod]) -> bool:
     """Say whether a monitor found an instance not running, and only its failed stop has followed."""
     if len(periods) <= 1 or (periods[-1].operation, periods[-1].cause) != ("stop", PeriodCause.FAILURE):
@@ -229,7 +238,8 @@ def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
     """Say whether the own log of a lost node shows that it crashed or froze, and nothing has been heard of it since."""
     if last.cause is not PeriodCause.LOST_NODE or not last.is_exact:
         return False
-    for status in data.snapshots[-1:]:
+    if data.snapshots:
+        status = data.snapshots[-1]
         if any(base_name(row.id) == last.resource and row.node == last.node for row in status.resources):
             return False  # the cluster waits for a fencing, and so do we
         if any(node.name == last.node and node.is_unclean for node in status.nodes):
@@ -259,18 +269,32 @@ def final_resources(data: ClusterData) -> FinalResources:
 @per_cluster
 def _location(data: ClusterData, resource: str) -> ResourceLocation:
     last = history_of(data).last(base_name(resource))
-    running, possibly, stopped = (
-        [node for node, period in last.items() if period.state in states]
-        for states in (RUNNING_STATES, (State.POSSIBLY_RUNNING,), INACTIVE_STATES)
-    )
+    running = [node for node, period in last.items() if period.state in RUNNING_STATES]
+    possibly = [node for node, period in last.items() if period.state is State.POSSIBLY_RUNNING]
+    stopped = [node for node, period in last.items() if period.state in INACTIVE_STATES]
     known_on = [*running, *possibly, *stopped]
-    nodes = () if ANY_NODE in stopped else dict.fromkeys([*cluster_nodes(data), *last])
+
+    # A status that names no nodes has its state under ANY_NODE.
+    is_stopped_everywhere = ANY_NODE in stopped
+    may_run_on_unnamed_node = ANY_NODE in possibly
+    unknown = []
+    if not is_stopped_everywhere:
+        all_nodes = dict.fromkeys([*cluster_nodes(data), *last])
+        unknown = [node for node in all_nodes if node not in known_on]
+    every_node_known = False
+    if known_on and not may_run_on_unnamed_node:
+        every_node_known = is_stopped_everywhere or has_node_list(data)
+
     return ResourceLocation(
-        running=tuple(filter(None, running)),
-        possibly=tuple(filter(None, possibly)),
-        stopped=tuple(filter(None, stopped)),
-        unknown=tuple(node for node in nodes if node not in known_on),
-        every_node_known=bool(known_on) and ANY_NODE not in possibly and (ANY_NODE in stopped or has_node_list(data)),
+        running=_named_nodes(running),
+        possibly=_named_nodes(possibly),
+        stopped=_named_nodes(stopped),
+        unknown=tuple(unknown),
+        every_node_known=every_node_known,
         sources=tuple(dict.fromkeys(source for node in known_on if (source := last[node].confirmed_by))),
         runs=bool(running),
     )
+
+
+def _named_nodes(nodes: Sequence[str]) -> tuple[str, ...]:
+    return tuple(node for node in nodes if node != ANY_NODE)

@@ -100,9 +100,11 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
     since_us = status.order_us if status is not None and status_rows else START_OF_TIME
     configured = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     rows = grouped(status_rows or configured, lambda instance: base_name(instance.id))
-    changed_since = {
-        result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us
-    }
+    changed_since = set()
+    for result in history.results:
+        time_us = result.time_us or START_OF_TIME + 1  # without a time, it counts only if no status lists resources
+        if result.is_logged and time_us > since_us:
+            changed_since.add(result.resource)
     for name in sorted(changed_since - rows.keys()):
         if history.disabled_or_removed(name) != REMOVED:
             rows[name] = [ResourceState(name, agents.get(name))]
@@ -183,18 +185,19 @@ class Members(NamedTuple):
 def members_of(data: ClusterData) -> Members:
     """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
     status = last_status(data)
-    has_list = status is not None and bool(status.snapshot.nodes)
-    if status and has_list:
+    has_node_list = status is not None and bool(status.snapshot.nodes)
+    if status and has_node_list:
         names = [node.name for node in data.nodes]
-        logged, configured_count = 0, len(names) + status.snapshot.unlisted_nodes
+        logged_count = 0
+        configured_count = len(names) + status.snapshot.unlisted_nodes
     else:
         names = cluster_nodes(data)
-        logged = _logged_member_count(data)
+        logged_count = _logged_member_count(data)
         configured_count = len(corosync_node_list(data)) or _awaited_node_count(data)
     up = [name for name in names if is_node_up(data, name)]
     down = [_node_outage(data, name) for name in names if name not in up and current_away_periods(data, name)]
-    online = max(len(up), logged)
-    has_member_count = bool(logged or configured_count) or any(config.nodes for config in configurations(data))
+    online = max(len(up), logged_count)
+    has_member_count = bool(logged_count or configured_count) or any(config.nodes for config in configurations(data))
     modes = {node.name: node.lowercase_state for node in data.nodes}
     return Members(
         total=max(len(names), configured_count, online + len(down)),
@@ -203,7 +206,7 @@ def members_of(data: ClusterData) -> Members:
         standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
         sides=_split_sides(data),
         starting=tuple(name for name in names if name in unjoined_nodes(data) and not current_away_periods(data, name)),
-        is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(data)),
+        is_total_known=has_node_list or (has_member_count and not _has_lost_unnamed_node(data)),
     )
 
 
@@ -226,15 +229,15 @@ def _node_outage(data: ClusterData, name: str) -> NodeOutage:
     periods = current_away_periods(data, name)
     since_us = periods[0].begin_us if periods[0].is_exact else None
     is_down = is_node_up(data, name) is False
-    has_no_record = all(period.state is Membership.OFFLINE for period in periods)
-    return NodeOutage(name, is_down, since_us, is_merely_offline=has_no_record and not is_down)
+    is_reason_unknown = all(period.state is Membership.OFFLINE for period in periods)
+    return NodeOutage(name, is_down, since_us, is_merely_offline=is_reason_unknown and not is_down)
 
 
 def _logged_member_count(data: ClusterData) -> int:
     """Return the size of the last membership logged by a node that is still up; 0 if there is none."""
     for event in reversed(events_of(data, "membership", "node-state")):
         if event.kind == "node-state" and event.value in ("lost", "dead"):
-            break  # it is older than the loss
+            break  # any earlier membership is out of date
         lists_members = event.kind == "membership" and "Members[" in event.text
         if lists_members and event.writer and is_node_up(data, event.writer):
             return len(event.value_text.split())

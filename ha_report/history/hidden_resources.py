@@ -98,9 +98,9 @@ def add_disabled_and_inactive(data: ClusterData) -> None:
 
 
 def _resources_known_before(data: ClusterData, status: Snapshot) -> set[str]:
-    """Return the primitives that are configured, that failed by a status, or on which an operation ran before it.
+    """Return the primitives that are configured, that a status lists as failed, or that had an operation before it.
 
-    One that has done nothing since the last edit may have been deleted by that.
+    Only operations since the last edit of the configuration count, as that edit may have deleted the resource.
     """
     names = {each.id for each in configured_resources(data) if each.kind == "primitive"}
     names.update(base_name(operation.resource) for operation in status.operations)

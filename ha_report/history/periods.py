@@ -29,6 +29,9 @@ from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operatio
 from ha_report.history.stop_causes import StopCauses
 from ha_report.history.time_bounds import is_later
 
+# The order in which evidence with the same time is applied.
+_REMOVAL_ENDS, _OBSERVATION, _NODE_CHANGE, _REMOVAL_BEGINS, _STATUS = range(5)
+
 
 class History(NamedTuple):
     """The states of all resources and nodes over time."""
@@ -61,24 +64,22 @@ def history_of(data: ClusterData) -> History:
     coverage = coverage_of(data)
     results = result_observations(data, coverage)
     results += _results_only_in_cib(data, results, coverage)
-    nodes, node_modes, unwanted = (
-        node_periods(data, coverage),
-        node_mode_spans(data),
-        disabled_or_removed_spans(data, results),
-    )
+    nodes = node_periods(data, coverage)
+    node_modes = node_mode_spans(data)
+    disabled_spans = disabled_or_removed_spans(data, results)
     unwatched = list(find_unwatched_stops(data, results))
-    recorder = PeriodRecorder(data, coverage, StopCauses(data, unwanted, node_modes), unwatched)
+    recorder = PeriodRecorder(data, coverage, StopCauses(data, disabled_spans, node_modes), unwatched)
     observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, coverage)]
     observations += runs_seen_by_scheduler(data, results)
     observations += [observation for stop in unwatched for observation in stop.observations()]
-    for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, unwanted), key=itemgetter(0, 1)):
+    for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, disabled_spans), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(
         recorder.periods,
         nodes,
         modes=node_modes,
-        disabled_spans=unwanted,
+        disabled_spans=disabled_spans,
         results=timed,
         unwatched_stops=unwatched,
     )
@@ -96,21 +97,20 @@ def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], cove
         return []
     logged = grouped(results, lambda result: (result.resource, result.node))
     latest = {key: max(known_times(key_results), default=START_OF_TIME) for key, key_results in logged.items()}
-    return [
-        observation
-        for observation in recorded.values()
-        if is_later(
-            recorded_operation_times(data)[observation.source].earliest_us,
-            latest.get((observation.resource, observation.node), START_OF_TIME) + CLOCK_SKEW,
-        )
-    ]
+    later = []
+    for observation in recorded.values():
+        recorded_us = recorded_operation_times(data)[observation.source].earliest_us
+        logged_us = latest.get((observation.resource, observation.node), START_OF_TIME)
+        if is_later(recorded_us, logged_us + CLOCK_SKEW):
+            later.append(observation)
+    return later
 
 
 def _timed_evidence(
     data: ClusterData,
     results: Sequence[Observation],
     nodes: Mapping[str, Sequence[NodePeriod]],
-    unwanted: Mapping[str, Sequence[Span]],
+    disabled_spans: Mapping[str, Sequence[Span]],
 ) -> Iterator[tuple[int, int, StateEvidence]]:
     """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
     all_statuses = statuses(data)
@@ -120,16 +120,20 @@ def _timed_evidence(
         time_us = result.time_us
         if not time_us and result.source:
             time_us = status_times.get(result.source.file)
-        yield time_us or last_us, 0, result
+        yield time_us or last_us, _OBSERVATION, result
     for begin_us, period in _node_changes(data, nodes):
-        yield begin_us, 1, period._replace(begin_us=begin_us)
-    yield from ((lost.observation.time_us or END_OF_TIME, 0, lost) for lost in _all_lost_resources(data, nodes))
-    for name, spans in unwanted.items():
-        for span in (span for span in spans if span.what == REMOVED):
-            yield span.begin_us, 2, Removal(name, span, begins=True)
+        yield begin_us, _NODE_CHANGE, period._replace(begin_us=begin_us)
+    for lost in _all_lost_resources(data, nodes):
+        yield lost.observation.time_us or END_OF_TIME, _OBSERVATION, lost
+    for name, spans in disabled_spans.items():
+        for span in spans:
+            if span.what != REMOVED:
+                continue
+            yield span.begin_us, _REMOVAL_BEGINS, Removal(name, span, begins=True)
             if not span.lasts:
-                yield span.end_us, -1, Removal(name, span, begins=False)
-    yield from ((status.order_us, 3, status) for status in all_statuses)
+                yield span.end_us, _REMOVAL_ENDS, Removal(name, span, begins=False)
+    for status in all_statuses:
+        yield status.order_us, _STATUS, status
 
 
 def _all_lost_resources(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[LostResource]:

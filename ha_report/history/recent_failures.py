@@ -29,29 +29,34 @@ def services_in_doubt(data: ClusterData, now_us: int | None) -> tuple[InDoubt, .
     """
     if now_us is None:
         return ()
-    latest = {
-        name: failure
-        for name, failures in sorted(failed_by_resource(data).items())
-        if is_user_service(data, name) and final_resources(data).location(name).runs
-        for failure in _timed_monitors(data, name, failures)[-1:]
-    }
-    return tuple(
-        InDoubt(name, node, failed_us)
-        for name, (failed_us, node, interval_us) in latest.items()
-        if now_us - failed_us <= interval_us + monitor_delay_us(data, name, node, None, failed_us)
-    )
+    in_doubt = []
+    for name, failures in sorted(failed_by_resource(data).items()):
+        is_running_service = is_user_service(data, name) and final_resources(data).location(name).runs
+        if not is_running_service:
+            continue
+        monitors = _timed_monitors(data, name, failures)
+        if not monitors:
+            continue
+        failed_us, node, interval_us = monitors[-1]
+        if now_us - failed_us <= interval_us + monitor_delay_us(data, name, node, None, failed_us):
+            in_doubt.append(InDoubt(name, node, failed_us))
+    return tuple(in_doubt)
 
 
 def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation]) -> list[tuple[int, str, int]]:
     """Return time, node and interval of the failed monitors that concern clients, in order."""
     is_clone = name in multi_node_resources(data)
-    monitors = (
-        (microseconds(failure.time), failure.node, monitor_interval_us(data, name, failure))
-        for failure in failures
-        if failure.operation == "monitor" and failure.time and failure.node and not _was_provoked(data, failure)
-        if not is_clone or failure.node in final_resources(data).promoted_nodes(name)
-    )
-    return sorted((time_us, node, interval_us) for time_us, node, interval_us in monitors if interval_us)
+    monitors = []
+    for failure in failures:
+        if failure.operation != "monitor" or not failure.time or not failure.node:
+            continue
+        if _was_provoked(data, failure):
+            continue
+        if is_clone and failure.node not in final_resources(data).promoted_nodes(name):
+            continue
+        if interval_us := monitor_interval_us(data, name, failure):  # a probe has none
+            monitors.append((microseconds(failure.time), failure.node, interval_us))
+    return sorted(monitors)
 
 
 def _was_provoked(data: ClusterData, failure: FailedOperation) -> bool:

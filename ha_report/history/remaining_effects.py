@@ -140,6 +140,7 @@ def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | Non
 
 
 def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
+    """Return when one failure was over, by the rules of `end_of_failures`; None if it is not."""
     last = failure.operations[-1].time
     if last is None or not is_cleaned_up(data, failure):
         return None
@@ -168,9 +169,11 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
 
 def _was_lost_with_node(data: ClusterData, resource: str, failed_us: int) -> bool:
     """Say whether a resource started again after a failure, and ran until its node was lost."""
-    for run in run_intervals_of(data, resource)[-1:]:
-        return run.begin_us > failed_us and run.after is not None and run.after.cause is PeriodCause.LOST_NODE
-    return False
+    runs = run_intervals_of(data, resource)
+    if not runs:
+        return False
+    last = runs[-1]
+    return last.begin_us > failed_us and last.after is not None and last.after.cause is PeriodCause.LOST_NODE
 
 
 @per_cluster
@@ -258,16 +261,19 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
         return None
     corosync, pacemaker = (unit_of(data, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
     disabled = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
-    if pacemaker not in disabled:
+    if pacemaker not in disabled:  # pacemaker's unit also starts corosync, unless that is masked
         disabled = tuple(unit for unit in disabled if unit.state == "masked")
-    is_outside = _is_seen_outside(data, boot) if boot else bool(disabled) and len(current_away_periods(data, node)) == 1
+    if boot:
+        is_outside = _is_seen_outside(data, boot)
+    else:
+        is_outside = bool(disabled) and len(current_away_periods(data, node)) == 1
     if not is_outside:
         return None
     return NodeOutsideCluster(
         boot,
         disabled,
-        pacemaker is not None,
-        bool(uncleared_slots(data).get(node) and sbd_refuses_to_start(data, node)),
+        is_unit_state_known=pacemaker is not None,
+        is_refused_by_sbd=bool(uncleared_slots(data).get(node) and sbd_refuses_to_start(data, node)),
     )
 
 

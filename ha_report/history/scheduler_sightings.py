@@ -18,7 +18,7 @@ from ha_report.cluster.time_order import known_times, with_times
 from ha_report.history.earlier_runs import SCHEDULERS
 from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
 
-_MAX_RESOURCES = 20  # each takes a look into its log
+_MAX_RESOURCES = 20  # the log is read again for each
 
 
 class _Sighting(NamedTuple):
@@ -28,7 +28,10 @@ class _Sighting(NamedTuple):
 
 
 def runs_seen_by_scheduler(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
-    """Yield the runs that the scheduler shows after all results and plans of a failed resource.  A status knows better."""
+    """Yield where the scheduler shows a failed resource as running, after its last result and its last planned action.
+
+    Yields nothing if there is a status, which shows that better.
+    """
     if data.snapshots:
         return
     by_resource = grouped(results, lambda result: result.resource)
@@ -63,7 +66,8 @@ def _sightings(data: ClusterData, name: str) -> list[_Sighting]:
         if left.program in SCHEDULERS:
             sightings.append(_Sighting(time_us, Source(left.file, left.line), node if is_running else None))
     reports = [report for report in events_about(data, [name], "operation-failed") if report.program == "pengine"]
-    for time_us, report in with_times([*reports[:1], *reports[1:][-1:]]):
+    first_and_last = [reports[0], reports[-1]] if len(reports) > 1 else reports
+    for time_us, report in with_times(first_and_last):
         if listing := listing_after(data, report):
             sightings.append(_Sighting(time_us, Source(listing.file, listing.line), started_node(listing)))
     return sorted(sightings, key=lambda sighting: (sighting.time_us, sighting.source))

@@ -95,18 +95,26 @@ def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
         for snapshot in earlier_snapshots(data)
         if snapshot.shows_state and not has_not_joined(snapshot)
     ]
-    # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.
-    with_xml = {
+    outdated = [status._replace(is_outdated=True) for status in earlier]
+    current = _without_needless_undated(data, all_statuses) or all_statuses
+    return tuple(sorted([*outdated, *current], key=_sort_key))
+
+
+def _without_needless_undated(data: ClusterData, candidates: list[ClusterStatus]) -> list[ClusterStatus]:
+    """Drop the CIBs that cannot be dated, and the undated outputs that lie beside crm_mon's XML.
+
+    Such an output, for example crm_simulate's, adds nothing to the XML in the same folder, and may be older.
+    """
+    folders_with_xml = {
         _folder(output.file) for output in data.snapshots if output.time_us and output.format == "crm_mon-xml"
-    } - {""}
-    datable = [
-        candidate
-        for candidate in all_statuses
-        if candidate.time_us is not None or not (candidate.is_cib or _folder(candidate.snapshot.file) in with_xml)
-    ]
-    return tuple(
-        sorted([*(each._replace(is_outdated=True) for each in earlier), *(datable or all_statuses)], key=_sort_key)
-    )
+    }
+    folders_with_xml.discard("")
+    kept = []
+    for status in candidates:
+        if status.time_us is None and (status.is_cib or _folder(status.snapshot.file) in folders_with_xml):
+            continue
+        kept.append(status)
+    return kept
 
 
 def _folder(file: str) -> str:
@@ -118,13 +126,20 @@ def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
     times = {file.file: file.time_us for file in data.facts}
     outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
     for cib in data.snapshots:
-        if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
-            since_us = last_of(last_us - ONE_COLLECTION, cib.last_operation_us)
+        is_undated_cib = cib.format == "cib" and cib.time_us is None
+        if not is_undated_cib or not (collected_us := times.get(cib.file)):
+            continue
+        # It was read during the collection, but not before the last operation that it records.
+        earliest_us = last_of(collected_us - ONE_COLLECTION, cib.last_operation_us)
+        latest_us = collected_us + ONE_COLLECTION
+        if collected_us < earliest_us <= latest_us:  # its node's clock is behind, so take another node's
+            other_times = (file.time_us for file in data.facts if file.time_us)
+            times[cib.file] = min(
+                (each for each in other_times if earliest_us <= each <= latest_us), default=earliest_us
+            )
+        else:
             output_times = known_times(outputs.get(_folder(cib.file), ()))
-            times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
-            if last_us < since_us <= last_us + ONE_COLLECTION:  # its node's clock is behind, so take another node's
-                others = known_times(file for file in data.facts if file.time_us and file.time_us >= since_us)
-                times[cib.file] = min((each for each in others if each <= last_us + ONE_COLLECTION), default=since_us)
+            times[cib.file] = min([collected_us, *(each for each in output_times if each >= earliest_us)])
     return times
 
 
@@ -171,13 +186,11 @@ def _build_status(
 ) -> ClusterStatus:
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
     status_view = _view_of(snapshot, views)
-    other_side = {
-        view.node
-        for view in views
-        if not states.get(view.node, ACTIVE_NODE_STATES[0]).startswith(ACTIVE_NODE_STATES)
-        and status_view
-        and _overrules(view, status_view)
-    }
+    other_side = set()  # the nodes that the status shows as absent, although they are up by their own status
+    for view in views:
+        is_shown_absent = view.node in states and not states[view.node].startswith(ACTIVE_NODE_STATES)
+        if is_shown_absent and status_view and _overrules(view, status_view):
+            other_side.add(view.node)
     uncertain_nodes = {
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
     }
@@ -190,19 +203,24 @@ def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
 
     The quiet output of crm_simulate has no list of members, so the status in the same folder is used.
     """
-    members, folder = set(View("", snapshot).members), snapshot.file.rpartition("/")[0]
-    in_same_folder = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
-    matching = [view for view in views if set(view.members) == members] if members else in_same_folder
-    return next((view for view in matching if view.snapshot is snapshot), next(iter(matching), None))
+    if members := set(View("", snapshot).members):
+        matching = [view for view in views if set(view.members) == members]
+    else:
+        folder = _folder(snapshot.file)
+        matching = [view for view in views if folder and _folder(view.snapshot.file) == folder]
+    for view in matching:
+        if view.snapshot is snapshot:
+            return view
+    return matching[0] if matching else None
 
 
 def _overrules(self_view: View, other: View) -> bool:
     """Say whether a node's view of itself overrules `other`: they contradict each other, or `other` is not newer."""
     self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
-    is_later = self_us is not None and other_us is not None and other_us > self_us
-    return (
-        self_view.shows_itself_as_member and self_view is not other and (self_view.contradicts(other) or not is_later)
-    )
+    if not self_view.shows_itself_as_member or self_view is other:
+        return False
+    is_other_newer = self_us is not None and is_later(other_us, self_us)
+    return self_view.contradicts(other) or not is_other_newer
 
 
 def shown_resources(status: ClusterStatus) -> dict[str, list[ResourceState]]:

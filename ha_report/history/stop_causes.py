@@ -32,21 +32,18 @@ class StopCauses:
         self, data: ClusterData, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
     ) -> None:
         self._data = data
-        self._disabled_spans, self._modes = (
-            {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
-            for by_name in (disabled_spans, modes)
-        )
+        self._disabled_spans = _indexed_by_time(disabled_spans)
+        self._modes = _indexed_by_time(modes)
 
     def cause_of_stop(self, resource: str, node: str, running_since_us: int | None, time_us: int) -> PeriodCause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
         begin_us = last_of(time_us - longest_stop_us(self._data, resource), running_since_us)
-        indexes = filter(None, (self._disabled_spans.get(resource), self._modes.get(node)))
-        if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
-            return PeriodCause.REQUEST
-        if any(
-            _is_shutdown_of(event, node)
-            for event in between(events_of(self._data, *_SHUTDOWN_KINDS), begin_us, time_us)
-        ):
+        for index in (self._disabled_spans.get(resource), self._modes.get(node)):
+            # Disabling, deleting and standby stop a resource; maintenance mode does not.
+            if index and any(span.what != "maintenance" for span in index.overlapping(time_us, time_us)):
+                return PeriodCause.REQUEST
+        shutdowns = between(events_of(self._data, *_SHUTDOWN_KINDS), begin_us, time_us)
+        if any(_is_shutdown_of(event, node) for event in shutdowns):
             return PeriodCause.REQUEST
         plans = timed_between(events_about(self._data, [resource], "action-planned"), begin_us - ROUNDING, time_us)
         plan = next((plan for plan in reversed(plans) if plan.operation in STOPPING_ACTIONS), None)
@@ -63,6 +60,10 @@ class StopCauses:
         if plan.operation in ("Move", "Migrate") and _follows_last_edit(self._data, plan.time_us):
             return PeriodCause.REQUEST
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
+
+
+def _indexed_by_time(spans_by_name: Mapping[str, Sequence[Span]]) -> dict[str, TimeIndex[Span]]:
+    return {name: TimeIndex(spans, lambda span: (span.begin_us, span.end_us)) for name, spans in spans_by_name.items()}
 
 
 def _follows_last_edit(data: ClusterData, planned_us: int) -> bool:

@@ -44,8 +44,8 @@ def _statuses_by_line(data: ClusterData) -> dict[Source, ShownStatus]:
 def earlier_snapshots(data: ClusterData) -> list[Snapshot]:
     """Return the dated statuses of sessions that later ones have replaced.
 
-    They are left out if the last status is only an excerpt, as they would seem to last.  So they are if it has no time
-    and shows something down, which would seem to have begun with them.
+    A session gives none if its last status is only an excerpt: the earlier states would seem to last.  It also gives
+    none if its last status has no time and shows something down: the outage would seem to date from an earlier status.
     """
     snapshots = []
     for transcript in transcripts_of(data).values():
@@ -62,10 +62,9 @@ def _is_whole(snapshot: Snapshot) -> bool:
 
 
 def _is_undated_outage(snapshot: Snapshot) -> bool:
-    is_anything_down = any(node.is_offline for node in snapshot.nodes) or not all(
-        row.runs for row in snapshot.resources
-    )
-    return snapshot.time_us is None and is_anything_down
+    if snapshot.time_us is not None:
+        return False
+    return any(node.is_offline for node in snapshot.nodes) or not all(row.runs for row in snapshot.resources)
 
 
 def ends_without_time(data: ClusterData) -> bool:
@@ -134,10 +133,11 @@ def interference_before_failures(data: ClusterData) -> dict[Source, list[TypedCo
                 by_line |= dict.fromkeys(step.failures, commands)
                 has_status_followed = True
             elif isinstance(step, TypedCommand):
-                is_outside_cluster = step.effect in (Effect.KILL, Effect.NETWORK)
-                if has_status_followed or not is_outside_cluster:
+                bypasses_cluster = step.effect in (Effect.KILL, Effect.NETWORK)
+                # Only an unbroken run of such commands counts.
+                if has_status_followed or not bypasses_cluster:
                     commands, has_status_followed = [], False
-                if is_outside_cluster and step.interrupts:
+                if bypasses_cluster and step.interrupts:
                     commands.append(step)
     return by_line
 

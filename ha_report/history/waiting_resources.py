@@ -70,7 +70,8 @@ def _blocking_edges(data: ClusterData, stopped: list[str]) -> dict[str, Constrai
         for alias in name_and_parent_names(data, name):
             by_alias[alias].append(name)
     needs: dict[str, ConstraintEdge] = {}
-    for group in {group.id: group for name in stopped if (group := group_of(data, name))}.values():
+    groups = {group.id: group for name in stopped if (group := group_of(data, name))}
+    for group in groups.values():
         members = [name for name in group.children if name in by_alias]
         needs |= {then: ConstraintEdge("order", then, first) for first, then in pairwise(members)}
     for edge in constraint_edges(data):

@@ -84,32 +84,40 @@ def node_sightings(data: ClusterData, coverage: Coverage) -> list[Sighting]:
     sightings += _from_corosync_deaths(data)
     sightings += _from_any_line(data, {sighting.node for sighting in sightings})
     sightings += _from_larger_sides(data, {sighting.node for sighting in sightings})
-    known_names = {sighting.node for sighting in sightings} | {
-        name for configuration in configurations(data) for name in configuration.nodes
-    }
-    # A fencing target need not be a cluster node.
-    sightings += (
-        observed for observed in (*_from_fencing(data, coverage), *_from_fencers(data)) if observed.node in known_names
-    )
-    sightings += (
-        Sighting(boot.time_us, LOGGED, boot.time_us, node=node, state=Membership.BOOTED, source=boot.source, boot=boot)
-        for node, boots in boots_by_node(data).items()
-        for boot in boots
-        if node in known_names
-    )
-    members = known_names.difference(data.strangers)
-    # The others call a node a member as soon as its corosync has joined.
-    cutoff_us = {node: without_pacemaker_since(data, node) for node in members if " " not in node}
-    return [
-        observed
-        for observed in sightings
-        if observed.node in cutoff_us
-        and (observed.order_us < cutoff_us[observed.node] or observed.state in AWAY_STATES)
-    ]
+    known_names = {sighting.node for sighting in sightings}
+    for configuration in configurations(data):
+        known_names.update(configuration.nodes)
+    for sighting in (*_from_fencing(data, coverage), *_from_fencers(data), *_from_boots(data)):
+        if sighting.node in known_names:  # a fencing target need not be a cluster node
+            sightings.append(sighting)
+    # A node that is known only by its id has a label such as "node 2".
+    named_members = {node for node in known_names.difference(data.strangers) if " " not in node}
+    return _without_corosync_only_members(data, sightings, named_members)
+
+
+def _without_corosync_only_members(data: ClusterData, sightings: list[Sighting], nodes: set[str]) -> list[Sighting]:
+    """Return the sightings of `nodes`, except those that show a node as present while it ran only corosync.
+
+    The others call a node a member as soon as its corosync has joined.
+    """
+    corosync_only_since_us = {node: without_pacemaker_since(data, node) for node in nodes}
+    kept = []
+    for sighting in sightings:
+        if sighting.node not in nodes:
+            continue
+        if sighting.order_us < corosync_only_since_us[sighting.node] or sighting.state in AWAY_STATES:
+            kept.append(sighting)
+    return kept
+
+
+def _from_boots(data: ClusterData) -> Iterator[Sighting]:
+    for node, boots in boots_by_node(data).items():
+        for boot in boots:
+            yield Sighting(boot.time_us, LOGGED, boot.time_us, node, Membership.BOOTED, source=boot.source, boot=boot)
 
 
 def _is_unseen_by_others(data: ClusterData, coverage: Coverage, sighting: Sighting) -> bool:
-    """Say whether only a node itself takes it for a member: it has rejoined when the others see it."""
+    """Say whether a node is online only in its own view.  It has not rejoined until the others see it."""
     return sighting.state is Membership.ONLINE and is_alone(data, coverage, sighting.node, sighting.order_us)
 
 
@@ -168,9 +176,10 @@ def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
 
 def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
     all_departures = departures_of_absent(data)
+    # The joins after which a node left again within the same second.
     gone_again = {
         (departure.node, departure.time_us) for departure in all_departures if departure.since_us == departure.time_us
-    }  # within one second
+    }
     for event in events_of(data, "node-state", "online-status"):
         if event.node and event.value in _ONLINE_WORDS and (event.node, event.time_us) not in gone_again:
             has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
@@ -191,10 +200,15 @@ def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
-    """Return a later success on a lost node.  One side of a split can lose a remote node while the other keeps it."""
-    if departure.back_us is None and departure.node not in remote_nodes(data):
+    """Return a later successful operation on a node that left, if no line reports its return.
+
+    One side of a split can lose a remote node while the other keeps it.
+    """
+    if departure.back_us is not None:
+        return None
+    if departure.node not in remote_nodes(data):
         return confirmed_start(data, departure.node, departure.reports, END_OF_TIME - 1)
-    if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(data):
+    if departure.kind != "lost":
         return None
     reporters = {report.writer for report in departure.reports}
     results = logged_about(data, departure.node, departure.time_us + CLOCK_SKEW, END_OF_TIME - 1, "operation-result")
@@ -202,17 +216,17 @@ def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
 
 
 def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
+    """Yield the nodes that the scheduler declared unclean, and those that were fenced."""
     for event in timed_events_of(data, "node-unclean"):
-        if event.node and not _is_from_former_dc(data, event):
-            no_quorum = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
-            is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
-                data, event
-            )
-            if is_partial_view and coverage.is_logged(event.node, event.time_us):
-                continue  # the node's own log knows better than a partition without quorum, or a node that has just started
-            if _has_not_seen_peer(data, event) and _was_just_seen_online(data, event.node, event.time_us):
-                continue  # the files of that node were only collected a little earlier
-            yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
+        if not event.node or _is_from_former_dc(data, event):
+            continue
+        writer_never_saw_node = _has_not_seen_peer(data, event)
+        is_partial_view = writer_never_saw_node or _writer_lacks_quorum(data, event)
+        if is_partial_view and coverage.is_logged(event.node, event.time_us):
+            continue  # the node's own log knows better than a partition without quorum, or a node that has just started
+        if writer_never_saw_node and _was_just_seen_online(data, event.node, event.time_us):
+            continue  # the files of that node were only collected a little earlier
+        yield _sighting_from(event, event.node, Membership.UNCLEAN, LOGGED, event.time_us)
     for fencing in fencings(data):
         since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
         is_back = fencing.is_from_status_only and logged_by(
@@ -220,6 +234,12 @@ def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
         )
         if fencing.succeeded and not (is_back or _is_result_after_restart(data, fencing)):
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, LOGGED, fencing.end_us)
+
+
+def _writer_lacks_quorum(data: ClusterData, event: TimedEvent) -> bool:
+    """Say whether the node that wrote a line reported at the same moment that it has no quorum."""
+    reports = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
+    return any(report.writer == event.writer for report in reports)
 
 
 def _from_fencers(data: ClusterData) -> Iterator[Sighting]:
@@ -247,11 +267,14 @@ def _is_from_former_dc(data: ClusterData, event: TimedEvent) -> bool:
 def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
     """Say whether the writer of a line has not seen the node that it names since it started."""
     writer_events = written_by(data, event.writer, ("node-state", "stack-started"))
-    earlier = (
-        writer_events[index] for index in reversed(range(bisect_right(writer_events, event.time_us, key=time_or_end)))
-    )
-    last = next((logged for logged in earlier if logged.kind == "stack-started" or logged.node == event.node), None)
-    return last is not None and last.kind == "stack-started"
+    end = bisect_right(writer_events, event.time_us, key=time_or_end)
+    for index in reversed(range(end)):
+        earlier = writer_events[index]
+        if earlier.kind == "stack-started":
+            return True
+        if earlier.node == event.node:
+            return False
+    return False
 
 
 def _was_just_seen_online(data: ClusterData, node: str, time_us: int) -> bool:
@@ -277,11 +300,14 @@ def _from_statuses(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
             state = Membership.CUT_OFF if node in cut_off else _membership_of(text)
             if state is Membership.OFFLINE and was_shut_down(data, status.snapshot, node):
                 state = Membership.SHUT_DOWN
-            # The node's own log shows that better than a scheduler input, or a status from before the first election.
-            is_early = status.snapshot.input_name or (state == Membership.UNCLEAN and not members)
-            is_joining = state != Membership.ONLINE and is_early and coverage.is_logged(node, status.order_us)
-            if state and not is_joining:
-                yield Sighting(status.order_us, IN_STATUS, status.time_us, node=node, state=state, source=status.source)
+            if state is None:
+                continue
+            is_scheduler_input = bool(status.snapshot.input_name)
+            is_before_first_election = state == Membership.UNCLEAN and not members
+            may_be_joining = state != Membership.ONLINE and (is_scheduler_input or is_before_first_election)
+            if may_be_joining and coverage.is_logged(node, status.order_us):
+                continue  # the node's own log shows its state better
+            yield Sighting(status.order_us, IN_STATUS, status.time_us, node=node, state=state, source=status.source)
 
 
 def _is_connecting(status: ClusterStatus, node: str) -> bool:
@@ -298,7 +324,8 @@ def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[st
             fenced = {
                 attempt.node for attempt in fencings_while_away(data, partition.begin_us, time_us) if attempt.succeeded
             }
-            cut_off = set(partition.cut_off) or lost & fenced or lost
+            lost_and_fenced = lost & fenced
+            cut_off = set(partition.cut_off) or lost_and_fenced or lost
             return members & cut_off if is_one_side else set()
     return set()
 
@@ -307,14 +334,17 @@ def _membership_of(text: str) -> Membership | None:
     """Return the state for what a status prints, in lower case."""
     if text.startswith(ACTIVE_NODE_STATES):
         return Membership.ONLINE
-    return next(
-        (state for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING) if state.value in text), None
-    )
+    for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING):
+        if state.value in text:
+            return state
+    return None
 
 
 def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
     """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
-    for event in (event for event in data.event_rows if event.writer not in seen or event.node not in seen):
+    for event in data.event_rows:
+        if event.writer in seen and event.node in seen:
+            continue
         active = []
         if event.program in _NODE_DAEMONS:
             active.append(event.writer)

@@ -58,7 +58,7 @@ def has_unjoined_view(data: ClusterData) -> bool:
 
 
 def awaits_first_election(data: ClusterData) -> bool:
-    """Say whether that node had only just entered the nodes into its configuration, and could not have a DC yet."""
+    """Say whether the node that has not joined had only just added the nodes to its CIB, and could not have a DC yet."""
     view = _unjoined_view(data)
     if view is None or view.time_us is None or view.own_change_us is None:
         return False
@@ -80,9 +80,10 @@ def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
 
 def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
     """Say whether a status is from another node, which has not joined or is in a partition without quorum."""
-    is_beside = snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0]
+    is_in_same_folder = snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0]
     is_of_other_host = bool(snapshot.host and quorate.host) and snapshot.host != quorate.host
-    if is_beside and not is_of_other_host and snapshot.unjoined_nodes:
+    may_be_from_same_node = is_in_same_folder and not is_of_other_host
+    if may_be_from_same_node and snapshot.unjoined_nodes:
         return snapshot.time_us is None or snapshot.time_us <= (quorate.time_us or 0)  # else its node has restarted
     members = {node.name for node in snapshot.nodes if node.is_active}
     is_apart = bool(members) and members.isdisjoint(node.name for node in quorate.nodes if node.is_active)

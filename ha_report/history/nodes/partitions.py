@@ -75,12 +75,11 @@ def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Pa
 
 def departures_from_cluster(data: ClusterData) -> list[Departure]:
     """Return the nodes that left; where the cluster split, only those of the smaller or the fenced part."""
-    stayed = {
-        id(departure)
-        for partition in partitions(data)
-        for departure in partition.departures
-        if (losers := partition.cut_off or _fenced_side(data, partition)) and departure.node not in losers
-    }
+    stayed: set[int] = set()
+    for partition in partitions(data):
+        losing_side = partition.cut_off or _fenced_side(data, partition)
+        if losing_side:
+            stayed.update(id(departure) for departure in partition.departures if departure.node not in losing_side)
     return [departure for departure in departures(data) if id(departure) not in stayed]
 
 
@@ -99,10 +98,13 @@ def departures_of_absent(data: ClusterData) -> list[Departure]:
 
 def _is_lost_by_cut_off(data: ClusterData, departure: Departure) -> bool:
     """Say whether only cut-off nodes lost a node, and either it was seen again or the other side's log lacks its loss."""
-    return departure.kind == "lost" and any(
-        departure.back_us is not None or any(other.node in partition.cut_off for other in partition.departures)
-        for partition in _partitions_of_reporters(data, departure)
-    )
+    if departure.kind != "lost":
+        return False
+    for partition in _partitions_of_reporters(data, departure):
+        was_seen_again = departure.back_us is not None
+        if was_seen_again or any(other.node in partition.cut_off for other in partition.departures):
+            return True
+    return False
 
 
 def _fenced_side(data: ClusterData, partition: Partition) -> tuple[str, ...]:
@@ -133,8 +135,12 @@ def _build_partition(data: ClusterData, group: tuple[Departure, ...]) -> Partiti
     begin = min(departure.time_us for departure in group)
     return_times = [departure.back_us for departure in group if departure.back_us is not None]
     end = max(return_times) if return_times else None
-    until = begin + LOSS_REPORTED if end is None else end + LOSS_REPORTED
-    quorum = between(events_of(data, "quorum"), begin - LOSS_REPORTED, until if end is None else end)
+    if end is None:
+        quorum_until = active_twice_until = begin + LOSS_REPORTED
+    else:
+        quorum_until = end
+        active_twice_until = end + LOSS_REPORTED
+    quorum = between(events_of(data, "quorum"), begin - LOSS_REPORTED, quorum_until)
     lost = tuple(dict.fromkeys(event.writer for event in quorum if event.value in NO_QUORUM_VALUES and event.writer))
     return Partition(
         departures=group,
@@ -142,7 +148,7 @@ def _build_partition(data: ClusterData, group: tuple[Departure, ...]) -> Partiti
         begin_us=begin,
         end_us=end,
         without_quorum=tuple(name for name in lost if not _regained_quorum_at_once(data, name, begin)),
-        active_twice_events=tuple(distinct_events(between(events_of(data, "active-twice"), begin, until))),
+        active_twice_events=tuple(distinct_events(between(events_of(data, "active-twice"), begin, active_twice_until))),
         lacks_nodes=_away_times(data).touches(begin, begin),
     )
 
@@ -164,9 +170,8 @@ def _nodes_on_reporters_side(data: ClusterData, group: tuple[Departure, ...]) ->
     """Map each node that corosync lists in the same membership as the reporter of a loss to that reporter."""
     names = node_names(data)
     reporter_by_node: dict[str, str] = {}
-    for writer, time_us in {
-        report.writer: departure.time_us for departure in group for report in departure.reports
-    }.items():
+    loss_time_by_writer = {report.writer: departure.time_us for departure in group for report in departure.reports}
+    for writer, time_us in loss_time_by_writer.items():
         near = logged_by(data, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
         lists = [event.value_text for event in near if "Members[" in event.text]
         if writer and lists:
@@ -222,7 +227,10 @@ def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
 
 
 def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
-    """Return when a member of a status without quorum gained it, and kept it beyond any later loss of another."""
+    """Return when a member of a status without quorum regained it.
+
+    That node must not have lost quorum again.  If other members have, its log must go on beyond their loss.
+    """
     if status.time_us is None:
         return None
     since_us = status.order_us + ROUNDING
@@ -255,7 +263,7 @@ def _has_quorum(data: ClusterData) -> bool | None:
 
 
 def _is_pasted_below_logs(data: ClusterData) -> bool:
-    """Say whether corosync's status is the last word of a paste on quorum: only log lines above it have another."""
+    """Say whether a paste has corosync's status below its last log line on quorum, and no other status shows quorum."""
     reports = events_of(data, "quorum")
     if not reports or any(snapshot.cluster.quorum is not None for snapshot in data.snapshots):
         return False
@@ -278,9 +286,11 @@ def _has_partition_healed(data: ClusterData) -> bool:
     """Say whether the last quorum event is from the cut-off side of a partition that has since ended."""
     if any(snapshot.cluster.quorum is not None for snapshot in data.snapshots):
         return False
-    losses = events_of(data, "quorum")[-1:]
+    reports = events_of(data, "quorum")
+    if not reports:
+        return False
+    last = reports[-1]
     return any(
-        partition.end_us is not None and event.writer in partition.cut_off and not is_after(event, partition.end_us)
-        for event in losses
+        partition.end_us is not None and last.writer in partition.cut_off and not is_after(last, partition.end_us)
         for partition in partitions(data)
     )

@@ -39,13 +39,13 @@ def path_users(data: ClusterData, resource: str | None, node: str | None, path: 
     by_process: dict[tuple[str, int | None], OpenFile] = {}
     for owner, facts in machine_facts(data):
         for open_file in facts.open_files:
-            if may_be_same_node(data, open_file.host or owner, node) and any(
-                _is_at_or_below(open_file.path, directory) for directory in paths
-            ):
+            is_on_node = may_be_same_node(data, open_file.host or owner, node)
+            if is_on_node and any(_is_at_or_below(open_file.path, directory) for directory in paths):
                 by_process.setdefault((open_file.process, open_file.pid), open_file)
-    for user in mount_users(data, resource, node) if resource and node else ():
-        source = Source(user.line.file, user.line.line)
-        by_process.setdefault((user.program, user.pid), OpenFile(user.path, user.program, user.pid, node, source))
+    if resource and node:
+        for user in mount_users(data, resource, node):
+            source = Source(user.line.file, user.line.line)
+            by_process.setdefault((user.program, user.pid), OpenFile(user.path, user.program, user.pid, node, source))
     return list(by_process.values())
 
 

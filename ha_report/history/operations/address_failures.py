@@ -64,11 +64,12 @@ def preceding_address_stop(data: ClusterData, failure: Failure) -> Event | None:
     since_us = failed_us - DEFAULT_TIMEOUT
     if failure.first.interval_ms:
         since_us -= 2 * failure.first.interval_ms * 1000
-    stops = [
-        event
-        for event in between(events_of(data, "operation-result"), since_us, failed_us - 1)
-        if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
-        and event.resource is not None and base_name(event.resource) != failure.resource
-        and agent_type(agent_of(data, event.resource)) in ADDRESS_AGENTS
-    ]  # fmt: skip
-    return stops[-1] if stops else None
+    last_stop = None
+    for event in between(events_of(data, "operation-result"), since_us, failed_us - 1):
+        is_stop_on_node = event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
+        if not is_stop_on_node or event.resource is None:
+            continue
+        is_other_resource = base_name(event.resource) != failure.resource
+        if is_other_resource and agent_type(agent_of(data, event.resource)) in ADDRESS_AGENTS:
+            last_stop = event
+    return last_stop

@@ -6,6 +6,7 @@ time are two executions.
 
 An execution can have thousands of records, and a resource can fail thousands of times.  So an execution keeps what its
 records have in common, and the nearest executions are tried first.
+
 The scheduler repeats the last failure at each transition.  If a resource was started after its failure, and is to be
 recovered once more, it failed again.  From Pacemaker 1.1.16 to 2.0.1 that is all that syslog has of a failed monitor.
 """
@@ -60,7 +61,7 @@ class Execution:
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
         self.sort_key = 0, -number  # by time, then in reverse order of creation
         self.has_time = False  # at least one record has a time
-        self._best_rank: tuple[int, ...] = True, len(REPORTER_RANK)
+        self._best_rank: tuple[int, ...] = True, len(REPORTER_RANK)  # worse than the `_time_rank` of any record
         self._names: set[str] = set()
         self._moments: set[str] = set()
         self._intervals: set[int] = set()
@@ -68,7 +69,7 @@ class Execution:
         self._spans: dict[tuple[str, ...], tuple[int, int]] = {}  # reporter -> first and last time of its records
         self._duration_ms: int | None = None
         self._timed_out = False
-        self._from_snapshot: set[bool] = set()
+        self._from_snapshot: set[bool] = set()  # has True for records from snapshots, and False for those from logs
 
     def add(self, record: OperationRecord) -> None:
         """Add a record that agrees with the others."""
@@ -89,9 +90,12 @@ class Execution:
             self._add_time(record, record.time_us)
 
     def _add_time(self, record: OperationRecord, time_us: int) -> None:
-        rank, self.has_time = _time_rank(record), True
+        self.has_time = True
+        rank = _time_rank(record)
         if record.reported_by != "agent" and rank < self._best_rank:
-            self._best_rank, self.time_us, self.sort_key = rank, time_us, (time_us, -self.number)
+            self._best_rank = rank
+            self.time_us = time_us
+            self.sort_key = time_us, -self.number
         reporter = _reporter_key(record)
         if reporter is not None:
             first, last = self._spans.get(reporter, (time_us, time_us))
@@ -134,8 +138,8 @@ class Execution:
 
     def _differs_by_time_zone(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether a snapshot and a log seem to have the same time, but in different time zones."""
-        kinds = self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}
-        if len(kinds) == 1 or record.call is None or self.call is None:
+        has_snapshot_and_log = len(self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}) > 1
+        if not has_snapshot_and_log or record.call is None or self.call is None:
             return False
         remainder_us = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
         return distance_us <= MAX_ZONE_OFFSET and remainder_us <= RELAYED_LOG_LAG
@@ -191,7 +195,7 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
 def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> list[Execution]:
     """Sort the records of one node, resource and operation into executions."""
     max_distance_us, max_distance_with_call_us = _max_distances(records)
-    executions: list[Execution] = []  # in their `sort_key`
+    executions: list[Execution] = []  # ordered by `sort_key`
     by_time = _ExecutionIndex(max_distance_us)
     by_call: dict[int, _ExecutionIndex] = defaultdict(lambda: _ExecutionIndex(max_distance_with_call_us))
     for record in sorted(records, key=_merge_order):
@@ -201,11 +205,12 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
             execution = by_time.nearest(record)
         else:
             execution = by_call[record.call].nearest(record)
-        if execution is not None:
+        if execution is None:
+            if record.reported_by == "agent":
+                continue  # what an agent printed proves no failure by itself
+            execution = Execution(len(executions))
+        else:  # the record may change its sort key, so it is taken out and inserted again
             del executions[bisect_left(executions, execution.sort_key, key=_SORT_KEY)]
-        elif record.reported_by == "agent":
-            continue  # what an agent printed proves no failure by itself
-        execution = execution or Execution(len(executions))
         execution.add(record)
         insort(executions, execution, key=_SORT_KEY)
         by_time.add(execution, record)
@@ -239,8 +244,8 @@ def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
         max_distance_us = max(max_distance_us, LONG_TIMEOUT)
     if len({record.moment for record in records}) == 1:
         max_distance_us = LOG_LAG
-    kinds = {record.reported_by in SNAPSHOT_REPORTERS for record in records if record.call is not None}
-    if len(kinds) > 1:
+    from_snapshot = {record.reported_by in SNAPSHOT_REPORTERS for record in records if record.call is not None}
+    if from_snapshot == {True, False}:  # a snapshot and a log may be in different time zones
         return max_distance_us, max(max_distance_us, MAX_ZONE_OFFSET)
     return max_distance_us, max_distance_us
 
@@ -279,17 +284,21 @@ class _ExecutionIndex:
     def _nearest_first(self, time_us: int) -> Iterator[tuple[int, int]]:
         """Yield distance and number of the executions within reach, each once: the nearest first, then the first found."""
         after = bisect_left(self._times, time_us)
-        before, seen = after - 1, set[int]()
+        before = after - 1
+        out_of_reach = self._max_distance_us + 1
+        seen: set[int] = set()
         while True:
-            to_before = time_us - self._times[before] if before >= 0 else self._max_distance_us + 1
-            to_after = self._times[after] - time_us if after < len(self._times) else self._max_distance_us + 1
+            to_before = time_us - self._times[before] if before >= 0 else out_of_reach
+            to_after = self._times[after] - time_us if after < len(self._times) else out_of_reach
             distance = min(to_before, to_after)
             if distance > self._max_distance_us:
                 return
-            before, after = before - (to_before == distance), after + (to_after == distance)
-            for number in sorted(
-                {*self._numbers.get(time_us - distance, ()), *self._numbers.get(time_us + distance, ())}
-            ):
+            if to_before == distance:
+                before -= 1
+            if to_after == distance:
+                after += 1
+            numbers = {*self._numbers.get(time_us - distance, ()), *self._numbers.get(time_us + distance, ())}
+            for number in sorted(numbers):
                 if number not in seen:
                     seen.add(number)
                     yield distance, number

@@ -63,7 +63,8 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
     )
     by_line = {(result.file, result.line): result for result in results}
     # Errors just before the result of a script may have been copied without their program.
-    lines += (event for event in events_of(data, "daemon-warning") if results and event.program is None)
+    if results:
+        lines += (event for event in events_of(data, "daemon-warning") if event.program is None)
     ordered = sorted([*lines, *results], key=_log_order)
     scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
     return [
@@ -109,12 +110,14 @@ def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
 
 
 def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | None:
+    """Return the script that a line is about.  `results` are the lines of ResourceManager, by file and line number."""
     if event.kind == "agent-error":
         return _agent_of(event)
-    if event.kind == "daemon-warning":
-        below = (results.get((event.file, event.line + step + 1)) for step in range(_MAX_LINES_APART))
-        following = next(filter(None, below), None)
-        return following and _script_of(following, results)
+    if event.kind == "daemon-warning":  # it names no program, so it belongs to the next result below it
+        for distance in range(1, _MAX_LINES_APART + 1):
+            if following := results.get((event.file, event.line + distance)):
+                return _script_of(following, results)
+        return None
     if match := _FAILED_SCRIPT.search(event.value_text):
         return match["script"]
     if event.kind == "resource-script-not-compliant":
@@ -127,13 +130,14 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
 def _last_request(data: ClusterData, name: str, results: tuple[Event, ...]) -> Event | None:
     """Return the line in which the script was last run before its first result."""
     first = next((event for event in results if event.kind == "resource-script-failed"), None)
-    requests = [
-        event
-        for event in events_of(data, "resource-script")
-        if first is not None and event.file == first.file and event.line < first.line
-        and event.value_text.partition(" ")[0] == name
-    ]  # fmt: skip
-    return requests[-1] if requests else None
+    if first is None:
+        return None
+    last_request = None
+    for event in events_of(data, "resource-script"):
+        is_above_result = event.file == first.file and event.line < first.line
+        if is_above_result and event.value_text.partition(" ")[0] == name:
+            last_request = event
+    return last_request
 
 
 def _build_failed_script(data: ClusterData, name: str, node: str | None, run: list[Event]) -> FailedScript:

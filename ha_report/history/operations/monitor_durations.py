@@ -1,7 +1,5 @@
 """Finds how long monitors ran.  A slow one reports an outage later than its interval suggests."""
 
-from operator import itemgetter
-
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.event_lookups import TimeIndex, events_about, failed_by_resource
@@ -31,20 +29,20 @@ def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int |
         return max(MONITOR_RUN, usual_us) + timeout_us
     run_us = failed_run_us(data, resource, node, failed_us)
     least_us = MONITOR_RUN
-    if _is_vendors(data, resource):
+    if _has_vendor_agent(data, resource):
         least_us += SLOW_COMMAND + run_us
     return max(least_us, usual_us + max(run_us, usual_us))
 
 
 def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:
     """Return how long a failed monitor ran; 0 if neither Pacemaker nor its agent recorded that."""
-    if _is_vendors(data, resource) and (logged_us := monitor_run_us(data, resource, node, failed_us)):
+    if _has_vendor_agent(data, resource) and (logged_us := monitor_run_us(data, resource, node, failed_us)):
         return logged_us
     recorded = [run.exec_ms for run in _failed_at(data, resource, node, failed_us) if run.exec_ms]
     return min(max([0, *recorded]) * MILLISECOND, LONGEST_OPERATION)
 
 
-def _is_vendors(data: ClusterData, resource: str) -> bool:
+def _has_vendor_agent(data: ClusterData, resource: str) -> bool:
     return agent_type(agent_of(data, resource)) in VENDOR_AGENTS
 
 
@@ -86,9 +84,13 @@ def _waited_us(data: ClusterData, resource: str, timed_out: list[FailedOperation
 @per_cluster
 def _logged_timeouts_ms(data: ClusterData, resource: str) -> dict[str | None, int]:
     """Return by node the longest timeout that the result lines of a resource's monitors name."""
-    monitors = (each for each in failures_of_resource(data, resource) if each.operation == "monitor" and each.timed_out)
-    named = ((timeout_ms_in(line.text) or 0, each.node) for each in monitors for line in result_lines(data, each))
-    return {node: timeout_ms for timeout_ms, node in sorted(named, key=itemgetter(0))}
+    longest_ms: dict[str | None, int] = {}
+    for failure in failures_of_resource(data, resource):
+        if failure.operation == "monitor" and failure.timed_out:
+            for line in result_lines(data, failure):
+                timeout_ms = timeout_ms_in(line.text) or 0
+                longest_ms[failure.node] = max(longest_ms.get(failure.node, 0), timeout_ms)
+    return longest_ms
 
 
 def _failed_at(data: ClusterData, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:

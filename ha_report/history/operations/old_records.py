@@ -40,22 +40,27 @@ def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event 
     """Return the shutdown that the scheduler planned in the run in which it first repeated a failure of unknown time."""
     if failed.time is not None:
         return None
-    first_us = min(filter(None, map(_times_of_records(data).get, failed.sources)), default=None)
+    times = _times_of_records(data)
+    first_us = min((time_us for source in failed.sources if (time_us := times.get(source))), default=None)
     if first_us is None:
         return None
     return next(iter(between(events_of(data, "node-shutdown-planned"), first_us, first_us + SCHEDULER_RUN)), None)
 
 
 def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether all records of a failure were written after the cluster has had time to react to it."""
     if failed.time is None or not failed.sources:
         return False
-    begin = microseconds(failed.time)
+    failed_us = microseconds(failed.time)
     times, undated = _times_of_records(data), _undated_records(data)
     for source in failed.sources:
-        time_us = times.get(source, times.get(Source(source.file, 0)))
-        if time_us is None:
+        written_us = times.get(source, times.get(Source(source.file, 0)))
+        if written_us is None:
             return False
-        if time_us - begin < CLUSTER_REACTION and (source not in undated or _has_planned_action(data, failed, time_us)):
+        if written_us - failed_us >= CLUSTER_REACTION:
+            continue
+        # An undated record may repeat a failure of any age, unless the scheduler acts on it.
+        if source not in undated or _has_planned_action(data, failed, written_us):
             return False
     return True
 

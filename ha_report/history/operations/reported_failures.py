@@ -94,12 +94,17 @@ def is_plain_output(event: Event) -> bool:
 def _states_failure(output: str) -> bool:
     """Say whether output has the level of an error, or is known from a failure."""
     text = output[:MAX_TEXT_LENGTH]
-    matches = ((row, row.search(text)) for row in symptoms() if row.has_anchor_in(text))
-    return bool(_PRINTED_ERROR.search(text)) or any(match and _means_failure(row, match[0]) for row, match in matches)
+    if _PRINTED_ERROR.search(text):
+        return True
+    for row in symptoms():
+        match = row.search(text)
+        if match and _means_failure(row, match[0]):
+            return True
+    return False
 
 
 def _means_failure(row: Symptom, words: str) -> bool:
-    """An everyday error of any tool, such as a missing file, does not."""
+    """Say whether the words that a symptom matched prove a failure, unlike an everyday error such as a missing file."""
     if row.breadth == BREADTH_ALL_AGENTS and not row.in_use:
         return row.confidence == CERTAIN and not row.error_class
     return not is_generic_error(words)
@@ -246,7 +251,7 @@ def is_replayed_count(data: ClusterData, line: Event) -> bool:
 
 
 def _failed_us(data: ClusterData, line: Event) -> int | None:
-    """Return the time of the failure that a line reports.  That of a replayed count is the value of last-failure."""
+    """Return the time of the failure that a line reports; for a replayed fail count, the value of last-failure."""
     if line.time_us is None or not is_replayed_count(data, line):
         return line.time_us
     for event in logged_about(data, line.node, line.time_us - ONE_MOMENT, line.time_us + ONE_MOMENT, "last-failure"):
