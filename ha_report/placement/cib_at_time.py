@@ -54,7 +54,7 @@ class EvaluatedCib(NamedTuple):
 
 @per_cluster
 def scheduler_inputs(data: ClusterData) -> list[tuple[int, str]]:
-    """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first.
+    """Return the times and files of the scheduler's inputs, in order.  If several nodes have a copy, the first is used.
 
     What a node decided outside the partition with quorum is left out.
     """
@@ -65,13 +65,15 @@ def scheduler_inputs(data: ClusterData) -> list[tuple[int, str]]:
         if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in data.cibs:
             file_by_time.setdefault(snapshot.time_us, snapshot.file)
             if _sequence_number(snapshot.file) > _sequence_number(file_by_time[snapshot.time_us]):
-                file_by_time[snapshot.time_us] = snapshot.file  # of the same second the later decision
+                file_by_time[snapshot.time_us] = snapshot.file  # within one second, the later decision counts
     return sorted(file_by_time.items())
 
 
 def _sequence_number(file: str) -> int:
     """Return the number in a name such as pe-input-12.bz2."""
-    return whole_number("".join(filter(str.isdigit, file.rpartition("/")[2].partition(".")[0]))) or 0
+    stem = file.rpartition("/")[2].partition(".")[0]
+    digits = "".join(filter(str.isdigit, stem))
+    return whole_number(digits) or 0
 
 
 def latest_state(data: ClusterData) -> StateFile | None:
@@ -85,7 +87,7 @@ def latest_state(data: ClusterData) -> StateFile | None:
 
 def latest_configuration(data: ClusterData) -> StateFile | None:
     """Return the newest CIB that names nodes, with or without their state."""
-    candidates = (state for state in _collected_cibs(data) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
+    candidates = (state for state in _collected_cibs(data) if _has_configured_nodes(state.root))
     return max(candidates, key=lambda state: _cib_version(state.root), default=None)
 
 
@@ -105,6 +107,11 @@ def _collected_cibs(data: ClusterData) -> Iterator[StateFile]:
             root = data.cibs[snapshot.file]()
             if root is not None:
                 yield StateFile(snapshot.file, None, root)
+
+
+def _has_configured_nodes(root: Element) -> bool:
+    nodes = child(child(root, "configuration"), "nodes")
+    return any(children(nodes, "node"))
 
 
 def _has_node_states(root: Element) -> bool:
@@ -172,13 +179,18 @@ def with_later_stops(data: ClusterData, answers: Iterable[PlacementAnswer]) -> l
 
 def answer_at(data: ClusterData, answer: PlacementAnswer, time_us: int) -> PlacementAnswer:
     """Return the answer for a scheduler input, corrected by the starts and stops from then up to a later time."""
-    names = primitives_in(data, answer.resource)
-    runs = [[run for run in facts_of_resource(data, name, FactKind.RAN) if run.node == answer.node] for name in names]
+    runs_by_primitive = []
+    for name in primitives_in(data, answer.resource):
+        runs_by_primitive.append(
+            [run for run in facts_of_resource(data, name, FactKind.RAN) if run.node == answer.node]
+        )
     if answer.verdict == NodeVerdict.MAY_RUN and answer.stays:
-        if runs and all(any(_certainly_holds(run, time_us) for run in of_part) for of_part in runs):
+        have_started = [any(_certainly_holds(run, time_us) for run in runs) for runs in runs_by_primitive]
+        if have_started and all(have_started):
             return answer._replace(verdict=NodeVerdict.RUNS, reasons=())
     elif answer.verdict in (NodeVerdict.RUNS, NodeVerdict.UNKNOWN):
-        end_us = last_of(*(run.span[1] for of_part in runs for run in of_part if run.span[0] <= time_us))
+        begun = [run for runs in runs_by_primitive for run in runs if run.span[0] <= time_us]
+        end_us = last_of(*(run.span[1] for run in begun))
         has_left = not answer.stays and end_us is not None and end_us < time_us
         if has_left or was_down_at(data, answer.resource, time_us):
             return _as_down_answer(answer)
@@ -217,7 +229,7 @@ def _has_stopped(data: ClusterData, answer: PlacementAnswer) -> bool:
 
 
 def _as_stopped_answer(answer: PlacementAnswer) -> PlacementAnswer:
-    if not answer.stays:  # the reasons for which the cluster took it away
+    if not answer.stays:  # its reasons already say why the cluster took it away
         return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
     reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))
     return answer._replace(verdict=NodeVerdict.UNKNOWN, role=None, stays=False, reasons=(reason,))

@@ -29,13 +29,21 @@ def stopped_as_configured(data: ClusterData) -> dict[str, Reason]:
     if state is None:
         return {}
     cluster = state.placement.cluster
-    if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
+    has_rules = any(location.rule for location in cluster.locations)
+    if not has_rules and not any(resource.tickets for resource in cluster.by_id.values()):
         return {}
-    explainer, unpromoted, reasons = state.explainer(), final.promoted_nowhere, {}
+    explainer = state.explainer()
+    reasons = {}
     for name in sorted(final.impaired)[:_MAX_RESOURCES]:
-        answers = explainer.answers(name) if name in unpromoted or final.is_stopped(name) else []
-        running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
-        if reason := _intended_reason(data, name, running or answers):
+        if name in final.promoted_nowhere:
+            answers = explainer.answers(name)
+            # Only a running instance can be promoted, so the other nodes do not count.
+            answers = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS] or answers
+        elif final.is_stopped(name):
+            answers = explainer.answers(name)
+        else:
+            continue
+        if reason := _intended_reason(data, name, answers):
             reasons[name] = reason
     return reasons
 
@@ -70,9 +78,8 @@ def _is_intended(data: ClusterData, name: str, reason: Reason) -> bool:
 def _was_interrupted(data: ClusterData, name: str, reason: Reason) -> bool:
     """Return whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
     runs = facts_of_resource(data, name, FactKind.RAN)
-    if any(
-        down.lasts and down.stop_cause is StopCause.FAILURE for down in facts_of_resource(data, name, FactKind.DOWN)
-    ):
+    outages = facts_of_resource(data, name, FactKind.DOWN)
+    if any(outage.lasts and outage.stop_cause is StopCause.FAILURE for outage in outages):
         return True
     constraints = {link.element for link in links_of(reason)}
     edits = (change.time_us for change in changes_of(data) if change.subject in constraints)

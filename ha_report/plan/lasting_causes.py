@@ -54,15 +54,19 @@ def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) 
 
 
 def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Let a failure of unknown cause rely on the finding that explains its resource, or what now keeps it down."""
+    """Yield the findings, without the steps of an unexplained one that another finding makes needless.
+
+    That other finding explains a failure of the same resource or, after a failed monitor, what now keeps it down.
+    """
     known = [each for each in findings if each.basis.names_cause]
     explained = {each.resource for each in known if each.claim.failures}
     kept_down = {name for each in known if not _is_failed_monitor(data, each) for name in each.claim.outages}
     for finding in findings:
-        is_overtaken = finding.resource in kept_down and _is_failed_monitor(data, finding)
-        if finding.basis.names_cause or not (is_overtaken or finding.resource in explained):
+        is_superseded = finding.resource in kept_down and _is_failed_monitor(data, finding)
+        is_explained_elsewhere = is_superseded or finding.resource in explained
+        if finding.basis.names_cause or not is_explained_elsewhere:
             yield finding
-        elif is_overtaken and _needs_only_clean_up(data, finding):
+        elif is_superseded and _needs_only_clean_up(data, finding):
             steps = (step for step in finding.steps if step.actions or step.kind is StepKind.CAUTION)
             yield finding._replace(steps=tuple(steps))
         else:
@@ -74,7 +78,7 @@ def _is_failed_monitor(data: ClusterData, finding: Finding) -> bool:
 
 
 def _needs_only_clean_up(data: ClusterData, finding: Finding) -> bool:
-    """A step by hand may protect a copy of data, or prepare a command."""
+    """Say whether a finding's steps by hand can be dropped: they neither prepare a command nor protect a copy of data."""
     only_resumes = all(resumes(step) for step in repairs_of(finding) if step.actions)
     return only_resumes and finding.resource not in replicated_resources(data)
 
@@ -85,7 +89,8 @@ def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
     if not failures or node in finding.claim.repair.faulty_nodes:
         return False
     first = failures[0]
-    if first.operation in ("demote", "promote") or first.rc == OcfRc.NOT_CONFIGURED:  # which counts for all nodes
+    is_fatal = first.rc == OcfRc.NOT_CONFIGURED  # this bans the resource from all nodes
+    if is_fatal or first.operation in ("demote", "promote"):
         return False
     return present_state(data).location(first.resource).nowhere and not _has_failed_on(data, first.resource, node)
 
@@ -166,16 +171,19 @@ def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[S
     """Yield a reminder for a failed stop that was only cleaned up: its own steps are gone, but its cause may not be."""
     if finding.claim.over_us is None or any(step.purpose is Purpose.PREVENT for step in finding.steps):
         return
-    for failure in explained_failures(data, finding)[:1]:
-        if failure.operation == "stop" and is_cleaned_up(data, failure) and not was_reconfigured(data, failure):
-            yield Step(
-                Phrase(
-                    "Make sure that {resource} can stop on {node}. By default, a failed stop gets the node fenced or,"
-                    " without fencing, blocks the resource until a clean-up.",
-                    resource=failure.resource,
-                    node=failure.node or Phrase("its node"),
-                )
+    failures = explained_failures(data, finding)
+    if not failures:
+        return
+    failure = failures[0]
+    if failure.operation == "stop" and is_cleaned_up(data, failure) and not was_reconfigured(data, failure):
+        yield Step(
+            Phrase(
+                "Make sure that {resource} can stop on {node}. By default, a failed stop gets the node fenced or,"
+                " without fencing, blocks the resource until a clean-up.",
+                resource=failure.resource,
+                node=failure.node or Phrase("its node"),
             )
+        )
 
 
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:

@@ -57,7 +57,7 @@ def _is_removed(preference: Constraint, done: set[Action]) -> bool:
 
 
 def _removal(data: ClusterData, preference: Constraint, done: set[Action]) -> Step:
-    """`crm_resource --clear` also lifts all bans, so it serves only if none is left."""
+    """Return the step that removes a preference.  `crm_resource --clear` lifts all bans, so it is used only if none is left."""
     resource = preference.resources[0]
     commands = [advice.clear_bans(data, resource)]
     for other in constraints(data, "location"):

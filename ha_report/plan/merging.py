@@ -26,9 +26,11 @@ _Failure = tuple[str | None, str | None]  # a resource and a node; None stands f
 def each_once(data: ClusterData, steps: Iterable[Step]) -> Steps:
     """Return the steps without repeats."""
     merged: list[Step] = []
-    for (are_clean_ups, _), run in groupby(_distinct(without_void(steps)), _clean_up_key):
-        neighbours = [*run]
-        merged += [_one_clean_up(data, neighbours)] if are_clean_ups else neighbours
+    for (are_clean_ups, _), neighbours in groupby(_distinct(without_void(steps)), _clean_up_key):
+        if are_clean_ups:
+            merged.append(_one_clean_up(data, list(neighbours)))
+        else:
+            merged += neighbours
     return tuple(merged)
 
 
@@ -44,22 +46,27 @@ def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
 
 
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:
-    """Drop repeated steps.  What has been started again is stopped again if there is new work before its next start."""
+    """Drop repeated steps, except a stop that is needed again.
+
+    Two repairs may each stop and start the same thing.  The second stop is a repeat, so it is held back, together with
+    the repeats after it.  They are all kept if new work comes before the next start, and dropped otherwise.
+    """
     seen: set[Hashable] = set()
     stopped: set[Action] = set()
-    preparation: list[Step] = []  # a repeated stop, and the repeats after it
+    held_back: list[Step] = []
     for step in steps:
         work = set(_work_in(step))
-        if work <= seen and stopped.isdisjoint(_ended_stops(step)) and not step.has_site_command:
+        is_needless = work <= seen and stopped.isdisjoint(_ended_stops(step)) and not step.has_site_command
+        if is_needless:
             if _ended_stops(step):
-                preparation = []
-            elif preparation or _stops(step) - stopped:
-                preparation.append(step)
+                held_back = []
+            elif held_back or not _stops(step) <= stopped:
+                held_back.append(step)
             continue
-        for needed in (*preparation, step):
+        for needed in (*held_back, step):
             stopped = (stopped | _stops(needed)) - _ended_stops(needed)
             yield needed
-        preparation = []
+        held_back = []
         seen |= work
         # What a step sets may have to be deleted again.
         seen -= {action._replace(value=None) for action in step.actions if action.value is not None}
@@ -71,6 +78,7 @@ def _stops(step: Step) -> set[Action]:
 
 
 def _ended_stops(step: Step) -> set[Action]:
+    """Return the stops that a step undoes, in the same form as `_stops`."""
     return {switch for action in step.actions if action.resumes and (switch := _switch_of(action))}
 
 
@@ -86,13 +94,14 @@ def _work_in(step: Step) -> Iterator[Hashable]:
     if not step.is_done_by_commands:
         yield step.key
     for command in step.commands:
-        if _is_told_by_action(command.action):
+        if _identifies_work(command.action):
             yield from command.actions
         else:
             yield from (replace(command, nodes=(node,), warnings=()) for node in command.nodes or ("",))
 
 
-def _is_told_by_action(action: Action) -> bool:
+def _identifies_work(action: Action) -> bool:
+    """Say whether two commands with this action do the same, however they are spelt."""
     is_vague = action.only_reads or action.verb in (Verb.CHANGE_CLUSTER, Verb.SITE_COMMAND)
     return affects_placement(action) and not is_vague
 
@@ -110,21 +119,20 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
     state = starting_state(data)
     asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]
     recorded = _recorded_failures(data)
-    nodes_by_resource = grouped(recorded, lambda failure: failure[0])
+    recorded_by_resource = grouped(recorded, lambda failure: failure[0])
     fewest: list[_Failure] = []
     for resource, failures in grouped(_by_group(state, asked), lambda failure: failure[0]).items():
         nodes = {node for _, node in failures}
         covered = cleared_with(state.cluster, resource) if state and resource else ()
-        failed_on = {node for name in covered for _, node in nodes_by_resource.get(name, ())}
-        is_everywhere = None in nodes or (state is not None and len(nodes) > 1 and failed_on <= nodes)
-        fewest += [(resource, None)] if is_everywhere else failures
-    if (
-        len(fewest) > _MAX_CLEAN_UPS
-        and state
-        and recorded.issubset(asked)
-        and accepts(data, Form.CLEANUP_OF_FAILED_ONLY)
-    ):
-        fewest = [(None, None)]
+        failed_on = {node for name in covered for _, node in recorded_by_resource.get(name, ())}
+        names_all_failed_nodes = state is not None and len(nodes) > 1 and failed_on <= nodes
+        if None in nodes or names_all_failed_nodes:
+            fewest.append((resource, None))
+        else:
+            fewest += failures
+    clears_all_failures = state is not None and recorded.issubset(asked)
+    if len(fewest) > _MAX_CLEAN_UPS and clears_all_failures and accepts(data, Form.CLEANUP_OF_FAILED_ONLY):
+        fewest = [(None, None)]  # one command for all resources and nodes
     return [advice.cleanup(data, resource, node) for resource, node in fewest]
 
 

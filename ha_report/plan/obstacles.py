@@ -51,6 +51,9 @@ class Doubt(IntEnum):
     AGAINST_DESIGN = 5  # it overrides what somebody has configured
 
 
+_DOUBT_BY_KIND = {"clone-max": Doubt.AGAINST_DESIGN, "health": Doubt.UNKNOWN_CAUSE}
+
+
 class Removal(NamedTuple):
     """The steps against one obstacle."""
 
@@ -88,6 +91,7 @@ class Removals:
     def _by_failure(self) -> dict[tuple[str | None, str | None], Finding]:
         """The finding on the latest failure of each resource on each node."""
         failures = [(fact_with_id(self._data, fact), each) for each in self._findings for fact in each.claim.failures]
+        # The last entry of each key wins: an error before any other finding, and then the latest.
         failures.sort(key=lambda pair: (pair[1].severity == "error", pair[0].time_us or 0))
         return {(fact.resource, fact.node): finding for fact, finding in failures}
 
@@ -102,9 +106,11 @@ class Removals:
         elif relabelling := self._relabelling(reason):
             yield Removal(Procedure(resuming=relabelling), Doubt.AGAINST_DESIGN)
         elif removal := constraint_removal(self._data, reason):
-            is_new = any(step.actions == removal.actions for step in self._undoing)
-            if is_new or not (is_by_design(reason) or self._heeds_agent(reason) or self.needs_hands(reason)):
-                yield Removal(Procedure(resuming=(removal,)), Doubt.COMMANDS if is_new else Doubt.AGAINST_DESIGN)
+            undoes_trigger = any(step.actions == removal.actions for step in self._undoing)
+            if undoes_trigger:
+                yield Removal(Procedure(resuming=(removal,)), Doubt.COMMANDS)
+            elif not (is_by_design(reason) or self._heeds_agent(reason) or self.needs_hands(reason)):
+                yield Removal(Procedure(resuming=(removal,)), Doubt.AGAINST_DESIGN)
         elif setting := self._of_setting(reason):
             yield setting
 
@@ -162,26 +168,29 @@ class Removals:
 
     def of_faults(self, resource: str, node: str, repaired: Sequence[Finding]) -> Iterator[Removal]:
         """Yield the repairs without which a start would fail, although the cluster does not know that yet."""
-        known = [
-            finding
-            for finding in self._findings
-            if finding.resource == resource and finding.claim.over_us is None
-            if node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node)
-        ]
+        known = []
+        for finding in self._findings:
+            is_lasting = finding.resource == resource and finding.claim.over_us is None
+            if is_lasting and node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node):
+                known.append(finding)
         for finding in known:
             if all(finding.number != other.number for other in repaired):
                 procedure = Procedure(procedure_for([finding], self._findings).preparing)
                 doubt = _doubt_of(procedure.preparing) if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE
                 yield Removal(procedure, doubt, (finding,))
-        is_explained = not all(needs_no_repair(self._data, finding) for finding in known)
-        if not is_explained and resource not in replicated_resources(self._data):  # a peer's copy may be out of date
-            for fault in start_obstacles(self._data, resource, node):
-                if fault.rc:
-                    steps = tuple(step.by_default_on(node) for step in fault.fix)
-                    is_runnable = (
-                        _doubt_of(steps) is Doubt.COMMANDS
-                    )  # no failure has shown what work by hand must achieve
-                    yield Removal(Procedure(steps), Doubt.COMMANDS if is_runnable else Doubt.UNKNOWN_CAUSE)
+        has_known_repair = not all(needs_no_repair(self._data, finding) for finding in known)
+        if not has_known_repair and resource not in replicated_resources(self._data):  # a peer's copy may be outdated
+            yield from self._of_probed_faults(resource, node)
+
+    def _of_probed_faults(self, resource: str, node: str) -> Iterator[Removal]:
+        """Yield the repairs of what the probes find wrong on a node, where no finding calls for a repair."""
+        for fault in start_obstacles(self._data, resource, node):
+            if not fault.rc:
+                continue
+            steps = tuple(step.by_default_on(node) for step in fault.fix)
+            # Work by hand is a guess here, as no failure has shown what it must achieve.
+            is_runnable = _doubt_of(steps) is Doubt.COMMANDS
+            yield Removal(Procedure(steps), Doubt.COMMANDS if is_runnable else Doubt.UNKNOWN_CAUSE)
 
     def _is_outdated(self, finding: Finding, node: str) -> bool:
         """Say whether the resource has since run where it failed, or an unexplained failure was followed by another."""
@@ -202,29 +211,32 @@ class Removals:
         """Repair the cause of failures, and clear them, together with all others that have the same cause."""
         recorded = dict.fromkeys(recorded_failures(state.cluster))
         resource = reason.resource and reason.resource.partition(":")[0]
-        own = [each for each in recorded if resource in (None, each[0]) and reason.node in (None, each[1])]
-        explaining = [self._by_failure[each] for each in own if each in self._by_failure]
-        alike = (other for each in explaining for other in self._by_cause.get(cause_key(each), ()))
-        findings = distinct([*explaining, *alike, *self._awaiting_clean_up(own)])
-        keys = {each.number for each in findings}
-        explained = {failure for failure, finding in self._by_failure.items() if finding.number in keys}
-        cleared = [each for each in recorded if each in own or each in explained]
+        own = [(name, node) for name, node in recorded if resource in (None, name) and reason.node in (None, node)]
+        explaining = [self._by_failure[failure] for failure in own if failure in self._by_failure]
+        with_same_cause = (other for each in explaining for other in self._by_cause.get(cause_key(each), ()))
+        findings = distinct([*explaining, *with_same_cause, *self._awaiting_clean_up(own)])
+        numbers = {finding.number for finding in findings}
+        explained = {failure for failure, finding in self._by_failure.items() if finding.number in numbers}
+        cleared = [failure for failure in recorded if failure in own or failure in explained]
         clean_up = advice.clean_up_step(*(advice.cleanup(self._data, *each) for each in cleared))
 
         repair = procedure_for(findings, self._findings)
         fixes = with_undoing(self._undoing_for(explaining), explaining, repair.preparing)
         preparing = tuple(step for step in fixes if not step.is_clean_up)
         restarts_node = any(action.verb is Verb.STOP_NODE for step in preparing for action in step.actions)
-        resuming = (
-            step for step in repair.resuming if not step.is_clean_up and (restarts_node or not started_nodes([step]))
-        )
+        resuming = [step for step in repair.resuming if not step.is_clean_up]
+        if not restarts_node:
+            resuming = [step for step in resuming if not started_nodes([step])]
         is_explained = bool(explaining) and all(each.basis.names_cause for each in explaining)
         is_sure = is_explained and not self._only_defers_failure(resource, preparing)
         doubt = _doubt_of(preparing) if is_sure else Doubt.UNKNOWN_CAUSE
         return Removal(Procedure(preparing, (clean_up, *resuming)), doubt, tuple(findings))
 
     def _only_defers_failure(self, resource: str | None, steps: Steps) -> bool:
-        """Say whether steps only add constraints for a resource that also fails for an unknown reason, as it then may here."""
+        """Say whether steps only add constraints, while the resource also has a lasting failure of unknown cause.
+
+        It may then fail again on this node, in spite of the steps.
+        """
         verbs = {action.verb for step in steps for action in step.actions}
         if not verbs or not verbs <= {Verb.ADD_ORDER, Verb.ADD_COLOCATION}:
             return False
@@ -243,14 +255,15 @@ class Removals:
         return self._undoing if any(each.claim.reasoning.triggers for each in findings) else ()
 
     def _of_absence(self, reason: Reason) -> Removal:
+        """Return the steps that bring an offline node back, including those of the finding on its absence."""
         lasting = [each for each in self._findings if each.claim.over_us is None and each.node == reason.node]
         starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
         unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]
         if not (starting or unfenced):
             return Removal(divided(self._remedies(reason)), Doubt.BY_HAND)
-        needed = finding = (starting or unfenced)[0]
-        if finding.claim.failures or not starting:  # what the searches look for does not keep the node out
-            needed = without_searches(finding)
+        finding = (starting or unfenced)[0]
+        can_skip_searches = finding.claim.failures or not starting  # what they look for does not keep the node out
+        needed = without_searches(finding) if can_skip_searches else finding
         procedure = joined([procedure_for([needed], self._findings), divided(self._remedies(reason))])
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))
 
@@ -261,6 +274,3 @@ def _doubt_of(steps: Steps) -> Doubt:
         return Doubt.UNKNOWN_CAUSE
     is_runnable = all(step.actions for step in tasks) and not any(command.blanks for command in commands_in(tasks))
     return Doubt.COMMANDS if tasks and is_runnable else Doubt.BY_HAND
-
-
-_DOUBT_BY_KIND = {"clone-max": Doubt.AGAINST_DESIGN, "health": Doubt.UNKNOWN_CAUSE}

@@ -82,27 +82,43 @@ def plan_of(
     of all `findings` may know what still stands against a node, whichever incident it is about.  With `only`, no service
     is restored that has none of these primitives.  `warnings` are those on the incident's data.
     """
-    planner = _Planner(data, own, others, findings, undoing_steps(data, account, own) if account else (), only)
+    undoing = undoing_steps(data, account, own) if account else ()
+    planner = _Planner(data, own, others, findings, undoing, only)
     services = _services_concerned(data, account, own, only)
     steps = [*planner.restoring(), *planner.rejoining(services), *planner.spares(services), *planner.repairs()]
-    steps = with_preferences_removed(data, with_reopening_marked(data, steps, services), services)
+    steps = with_reopening_marked(data, steps, services)
+    steps = with_preferences_removed(data, steps, services)
     steps = with_way_without_dead_nodes(data, steps, [*own, *others], findings)
     if account:
         steps += _for(Purpose.REPAIR, steps_after_moves(data, account, findings, steps, services))
     if only is None:
         steps += _for(Purpose.REPAIR, steps_to_end_locked_standbys(data, steps))
-    steps += _for(Purpose.PREVENT, (*planner.preventions(), *(fence_race_steps(data, account) if account else ())))
-    if account and not any(step.purpose is Purpose.RESTORE for step in steps):  # that is more urgent
+    steps += _for(Purpose.PREVENT, planner.preventions())
+    if account:
+        steps += _for(Purpose.PREVENT, fence_race_steps(data, account))
+    if account and not any(step.purpose is Purpose.RESTORE for step in steps):  # restoring a service is more urgent
         steps = [*steps_after_losses(warnings), *steps]
     plan = each_once(data, (*protecting_steps(data), *steps))
-    plan = with_primaries_unlocked(data, with_faults_repaired(data, plan, findings))
-    plan = advice.for_this_cluster(data, with_settings_corrected(data, with_redundancy(data, plan, findings)))
-    changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
-    if any(map(affects_placement, changes)):
-        plan = tuple(without_locked_starts(data, with_locks_kept(data, tuple(with_outcomes(data, plan)))))
-        if starting_state(data) is None:
-            plan = with_possible_moves(data, plan)
+    plan = with_faults_repaired(data, plan, findings)
+    plan = with_primaries_unlocked(data, plan)
+    plan = with_redundancy(data, plan, findings)
+    plan = with_settings_corrected(data, plan)
+    plan = advice.for_this_cluster(data, plan)
+    plan = _with_effects_on_placement(data, plan)
     return _with_check(plan, _check(own, plan))
+
+
+def _with_effects_on_placement(data: ClusterData, plan: Steps) -> Steps:
+    """If a plan changes where resources run, add what the cluster does after each step, and allow for lock files."""
+    changes = (command.action for command in commands_in(plan) if not command.action.only_reads)
+    if not any(map(affects_placement, changes)):
+        return plan
+    plan = tuple(with_outcomes(data, plan))
+    plan = with_locks_kept(data, plan)
+    plan = tuple(without_locked_starts(data, plan))
+    if starting_state(data) is None:
+        plan = with_possible_moves(data, plan)
+    return plan
 
 
 def _services_concerned(
@@ -153,13 +169,13 @@ class _Planner:
         standing = findings_behind(data, failure_bans(data, self._down), self._findings)
         self._ways = Restoration(data, Removals(data, self._findings, undoing), distinct([*self._shown, *standing]))
         # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
-        self._reopening: list[Step] = []
+        self._path_repairs: list[Step] = []
         for finding in self._shown:
             if present_state(data).unreachable.isdisjoint(finding.claim.outages):
                 continue
             for step in finding.steps:
                 if any(only is None or name in only for name in step.restores):
-                    self._reopening.append(step)
+                    self._path_repairs.append(step)
         self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
         self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
 
@@ -167,7 +183,7 @@ class _Planner:
         """Return a way for each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
-        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._reopening]
+        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._path_repairs]
         if not steps and self._down and all(was_survived(self._data, each) for each in self._shown):
             return [search_for_obstacle(self._data, self._down[0])]
         return steps
@@ -256,10 +272,15 @@ class _Planner:
             with_shared_causes(self._data, broken[:_MAX_FINDINGS_TO_REPAIR]),
             key=lambda finding: (finding.claim.over_us is not None, finding.basis is Basis.NONE),
         )
-        parts = (follow_up_of(each) if self._is_out_of_the_way(each) else repairs_of(each) for each in findings)
-        steps = tuple(step for step in joined(map(divided, parts)).steps if step not in self._reopening)
-        is_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
-        return _for(Purpose.REPAIR, steps if is_repaired else with_undoing(self._undoing, self._own[:1], steps))
+        procedures = []
+        for finding in findings:
+            remaining = follow_up_of(finding) if self._is_out_of_the_way(finding) else repairs_of(finding)
+            procedures.append(divided(remaining))
+        steps = tuple(step for step in joined(procedures).steps if step not in self._path_repairs)
+        is_failure_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
+        if not is_failure_repaired:
+            steps = with_undoing(self._undoing, self._own[:1], steps)
+        return _for(Purpose.REPAIR, steps)
 
     def _is_bypassed(self, finding: Finding) -> bool:
         """Say whether a service is back on another node than the one with this known fault."""
@@ -309,7 +330,7 @@ def _with_check(plan: Steps, checks: Steps) -> Steps:
     clean_ups = [index for index, step in enumerate(plan) if step.is_clean_up]
     if len(clean_ups) != 1 or clean_ups == [0] or not all(check.precedes_start for check in checks):
         return *plan, *checks
-    [index] = clean_ups
+    index = clean_ups[0]
     return *plan[:index], *(check.in_place_of(plan[index]) for check in checks), *plan[index:]
 
 
@@ -318,7 +339,9 @@ def _check(findings: Sequence[Finding], plan: Steps) -> Steps:
     tasks = _tasks_in(plan)
     known = (finding for finding in findings if finding.basis.names_cause)
     repaired = next((each for each in known if tasks & _tasks_in(each.steps)), None)
-    for check in repaired.checks if repaired else ():
+    if repaired is None:
+        return ()
+    for check in repaired.checks:
         is_runnable = not any(command.blanks for command in check.commands)
         is_new = not is_repeat(check, plan)
         if check.sentence and is_runnable and is_new and any(each.action.verb is Verb.READ for each in check.commands):

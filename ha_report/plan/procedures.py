@@ -1,7 +1,7 @@
 """Divides the steps of findings into those that remove a cause, and those that let the cluster carry on."""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
-from itertools import chain, dropwhile, takewhile
+from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
@@ -49,8 +49,9 @@ def _in_lockstep(sequences: Iterable[Steps]) -> Iterator[Step]:
         else:
             runs.append([steps])
     for run in runs:
-        for alike in zip(*run, strict=True):
-            yield from {step.commands or step.key: step for step in alike}.values()
+        for parallel_steps in zip(*run, strict=True):
+            step_by_work = {step.commands or step.key: step for step in parallel_steps}
+            yield from step_by_work.values()
 
 
 def _share_site_command(steps: Steps, others: Steps) -> bool:
@@ -76,10 +77,11 @@ def clean_ups_of(finding: Finding) -> set[Action]:
 
 
 def divided(steps: Sequence[Step]) -> Procedure:
-    """Return steps as a procedure, in their order."""
-    resuming = [*takewhile(resumes, reversed(steps))]
-    preparing = [*dropwhile(resumes, reversed(steps))]
-    return Procedure(tuple(reversed(preparing)), tuple(reversed(resuming)))
+    """Return steps as a procedure, in their order.  Its resuming part has the steps at the end that only resume."""
+    boundary = len(steps)
+    while boundary > 0 and resumes(steps[boundary - 1]):
+        boundary -= 1
+    return Procedure(tuple(steps[:boundary]), tuple(steps[boundary:]))
 
 
 def repairs_of(finding: Finding) -> Steps:
@@ -96,10 +98,12 @@ def procedure_of(finding: Finding) -> Procedure:
     steps = repairs_of(finding)
     if finding.claim.at_end.is_pending:  # it only has to get what it waits for
         steps = tuple(step for step in finding.steps if step.kind is StepKind.WORKAROUND) or steps
-    needed = [*dropwhile(lambda step: step.purpose is Purpose.REPAIR, reversed(steps))]
-    if needed and finding.claim.topic is Topic.LOST_NODE:  # the search for why it was lost can wait
+    needed = list(steps)
+    while needed and needed[-1].purpose is Purpose.REPAIR:
+        needed.pop()
+    if finding.claim.topic is Topic.LOST_NODE:  # the search for why it was lost can wait
         needed = [step for step in needed if step.kind is not StepKind.SEARCH]
-    return divided([*reversed(needed)] or steps)
+    return divided(needed or steps)
 
 
 def follow_up_of(finding: Finding) -> Steps:
@@ -113,7 +117,10 @@ def follow_up_of(finding: Finding) -> Steps:
 
 
 def _is_repair_of_machine(step: Step) -> bool:
-    """Once a service is back, a standby or ban on another node is somebody's choice, but a fault there is still one."""
+    """Say whether a step repairs a machine, rather than changing where resources may run.
+
+    Once a service is back, a standby or ban on another node is somebody's choice, but a fault there still needs repair.
+    """
     is_on_machine = any(command.place is not Place.ANY_NODE for command in step.commands)
     return is_on_machine and step.kind is StepKind.TASK and not any(map(affects_placement, step.actions))
 
@@ -168,7 +175,11 @@ def procedure_for(chosen: Iterable[Finding], findings: Sequence[Finding]) -> Pro
     needed: list[Finding] = []
     for finding in chosen:
         *causes, _ = with_causes(finding, findings)
-        needed += *causes, without_searches(finding) if causes and not finding.basis.names_cause else finding
+        needed += causes
+        if causes and not finding.basis.names_cause:
+            needed.append(without_searches(finding))
+        else:
+            needed.append(finding)
     return joined(shared_procedures(distinct(needed)))
 
 

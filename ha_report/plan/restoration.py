@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
@@ -21,16 +22,23 @@ from ha_report.results.step import Purpose, Step
 _MAX_SEARCHES = 10  # for proven ways, and again for others; all further services share one
 
 
+class _ServiceGroup(NamedTuple):
+    """Services that take one way together."""
+
+    keys: set[Hashable]  # their causes, and the actions that open a spare node to them
+    services: list[ClientService]
+
+
 class Restoration:
     """The steps that bring services back, and what they achieve."""
 
     def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
         """`findings` are those of the answer."""
         self._data, self._removals, self._findings = data, removals, findings
-        self._keys_by_resource: dict[str, set[int | None]] = defaultdict(set)
+        self._numbers_by_resource: dict[str, set[int | None]] = defaultdict(set)  # of the findings that keep it down
         for finding in findings:
             for name in resources_held_by(data, finding):
-                self._keys_by_resource[name].add(finding.number)
+                self._numbers_by_resource[name].add(finding.number)
         self._state: SettledCluster | None = None
         self.steps: list[Step] = []
         self.restored: set[str] = set()  # resources
@@ -41,12 +49,15 @@ class Restoration:
         self._state = certain_state(self._data) if services else None
         self._take_proven_ways(services)
         waiting = [each for each in services if not self.restored.issuperset(each.resources)]
-        # Such as a broken fence device: the files do not show which service waits for it, so it comes first.
-        general = [] if self.restored else self._obstacles_apart_from(waiting)
-        for group in self._by_shared_causes(waiting) or [[]]:
-            if way := self._finder(group, general).best_unproven():
+        # The files do not show which service waits for an obstacle such as a broken fence device, so the first way removes it.
+        general_obstacles = [] if self.restored else self._obstacles_apart_from(waiting)
+        groups = self._by_shared_causes(waiting)
+        if not groups:
+            groups = [[]]  # a way for no service, which only removes the general obstacles
+        for group in groups:
+            if way := self._finder(group, general_obstacles).best_unproven():
                 self._take(way, group)
-            general = []
+            general_obstacles = []
         if waiting and not self.steps and self._state is None:
             self._take_way_around_losses(waiting)
 
@@ -63,6 +74,7 @@ class Restoration:
                 self._take(way, stranded)
 
     def _take_proven_ways(self, services: Sequence[ClientService]) -> None:
+        """Take a rehearsed way for one service after another.  A way may also bring others up, or push them out."""
         if (state := self._state) is None:
             return
         waiting = [service for service in services if not _is_up(state, service)]
@@ -77,7 +89,7 @@ class Restoration:
                 state = way.end
 
     def _finder(self, services: Sequence[ClientService], general: Sequence[Finding] = ()) -> WayFinder:
-        wanted = self._cause_keys(services) | {each.number for each in general}
+        wanted = self._cause_numbers(services) | {each.number for each in general}
         unrepaired = [each for each in self._findings if each.number not in self.repaired]
         causes = with_same_clean_ups([each for each in unrepaired if each.number in wanted], unrepaired)
         return WayFinder(self._data, self._removals, self._state, _resources_of(services), causes)
@@ -92,37 +104,46 @@ class Restoration:
         self._state = way.end
 
     def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterator[ClientService]:
+        """Return the services that a way leaves down, each with those of its resources that ran before."""
         stopped = (name for name in interrupted_resources(self._data, before, after) if not after.serves(name))
         services = dict.fromkeys(filter(None, (service_of(self._data, name) for name in stopped)))
         return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)
 
-    def _cause_keys(self, services: Iterable[ClientService]) -> set[int | None]:
-        keys = (key for name in _resources_of(services) for key in self._keys_by_resource[name])
-        return {key for key in keys if key not in self.repaired}
+    def _cause_numbers(self, services: Iterable[ClientService]) -> set[int | None]:
+        """Return the numbers of the findings that keep services down, and that no way has repaired yet."""
+        numbers = (number for name in _resources_of(services) for number in self._numbers_by_resource[name])
+        return {number for number in numbers if number not in self.repaired}
 
     def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
-        keys = self._cause_keys(services)
-        return [each for each in self._findings if is_obstacle(each) and each.number not in keys]
+        numbers = self._cause_numbers(services)
+        return [each for each in self._findings if is_obstacle(each) and each.number not in numbers]
 
     def _by_shared_causes(self, services: Iterable[ClientService]) -> list[list[ClientService]]:
         """Group the services that share a cause or a spare node, and leave out those without a known cause."""
-        causes = {each.number: cause_key(each) for each in self._findings}
-        groups: list[tuple[set[Hashable], list[ClientService]]] = []
-        for number, service in enumerate(services):
-            if own := {causes[key] for key in self._cause_keys([service])}:
-                own.update(self._openings_for(service) if number < _MAX_SEARCHES else ())
-                sharing = [group for group in groups if not own.isdisjoint(group[0])]
-                if not sharing and len(groups) < _MAX_SEARCHES:
-                    groups.append((set(), []))
-                shared, members = (sharing or groups)[-1]
-                shared.update(own)
-                members.append(service)
-        return [members for _, members in groups]
+        cause_by_number = {each.number: cause_key(each) for each in self._findings}
+        groups: list[_ServiceGroup] = []
+        for position, service in enumerate(services):
+            keys = {cause_by_number[number] for number in self._cause_numbers([service])}
+            if not keys:
+                continue
+            if position < _MAX_SEARCHES:
+                keys.update(self._openings_for(service))
+            sharing = [group for group in groups if not keys.isdisjoint(group.keys)]
+            if not sharing and len(groups) < _MAX_SEARCHES:
+                groups.append(_ServiceGroup(set(), []))
+            chosen = sharing[-1] if sharing else groups[-1]
+            chosen.keys.update(keys)
+            chosen.services.append(service)
+        return [group.services for group in groups]
 
     def _openings_for(self, service: ClientService) -> list[Action]:
         """Return the actions of a way around the causes.  A rehearsal would itself show what else they bring back."""
-        way = None if self._state else self._finder([service]).best_unproven()
-        return [action for step in way.steps for action in step.actions] if way and not way.findings else []
+        if self._state:
+            return []
+        way = self._finder([service]).best_unproven()
+        if way is None or way.findings:
+            return []
+        return [action for step in way.steps for action in step.actions]
 
 
 def _resources_of(services: Iterable[ClientService]) -> tuple[str, ...]:

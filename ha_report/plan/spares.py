@@ -53,8 +53,10 @@ def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool
 
 def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: Iterable[Finding]) -> list[Finding]:
     """Return the lasting troubles that have led to bans, or whose repair must precede the same clean-up."""
+    if not bans:
+        return []
     behind = []
-    for finding in findings if bans else ():
+    for finding in findings:
         if finding.claim.over_us is not None or finding.claim.is_about_future:
             continue
         failed = {(failure.resource, failure.node) for failure in explained_failures(data, finding)}
@@ -73,7 +75,9 @@ def steps_to_reopen(
     steps = [step for step in procedure.preparing if not step.is_clean_up]
     removals = Removals(data, findings, ())
     for service in dict.fromkeys(service_of(data, ban.resource) for ban in bans):
-        for name in service.resources if service else ():
+        if service is None:
+            continue
+        for name in service.resources:
             for removal in removals.of_faults(name, node, causes):
                 steps += [step for step in removal.procedure.preparing if not step.is_clean_up]
     failed = [ban.resource for ban in bans]

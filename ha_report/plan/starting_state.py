@@ -23,8 +23,11 @@ def starting_state(data: ClusterData) -> SettledCluster | None:
     for service in services_of(data):
         for name in service.resources:
             is_stopped = present_state(data).is_stopped(name)
-            agrees_with_cib = is_stopped in (name not in recorded, name not in state.places)  # as recorded, or settled
-            if is_stopped is not None and not agrees_with_cib:
+            if is_stopped is None:
+                continue
+            is_stopped_in_cib = name not in recorded
+            is_stopped_once_settled = name not in state.places
+            if is_stopped not in (is_stopped_in_cib, is_stopped_once_settled):
                 return None
     for node in state.cluster.nodes:
         is_plain_member = not (node.is_remote or node.unclean or node.pending)
@@ -57,9 +60,8 @@ def down_services(data: ClusterData) -> list[ClientService]:
     for service in services_of(data):
         if down := tuple(name for name in service.resources if name in present_state(data).unintended_outages):
             is_main_part_up = set(down).isdisjoint(primitives_in(data, service.name))
-            services.append(
-                ClientService(listed(collapse_groups(data, down)) if is_main_part_up else service.name, down)
-            )
+            label = listed(collapse_groups(data, down)) if is_main_part_up else service.name
+            services.append(ClientService(label, down))
     return services
 
 

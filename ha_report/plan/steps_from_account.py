@@ -33,8 +33,8 @@ def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequenc
 def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> Steps:
     """Add the undoing steps to the steps that repair the failures of findings.
 
-    A constraint only uncovers a fault.  Undoing any other change is an alternative to the first repair, and is not
-    worth doing by hand if that removes a known cause.
+    A new constraint only uncovers a fault, so it is not undone.  Undoing any other change is an alternative to the
+    first repair.  If that repair removes a known cause, a change is not worth undoing by hand.
     """
     failed = [finding for finding in findings if finding.claim.failures]
     if not failed:
@@ -45,7 +45,8 @@ def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> S
     if fix and all(finding.basis.names_cause for finding in failed):
         undoing = tuple(step for step in undoing if step.commands)
     if fix and len(undoing) == 1:
-        choice = undoing[0].or_else(fix) if undoing[0].commands else fix.or_else(*undoing)
+        undo = undoing[0]
+        choice = undo.or_else(fix) if undo.commands else fix.or_else(undo)
         return tuple(choice if step is fix else step for step in steps)
     return *undoing, *steps
 

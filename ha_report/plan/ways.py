@@ -61,6 +61,13 @@ class Way(NamedTuple):
         return tuple(finding for removal in self.removals for finding in removal.findings)
 
 
+class _SideEffects(NamedTuple):
+    """What a way does to the resources that run."""
+
+    leaves_other_down: bool
+    interrupted_count: int
+
+
 class WayFinder:
     """Searches for the ways of one service."""
 
@@ -89,7 +96,8 @@ class WayFinder:
         way = self._best(self._proven_way(self._start, node) for node in self._nearest)
         if way and way.doubt is Doubt.AGAINST_DESIGN:  # a repair by hand is better, though it cannot be rehearsed
             reasons = (each for node in self._nearest for each in self._obstacles[node] if each.kind != "capacity")
-            return None if any(map(self._removals.needs_hands, reasons)) else way
+            if any(map(self._removals.needs_hands, reasons)):
+                return None
         return way
 
     def best_unproven(self) -> Way | None:
@@ -102,18 +110,27 @@ class WayFinder:
         if self._start:
             ways = (self._partial_way(repair, node) for node in nodes)
         else:
-            if self._intact_node in nodes:  # the repair of any other node can wait
-                is_sure = all(cause.basis.names_cause for cause in self._causes_on(str(self._intact_node)))
-                nodes = [node for node in nodes if node == self._intact_node or (self._openings[node] and not is_sure)]
-            ways = (self._unrehearsed_way(node) for node in nodes)
+            ways = (self._unrehearsed_way(node) for node in self._preferring_intact_node(nodes))
         way = self._best(ways) or self._way_of([repair])
         if way.findings and not self._start and all(was_restarted_in_place(self._data, each) for each in way.findings):
             return None  # something else has stopped the service since
         return way._replace(steps=(*way.steps, *self._what_is_left(way)))
 
+    def _preferring_intact_node(self, nodes: list[str]) -> list[str]:
+        """Return the nodes to try.  If one is intact, the repair of any other can wait.
+
+        A node that only has to be opened is still tried, unless each cause on the intact node is known.
+        """
+        intact = self._intact_node
+        if intact is None or intact not in nodes:
+            return nodes
+        if all(cause.basis.names_cause for cause in self._causes_on(intact)):
+            return [intact]
+        return [node for node in nodes if node == intact or self._openings[node]]
+
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
         """Return the way that is safe for the data, then surest, then gentlest, then shortest."""
-        safe = [*filter(self._uses_current_data, filter(None, ways))]
+        safe = [way for way in ways if way and self._uses_current_data(way)]
         if any(map(self._only_lifts_ban, safe)):  # somebody may still be at work on a node in standby
             safe = [way for way in safe if all(action.name != "standby" for action in _actions_of(way.removals))]
         way = min(safe, key=self._rank, default=None)
@@ -123,17 +140,26 @@ class WayFinder:
         """Say whether it is enough to lift the ban of a move, and that leaves no other resource down."""
         verbs = {action.verb for action in _actions_of(way.removals)}
         is_enough = way.doubt is Doubt.NONE and not way.left
-        return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way)[0]
+        return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way).leaves_other_down
 
     def _rank(self, way: Way) -> tuple[int, ...]:
+        """Return a sort key, the best way first.  The doubt counts three times, each time in finer grades."""
         destroys = any(command.effect == "destroys" for command in commands_in(way.steps))
-        overrides = max(way.doubt, Doubt.UNKNOWN_CAUSE)
         is_guess = way.doubt >= Doubt.UNKNOWN_CAUSE and not any(map(self._removals.is_advised, way.steps))
-        displaces, upheaval = self._side_effects(way)
-        doubt = max(way.doubt, Doubt.COMMANDS)  # a known fix is sure enough to spare a running resource
-        return destroys, len(way.left), overrides, is_guess, displaces, doubt, upheaval, way.doubt, len(way.steps)
+        side_effects = self._side_effects(way)
+        return (
+            destroys,
+            len(way.left),
+            max(way.doubt, Doubt.UNKNOWN_CAUSE),  # only whether it overrides what somebody has configured
+            is_guess,
+            side_effects.leaves_other_down,
+            max(way.doubt, Doubt.COMMANDS),  # a known fix is sure enough to spare a running resource
+            side_effects.interrupted_count,
+            way.doubt,
+            len(way.steps),
+        )
 
-    def _side_effects(self, way: Way) -> tuple[bool, int]:
+    def _side_effects(self, way: Way) -> _SideEffects:
         """Return whether a way leaves another resource down, and how many it interrupts.
 
         Without a rehearsal, the worst is assumed: lifting a ban moves what runs of the service, and opening a node
@@ -141,13 +167,15 @@ class WayFinder:
         """
         if self._start and way.end:
             interrupted = interrupted_resources(self._data, self._start, way.end)
-            return not all(map(way.end.serves, interrupted)), len(interrupted)
+            leaves_other_down = not all(map(way.end.serves, interrupted))
+            return _SideEffects(leaves_other_down, len(interrupted))
         verbs = {action.verb for action in _actions_of(each for each in way.removals if each.doubt is Doubt.NONE)}
         services = services_of(self._data) if verbs else []
         if verbs == {Verb.CLEAR_BANS}:
             services = [each for each in services if not set(each.resources).isdisjoint(self._resources)]
         present = present_state(self._data)
-        return False, sum(bool(present.location(name).running) for each in services for name in each.resources)
+        running = [name for each in services for name in each.resources if present.location(name).running]
+        return _SideEffects(leaves_other_down=False, interrupted_count=len(running))
 
     def _way_of(self, removals: Sequence[Removal]) -> Way:
         """Put removals in order, and rehearse them: the cluster acts after each command."""
@@ -158,6 +186,7 @@ class WayFinder:
         return Way(steps, state if state and state.is_certain else None, tuple(removals))
 
     def _proven_way(self, start: SettledCluster, node: str) -> Way | None:
+        """Remove the obstacles on a node, drop the removals that prove needless, and add the repair of hidden faults."""
         chosen = self._removals_from(start, node)
         way = self._if_successful(chosen, node)
         if way is None:
@@ -195,7 +224,7 @@ class WayFinder:
     def _causes_on(self, node: str) -> list[Finding]:
         """Return the causes that must be repaired for the resources to run on a node.
 
-        If nothing that we know has kept the cluster from a node, then it is no way around a fault either.
+        A node without known obstacles is no way around a fault: the cluster would already have used it.
         """
         has_openings = bool(self._openings[node])
         causes = []
@@ -236,7 +265,7 @@ class WayFinder:
 
     @cached_property
     def _intact_node(self) -> str | None:
-        """The node that needs no repair, only a clean-up or the end of a ban; of several, that which ran the service last."""
+        """The node that needs no repair, only a clean-up or the end of a ban; of several, the last to run the service."""
         failed_us = {}
         for node in self._nearest:
             if self._openings[node] == [] and self._is_banned_from(node) and self._needs_only_clean_up(node):
@@ -276,6 +305,7 @@ class WayFinder:
 
     @cached_property
     def _openings(self) -> dict[str, list[Removal] | None]:
+        """By node, the removals of its obstacles other than failures: empty if it has none, None if one would be a guess."""
         return {node: self._removals.of_records(reasons) for node, reasons in self._obstacles.items()}
 
     def _is_avoided(self, cause: Finding, node: str) -> bool:
@@ -294,10 +324,11 @@ class WayFinder:
         """Remove one obstacle after another, as each may uncover the next."""
         chosen: list[Removal] = []
         for _ in range(_MAX_OBSTACLES):
-            if (progress := next(self._next_removals(state, node, chosen, limit), None)) is None:
+            progress = next(self._next_removals(state, node, chosen, limit), None)
+            if progress is None:
                 break
-            chosen.append(progress[0])
-            state = progress[1]
+            removal, state = progress
+            chosen.append(removal)
         return chosen
 
     def _next_removals(
@@ -314,6 +345,7 @@ class WayFinder:
                     yield removal, after
 
     def _reluctance(self, removal: Removal) -> tuple[bool, bool]:
+        """Return a sort key: overriding the configuration comes last, and above all if no finding advises it."""
         overrides = removal.doubt is Doubt.AGAINST_DESIGN
         return overrides, overrides and not any(map(self._removals.is_advised, removal.procedure.steps))
 
