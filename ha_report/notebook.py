@@ -247,7 +247,7 @@ def load(
 def _keep_metric_texts(data: ClusterData) -> None:
     """Read the files with measures while their archives are open, so that they can be parsed later."""
     for name, file in data.metric_files.items():
-        data.metric_files[name] = file._replace(text=partial(str, file.text()))
+        data.metric_files[name] = file._replace(text=partial(str, file.text()))  # `text` must remain a function
 
 
 def _masked_changes(data: ClusterData, mask: Mask) -> tuple[Change, ...]:
@@ -275,17 +275,28 @@ def _incident_row(entry: IncidentEntry) -> dict[str, object]:
 
 
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:
-    bounds = map(utc, (*fact.begin, *(fact.end or (None, None))))
-    words = {name: word and str(word) for name, word in fact.exported_columns().items()}
-    words |= {"kind": fact.kind.value, "text": str(text)}
-    derived = {"lasts": fact.lasts, "count": fact.occurrences}
-    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, bounds, strict=True)) | words | derived
+    row = _as_dict(fact)
+    end = fact.end or (None, None)
+    for column, time_us in zip(_TIME_BOUNDS, (*fact.begin, *end), strict=True):
+        row[column] = utc(time_us)
+    for column, word in fact.exported_columns().items():
+        row[column] = str(word) if word else word
+    return row | {"kind": fact.kind.value, "text": str(text), "lasts": fact.lasts, "count": fact.occurrences}
 
 
 def _period_row(period: ResourcePeriod) -> tuple[object, ...]:
-    begin, end, why = utc(period.begin_us), utc(period.end_us), period.cause and period.cause.value
-    place = period.resource, period.node or None
-    return *place, period.state.value, period.role, begin, end, period.is_exact, why, period.source, period.confirmed_by
+    return (
+        period.resource,
+        period.node or None,
+        period.state.value,
+        period.role,
+        utc(period.begin_us),
+        utc(period.end_us),
+        period.is_exact,
+        period.cause.value if period.cause else None,
+        period.source,
+        period.confirmed_by,
+    )
 
 
 def _history_frame(rows: Sequence[tuple[object, ...]], columns: list[str]) -> pd.DataFrame:

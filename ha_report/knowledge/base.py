@@ -51,8 +51,15 @@ def cached_by_site(size: int = 2) -> Callable[[Function], Function]:
     """Return `lru_cache` for a function whose result depends on the site's rows, too."""
 
     def decorate(function: Function) -> Function:
-        cached = lru_cache(size)(lambda _site, *arguments: function(*arguments))
-        return cast("Function", wraps(function)(lambda *arguments: cached(_SITE.get(), *arguments)))
+        @lru_cache(size)
+        def cached(_site: Site, *arguments: Any) -> Any:  # the site is only there to be a part of the key
+            return function(*arguments)
+
+        @wraps(function)
+        def with_active_site(*arguments: Any) -> Any:
+            return cached(_SITE.get(), *arguments)
+
+        return cast("Function", with_active_site)
 
     return decorate
 

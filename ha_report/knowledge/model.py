@@ -70,10 +70,9 @@ class Pattern:
         """Return the named groups of `text` that are not empty; None if this is another message."""
         if self.anchor not in text or not any(map(text.__contains__, self.required_literals)):
             return None
+        # This test is cheaper than compiling the regex, but slower than a search with the compiled one.
         is_compiled = "compiled" in vars(self)
-        if not is_compiled and not meets(
-            text, requirement_of(self.regex)
-        ):  # cheaper than compiling, but not than a search
+        if not is_compiled and not meets(text, requirement_of(self.regex)):
             return None
         match = self.compiled.search(text)
         if not match:
@@ -283,9 +282,9 @@ class Symptom:
 
 # Keys of the TOML files whose fields have another name.
 _FIELD_NAMES = {"time_helps": "longer_timeout_may_help"}
-INDEXED_KEYS = frozenset(
-    {field.name for field in fields(Symptom)} - {"table", *_FIELD_NAMES.values()} | {*_FIELD_NAMES}
-)
+# The index has each field of a symptom but `table`, under its key in the TOML files.
+_SAME_NAMED_KEYS = {field.name for field in fields(Symptom)} - {"table", *_FIELD_NAMES.values()}
+INDEXED_KEYS = frozenset({*_SAME_NAMED_KEYS, *_FIELD_NAMES})
 
 
 def symptom_from(row: Table, table: Table | None = None) -> Symptom:

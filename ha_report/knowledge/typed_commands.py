@@ -81,7 +81,9 @@ def meaning_of(command: str) -> Meaning | None:
         else:
             match = re.match(row.options, " ".join(arguments))
         if match:
-            named = match.groupdict() | ({"nodes": remote["host"]} if remote else {})
+            named = match.groupdict()
+            if remote:
+                named["nodes"] = remote["host"]
             return _meaning(row, named, has_all="--all" in arguments)
     return None
 
@@ -103,6 +105,9 @@ def _meaning(row: _Row, named: dict[str, str], *, has_all: bool) -> Meaning:
     effect = Effect(row.action)
     nodes = tuple((named.get("nodes") or "").split())
     is_for_all = row.is_local and has_all
+    interrupts = row.interrupts
+    if interrupts is None:
+        interrupts = effect in INTERRUPTIONS
     return Meaning(
         effect,
         nodes,
@@ -110,6 +115,6 @@ def _meaning(row: _Row, named: dict[str, str], *, has_all: bool) -> Meaning:
         is_local=row.is_local and not (nodes or is_for_all),
         is_for_all_nodes=is_for_all,
         other_resources=tuple((named.get("others") or "").split()),
-        interrupts=effect in INTERRUPTIONS if row.interrupts is None else row.interrupts,
+        interrupts=interrupts,
         may_enable=row.may_enable or effect is Effect.ENABLE,
     )

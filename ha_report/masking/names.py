@@ -19,9 +19,8 @@ if TYPE_CHECKING:
     from ha_report.cluster.cluster_data import ClusterData
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
-ARCHIVE = lazy_compile(
-    r"\.(?:tar|t[bgx]z|zip)\b"
-)  # the name of a nested archive may have been mistaken for a node name
+# The name of a nested archive may have been mistaken for a node name.
+ARCHIVE = lazy_compile(r"\.(?:tar|t[bgx]z|zip)\b")
 
 
 def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tuple[bytes, bytes]]) -> None:
@@ -74,9 +73,8 @@ def _learn_kinds_of_accounts(pseudonyms: Pseudonyms, facts: SystemFacts) -> None
     for account in facts.accounts:
         if account.uid is not None:
             pseudonyms.system_accounts.learn_id(encoded(account.name), account.uid)
-    for name in filter(
-        None, {*(row.user for row in facts.sudo_commands), *(row.user for row in facts.package_changes)}
-    ):
+    users = {row.user for row in facts.sudo_commands} | {row.user for row in facts.package_changes}
+    for name in filter(None, users):
         pseudonyms.system_accounts.learn_person(encoded(name))
 
 
@@ -128,7 +126,7 @@ def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
 
 
 def description_pseudonyms(pseudonyms: Pseudonyms, settings: Iterable[tuple[str, str]]) -> dict[tuple[str, str], str]:
-    """Return the pseudonym of each setting that is a description; a change has the kind of a setting before its name."""
+    """Return the pseudonym of each setting that is a description.  In a change, the name follows the setting's kind."""
     return {
         (name, value): pseudonyms.descriptions.pseudonym_of(encoded(value)).decode()
         for name, value in settings

@@ -200,14 +200,17 @@ def _cluster_facts(snapshots: list[Snapshot], events: Sequence[Event], programs:
     """Return the cluster's facts: each from the latest snapshot that has it, else from the logs."""
     newest_first = [snapshot.cluster for snapshot in reversed(snapshots)]
     quorum = next((cluster.quorum for cluster in newest_first if cluster.quorum is not None), None)
+    stack = next((cluster.stack for cluster in newest_first if cluster.stack), None)
+    dc = next((cluster.dc for cluster in newest_first if cluster.dc), None)
+    versions = _versions_from_logs(events)
+    for snapshot in snapshots:
+        versions.update(snapshot.cluster.versions)
     return ClusterFacts(
         name=next((cluster.name for cluster in newest_first if cluster.name), None),
-        stack=next((cluster.stack for cluster in newest_first if cluster.stack), None)
-        or _stack_from_logs(events, programs),
-        dc=next((cluster.dc for cluster in newest_first if cluster.dc), None) or _dc_from_logs(events),
+        stack=stack or _stack_from_logs(events, programs),
+        dc=dc or _dc_from_logs(events),
         quorum=_quorum_from_logs(events) if quorum is None else quorum,
-        versions=_versions_from_logs(events)
-        | {name: version for cluster in newest_first[::-1] for name, version in cluster.versions.items()},
+        versions=versions,
     )
 
 
@@ -235,13 +238,12 @@ def _quorum_from_logs(events: Sequence[Event]) -> bool | None:
 
 def _versions_from_logs(events: Sequence[Event]) -> dict[str, str]:
     """Return the versions in start-up messages.  The text identifies the program, as terminal output has no tag."""
-    return {
-        next(
-            (name for words, name in _PROGRAM_BY_START_MESSAGE.items() if words in event.text), "pacemaker"
-        ): event.value
-        for event in events
-        if event.kind == "stack-started" and event.value is not None
-    }
+    versions = {}
+    for event in events:
+        if event.kind == "stack-started" and event.value is not None:
+            programs = (name for words, name in _PROGRAM_BY_START_MESSAGE.items() if words in event.text)
+            versions[next(programs, "pacemaker")] = event.value
+    return versions
 
 
 def _writer_of_trace(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:

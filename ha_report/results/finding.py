@@ -258,9 +258,8 @@ class Finding(NamedTuple):
     # The decision sets `cause`, and a rule adds parts.  In a finished finding, `parts` and `cause` each have the full text.
     parts: tuple[Part, ...] = ()
     observed: TroubleEvidence | None = None  # added for reports, by answer/chosen_evidence.py
-    outcome: str | None = (
-        None  # how things stand at the end of the files, shown beside the title: "resolved by 10:20:04"
-    )
+    # How things stand at the end of the files, shown beside the title: "resolved by 10:20:04".
+    outcome: str | None = None
     open_question: str | None = None  # if the title gives part of the cause: "why the process crashed is not known"
     gist: Gist = Gist()
 

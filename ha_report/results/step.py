@@ -178,7 +178,7 @@ class Step:
         return replace(self, sentence=with_template(self.quoted.pointer, str, values))  # it may name more nodes by now
 
     def named(self, name: str, *about: str) -> Step:
-        """Return the step with a key that outlasts other words and commands.  `about` are its resource and node."""
+        """Return the step with a key that stays the same if its words or commands change.  `about`: its resource and node."""
         return replace(self, name=(name, *about))
 
     def with_purpose(self, purpose: Purpose) -> Step:

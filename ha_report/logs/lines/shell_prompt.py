@@ -10,7 +10,7 @@ from ha_report.common.safe_regex import lazy_compile
 _PROMPT = lazy_compile(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"
 )
-# Without a space after it, without its sign, or with the ">" of an ordinary user on SUSE.
+# A prompt without a space after it, without its "#" or "$", or with the ">" of an ordinary user on SUSE.
 _LOOSE_PROMPT = lazy_compile(
     r"(?:\[[\w.-]{1,64}@(?P<host>[\w.-]{1,255}) [^\]]{1,255}\][#$ ]|[\w.-]{1,64}@(?P<bare>[\w.-]{1,255}):[~/]\S{0,255}?[>#$])"
     r"\s*(?P<command>.*)"
@@ -59,7 +59,7 @@ def parse_any_prompt(text: str) -> Prompt | None:
 
 
 def user_in_prompt(text: str) -> str | None:
-    """Return the user that a prompt names.  That of SUSE names nobody, and ends in "#" for root."""
+    """Return the user that a prompt names.  SUSE's prompt for root has no name, and ends in "#"."""
     text = _undecorated(text)
     if match := _USER.match(text):
         return match["user"]

@@ -1,4 +1,4 @@
-"""Finds what a tool says about itself before it goes on to work.  That is no trouble of the cluster."""
+"""Finds the warnings that a tool prints about itself before its real output.  They say nothing about the cluster."""
 
 from collections.abc import Iterable
 
@@ -8,12 +8,12 @@ from ha_report.logs.lines.shell_prompt import parse_any_prompt
 
 _OF_SUDO = lazy_compile(r"sudo: (?:unable to (?:resolve host|send audit message)|setrlimit\()")
 _WARNING = lazy_compile(r"(?i:warning): ")
-# What pcs and crm_mon warn of the cluster comes below these lines.
+# pcs and crm_mon print their warnings about the cluster below these lines.
 _TOP_OF_STATUS = lazy_compile(r"Cluster (?:name|Summary|Status):|Status of pacemakerd:|Stack:|Last updated:")
 
 
 def is_remark_of_sudo(text: str) -> bool:
-    """Say whether a line is one after which sudo runs its command nevertheless."""
+    """Say whether a line is a complaint of sudo that does not keep it from running the command."""
     return _OF_SUDO.match(text) is not None
 
 

@@ -36,8 +36,12 @@ def mask_suspects(copy: Path, data: ClusterData, cleaner: BundleCleaner, zone: t
     """Mask the suspects in a copy that `cleaner` has made; `data` is that of the original."""
     suspects = suspects_in(copy, data, cleaner)
     words = sorted(suspects.to_mask)
-    needed, keeps_story = _mask_all_but_needed(copy, words, cleaner, zone) if words else ([], True)
-    return SuspectOutcome(len(words) - len(needed), _places_of({*suspects.to_list, *needed}, copy), keeps_story)
+    needed: list[str] = []
+    keeps_story = True
+    if words:
+        needed, keeps_story = _mask_all_but_needed(copy, words, cleaner, zone)
+    staying = _places_of({*suspects.to_list, *needed}, copy)
+    return SuspectOutcome(len(words) - len(needed), staying, keeps_story)
 
 
 def _mask_all_but_needed(
@@ -88,7 +92,8 @@ def _places_of(words: set[str], copy: Path) -> list[str]:
     """Return the words that the files still have, each with its first place."""
     search = search_for(words)
     places: dict[bytes, str] = {}
-    for name, path in regular_files(copy).items() if words else ():
+    files_to_read = regular_files(copy) if words else {}
+    for name, path in files_to_read.items():
         line = 1
         for block in blocks_of(path):
             counted_to = 0

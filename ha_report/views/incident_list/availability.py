@@ -75,14 +75,17 @@ def _totals(data: ClusterData, service: str, segments: Sequence[Segment], *, has
         return downtime_of([segment for kind, segment in kinds if kind in present])
 
     def downtime(*wanted: SegmentKind) -> tuple[int, int]:
+        """Return the least and the most downtime in the segments of some kinds."""
         return downtime_in(frozenset(wanted).intersection(lengths_us))
 
     def length_us(*wanted: SegmentKind) -> int:
         return sum(lengths_us[kind] for kind in wanted)
 
-    least_us, observed_most_us = downtime(SegmentKind.FAULT)[0], downtime(*_UNPLANNED)[1]
-    most_in_period_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)[1]
-    most_us = most_in_period_us + _lead_us(*kinds[0])
+    least_us, _ = downtime(SegmentKind.FAULT)
+    _, observed_most_us = downtime(*_UNPLANNED)
+    _, most_in_period_us = downtime(*_UNPLANNED, SegmentKind.FAULT_IN_GAP)
+    first_kind, first_segment = kinds[0]
+    most_us = most_in_period_us + _lead_us(first_kind, first_segment)
     planned = Bounds(*downtime(SegmentKind.PLANNED))
     unseen_us = length_us(*_UNOBSERVED)
     existed_us = length_us(*SegmentKind) - length_us(SegmentKind.NOT_IN_SERVICE)
@@ -131,7 +134,7 @@ def _as_open_as_its_rows(
             is_open = True
         elif first_us <= (outage.begin.latest_us or first_us):  # else the period was chosen to leave some of it out
             lead_us = max(lead_us, first_us - begin_us)
-    if is_open and not most_us:  # it begins with the last line, which is no ground for 100%
+    if is_open and not most_us:  # the outage begins with the last line, which is no reason to claim 100%
         row = row._replace(observed=row.observed._replace(least=None))
     if is_open or most_us + lead_us > last_us - first_us:
         downtime = Bounds(least_us, None)

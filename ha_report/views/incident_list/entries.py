@@ -33,7 +33,10 @@ MAX_COURSES = 100  # only the latest incidents are split into phases, and the on
 def incident_entries(
     data: ClusterData, findings: Sequence[Finding], headline_number: int | None = None, *, latest: int | None = None
 ) -> tuple[IncidentEntry, ...]:
-    """Return all incidents; with `latest`, only that of the headline and, without their courses, so many of the last."""
+    """Return an entry for each incident.
+
+    With `latest`, return only the headline's incident and that many of the last ones, the latter without their courses.
+    """
     incidents, by_number = incidents_of(data), findings_by_number(data, findings)
     positions = {
         each.number: position
@@ -77,19 +80,22 @@ def planned_entries(data: ClusterData) -> tuple[IncidentEntry, ...]:
 
 
 def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, title: str) -> IncidentEntry:
-    main, downtimes, so_far = incident.main_outage, incident.downtimes, None
+    main, downtimes = incident.main_outage, incident.downtimes
     downtimes |= dict.fromkeys(services_without_downtime(data, incident), Bounds())
     if incident.is_planned:
         downtimes = dict.fromkeys(unmanaged_services(data, incident.facts), Bounds()) | downtimes
+    so_far = None
     if main and main.end is None:
         so_far = incident.downtime_so_far(main.service)
-    by_service = map(ServiceDowntime._make, downtimes.items())
+    by_service = [ServiceDowntime(service, length) for service, length in downtimes.items()]
+    if main:
+        by_service.sort(key=lambda each: each.service != main.service)  # the main service first
     return IncidentEntry(
         number=incident.number,
         begin=incident.widest_begin,
         end_us=incident.end_us,
         lasts=incident.lasts,
-        downtimes=tuple(sorted(by_service, key=lambda each: not main or each.service != main.service)),
+        downtimes=tuple(by_service),
         response=account.response,
         course=account.course,
         full_title=title,
@@ -135,8 +141,9 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
         titled.update(account.fault.link.statement.facts)
     named = {fact.resource for fact in failed if fact.id in titled}
     proven = (fact for fact in failed if fact.specifics_as(OperationFailure).mode is not FailureMode.REPORTED)
-    others = grouped((fact for fact in proven if fact.resource not in named), lambda fact: fact.resource)
-    return tuple(describe_start(alike, None).text for alike in group_similar(facts[0] for facts in others.values()))
+    by_resource = grouped((fact for fact in proven if fact.resource not in named), lambda fact: fact.resource)
+    first_failures = (facts[0] for facts in by_resource.values())
+    return tuple(describe_start(similar, None).text for similar in group_similar(first_failures))
 
 
 def _planned_entry(data: ClusterData, work: Incident, incident_by_request: Mapping[str, int | None]) -> IncidentEntry:

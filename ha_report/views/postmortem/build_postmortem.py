@@ -33,7 +33,8 @@ def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     caveats = (line.full_text for line in report.answer.state_lines if line.kind == "caveat")
     doubts = paragraph(labelled(Phrase("Note"), text) for text in (*caveats, *report.answer.gaps))
     terms = explanations_for(" ".join([*(row.contents for row in draft.form), *(row.what for row in draft.timeline)]))
-    return _for_outsiders(data, draft._replace(notes=tuple(filter(None, (*draft.notes, doubts, Phrase.joined(terms))))))
+    notes = tuple(note for note in (*draft.notes, doubts, Phrase.joined(terms)) if note)
+    return _for_outsiders(data, draft._replace(notes=notes))
 
 
 def _for_outsiders(data: ClusterData, draft: Postmortem) -> Postmortem:

@@ -22,7 +22,7 @@ from reports.incident_list.model import IncidentEntry
 
 _MAX_SENTENCES = 12  # of a row
 _MAX_DETAILS = 2  # sentences of a finding's explanation
-# What nodes did or are, and the cluster did not decide.
+# The states and events of nodes, which are not decisions of the cluster.
 _OF_NODES = (FactKind.BOOTED, FactKind.ABSENT, FactKind.STANDBY, FactKind.NO_QUORUM)
 
 
@@ -53,7 +53,7 @@ def _impact(review: Review) -> FormRow:
     answer = review.report.answer
     texts = list(_downtime_texts(review)) or _texts_without_downtime(review)
     texts += _other_outage_texts(review)
-    texts[1:1] = answer.data_warnings  # a long row loses its end
+    texts[1:1] = answer.data_warnings  # right after the first sentence, as a long row is cut off at its end
     texts += (link.statement.text for link in review.account if link.kind is FactKind.RAN_TWICE)
     if review.main and review.main.end is None:
         texts += (line.full_text for line in answer.risk_lines if line.kind == "good")
@@ -70,7 +70,8 @@ def _downtime_texts(review: Review) -> Iterator[str]:
         if downtime is review.main and is_dated:
             text = Phrase("{what}, beginning {when}", what=text, when=when_phrase(downtime.begin, review.clock))
         yield text
-    yield from (labelled(Phrase("Unnoticed by the cluster"), row.cause) for row in review.unnoticed if review.entry)
+    if review.entry:
+        yield from (labelled(Phrase("Unnoticed by the cluster"), row.cause) for row in review.unnoticed)
     if review.incident and review.incident.main_outage:
         whole = with_planned_stop(review.data, review.incident.main_outage)
         if whole.includes_planned_stop and (when := when_phrase(whole.begin, review.clock)):
@@ -106,9 +107,8 @@ def _just_before(review: Review) -> FormRow:
         told = {source for link in review.account for source in link.statement.sources}
         changes = (part for part in fault.parts if part.aspect is Aspect.CHANGED and part.proof)
         related = (part for part in changes if part.is_trigger or fault.is_explained)
-        texts += [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told][
-            :_MAX_DETAILS
-        ]
+        untold = [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told]
+        texts += untold[:_MAX_DETAILS]
     return FormRow(Phrase("Just before"), paragraph(texts or [Phrase("Unknown")]))
 
 
@@ -154,7 +154,13 @@ def _explanation(finding: Finding | None, aspect: Aspect) -> list[str]:
     if finding is None or not (finding.is_explained or finding.claim.topic is Topic.LOST_NODE):
         return []
     parts = (part for part in finding.parts if part.aspect is aspect and part.claim is None and not part.needs_context)
-    return [part.addition or part.sentence for part in parts if part.addition != ""][:_MAX_DETAILS]
+    sentences = []
+    for part in parts:
+        if part.addition is None:
+            sentences.append(part.sentence)
+        elif part.addition:  # if it is empty, the part adds nothing to the headline
+            sentences.append(part.addition)
+    return sentences[:_MAX_DETAILS]
 
 
 def _response(review: Review) -> FormRow:
@@ -213,7 +219,11 @@ def _ending(review: Review) -> tuple[str, int] | None:
     """Return how and when the outage ended, or a trouble without one; None unless the files show that."""
     entry, main = review.entry, review.main
     if main is None:
-        over_us = review.fault.claim.over_us if review.fault else entry and entry.end_us
+        over_us = None
+        if review.fault:
+            over_us = review.fault.claim.over_us
+        elif entry:
+            over_us = entry.end_us
         if not over_us or (entry and entry.lasts):
             return None
         return Phrase("The problem was over by {time}", time=review.clock(over_us)), over_us
@@ -231,7 +241,7 @@ def _is_clean_up(review: Review, link: AccountLink) -> bool:
 
 
 def _recommendation(review: Review) -> str:
-    """Return the steps of the answer's first block.  Once the outage is over, a gap asks for its cause."""
+    """Return the steps of the answer's first block.  Once the outage is over, a question replaces the search for its cause."""
     steps = [step for block in review.report.answer.blocks[:1] for step in block.steps]
     if _ending(review):
         steps = [step for step in steps if step.kind is not StepKind.SEARCH]
@@ -244,13 +254,12 @@ def _still_open(review: Review) -> FormRow:
     if review.is_about_present and (standby := review.report.state.members.standby):
         texts.append(labelled(Phrase("In standby"), abbreviated_list(standby)))
     texts += (full_headline(each) for each in review.lasting_troubles if not each.claim.outages)
-    told = {fact for line in review.report.answer.news if review.is_about_present for fact in line.facts}
-    left = (link for link in review.links(LinkRole.AFTERMATH) if link.holds and link.claim is None)
-    texts += (
-        link.statement.text
-        for link in left
-        if told.isdisjoint(link.statement.facts) and link.kind is not FactKind.STANDBY
-    )
+    news = review.report.answer.news if review.is_about_present else ()
+    told = {fact for line in news for fact in line.facts}
+    for link in review.links(LinkRole.AFTERMATH):
+        is_left_over = link.holds and link.claim is None and link.kind is not FactKind.STANDBY
+        if is_left_over and told.isdisjoint(link.statement.facts):
+            texts.append(link.statement.text)
     if _ending(review) is None:
         texts = texts or [Phrase("The records do not show that the fault has been corrected")]
     elif texts:

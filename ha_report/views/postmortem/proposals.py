@@ -66,5 +66,5 @@ def _summary_of(rejoin: Rejoin) -> str:
 
 
 def _without_commands(step: Step) -> str:
-    """Return what a step asks for.  A last sentence that only introduces a look at something goes with its command."""
+    """Return what a step asks for.  If its commands only read, the sentence that introduces them is dropped, too."""
     return without_colon(step.sentence if step.is_done_by_commands else without_lead_in(step.sentence))

@@ -45,8 +45,10 @@ class Review:
         if self.fault is None:
             return []
         services, lasts = services_named_by(self.data, self.fault), self.fault.claim.over_us is None
-        own = [row for row in rows if rests_on(self.fault, row.proof)]
-        return (own or [row for row in rows if row.service in services and (row.end is None) == lasts])[-1:]
+        matching = [row for row in rows if rests_on(self.fault, row.proof)]
+        if not matching:  # fall back on the outages of its services that, like the fault, last or are over
+            matching = [row for row in rows if row.service in services and (row.end is None) == lasts]
+        return matching[-1:]
 
     @property
     def account(self) -> tuple[AccountLink, ...]:
@@ -67,7 +69,7 @@ class Review:
 
     @cached_property
     def setbacks(self) -> list[Finding]:
-        """The later trouble that the list names, and those that the answer has keeping a service down."""
+        """The later troubles that the list names, and those that keep a service down according to the answer."""
         findings = [self.finding_of(link) for link in self.account if link.is_setback]
         findings += (each for each in self.lasting_troubles if each.claim.outages)
         return list({each.number: each for each in findings if each}.values())
@@ -168,7 +170,9 @@ def review_of(data: ClusterData, report: Report) -> Review:
     """Return the subject of the postmortem on a report."""
     report = replace(report, answer=report.answer.from_first_fault)
     entry, trouble = report.main_incident, report.headline.finding
-    return Review(data, report, _outage_just_before(report, trouble) if trouble and not entry else entry)
+    if trouble and not entry:
+        entry = _outage_just_before(report, trouble)
+    return Review(data, report, entry)
 
 
 def _outage_just_before(report: Report, trouble: Finding) -> IncidentEntry | None:

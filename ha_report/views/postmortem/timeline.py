@@ -23,7 +23,9 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
     for link in (*_origins_of_obstacles(review), *_ends_of_outage(review, shown)):
         events.insert(_place_of(link, events), link)
     rows = tuple(PostmortemEvent(*account_row(link, review.clock), link.statement.facts) for link in events)
-    return rows, remark if len(shown) < len(links) else ""
+    if len(shown) < len(links):
+        return rows, remark
+    return rows, ""
 
 
 def _origins_of_obstacles(review: Review) -> list[AccountLink]:

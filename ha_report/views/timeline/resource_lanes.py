@@ -32,12 +32,8 @@ from reports.content.report_data import Bar, Lane, Mark
 
 RunsByResource = Mapping[str, Sequence[Stay]]  # by resource
 
-NOT_RUNNING_STATES = (
-    "down",
-    "unsure",
-    "disabled",
-    "removed",
-)  # states of a resource without a node, the most severe first
+# The states of a resource without a node, the most severe first.
+NOT_RUNNING_STATES = ("down", "unsure", "disabled", "removed")
 
 
 class LaneData(NamedTuple):
@@ -67,10 +63,11 @@ def resource_lanes(data: ClusterData, lane_data: LaneData) -> list[Lane]:
         if has_history or any(bar.state == "down" for bar in lane_data.outage_bars.get(name, ())):
             members[_container(data, name)].append(name)
     cloned = multi_node_resources(data)
-    lanes = (_container_lane(data, container, names, cloned, runs, lane_data) for container, names in members.items())
-    return [
-        with_segments(data, lane, names, lane_data.end_us) for lane, names in zip(lanes, members.values(), strict=True)
-    ]
+    lanes = []
+    for container, names in members.items():
+        lane = _container_lane(data, container, names, cloned, runs, lane_data)
+        lanes.append(with_segments(data, lane, names, lane_data.end_us))
+    return lanes
 
 
 def _container(data: ClusterData, name: str) -> Container:
@@ -120,27 +117,34 @@ def _container_lane(
 
 
 def _runs_before_logs(data: ClusterData, names: list[str], runs: Sequence[Stay]) -> list[Stay]:
-    """Return runs, from the group's first known one on, for the members of which the logs show only the end."""
+    """Return a run for each member of a group whose end the logs show, but not its start.
+
+    It begins with the group's first known run, on the same node.
+    """
     if not runs:
         return []
     first = min(runs, key=attrgetter("begin_us"))
-    return [
-        first._replace(resource=name, end_us=end.begin_us)
-        for name in names
-        for end in ends_of_earlier_runs(data, name)
-        if end.node == first.node
-        and end.begin_us is not None
-        and not any(run.resource == name and run.begin_us < end.begin_us for run in runs)
-    ]
+    earlier_runs = []
+    for name in names:
+        for end in ends_of_earlier_runs(data, name):
+            if end.node != first.node or end.begin_us is None:
+                continue
+            has_known_start = any(run.resource == name and run.begin_us < end.begin_us for run in runs)
+            if not has_known_start:
+                earlier_runs.append(first._replace(resource=name, end_us=end.begin_us))
+    return earlier_runs
 
 
 def _single_lane(data: ClusterData, name: str, runs: Sequence[Stay], lane_data: LaneData) -> Lane:
     """Return the lane of a resource that should run on one node at a time."""
-    others = lane_data.outage_bars.get(name, ())
-    doubts = [bar for bar in others if bar.state == "possibly"]
-    uncertain_bars = subtract_bars(doubts, [bar for bar in others if bar.state == "down"])  # as the state has it
-    running = _assign_tracks([*subtract_bars((_run_bar(run, lane_data) for run in runs), doubts), *uncertain_bars])
-    bars = [*running, *subtract_bars((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
+    all_outages = lane_data.outage_bars.get(name, ())
+    possibly_running = [bar for bar in all_outages if bar.state == "possibly"]
+    other_outages = [bar for bar in all_outages if bar.state != "possibly"]
+    downs = [bar for bar in all_outages if bar.state == "down"]
+    # Where bars overlap, "down" hides "possibly", as in the present state, and "possibly" hides the others.
+    uncertain_bars = subtract_bars(possibly_running, downs)
+    certain_runs = subtract_bars((_run_bar(run, lane_data) for run in runs), possibly_running)
+    bars = [*_assign_tracks([*certain_runs, *uncertain_bars]), *subtract_bars(other_outages, uncertain_bars)]
     ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
     return Lane(
         name=name,
@@ -177,7 +181,10 @@ def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
     for bar in bars:
         free = (number for number, last in enumerate(last_of_track) if last.end <= bar.begin)
         track = next(free, len(last_of_track))
-        last_of_track[track : track + 1] = [bar]
+        if track < len(last_of_track):
+            last_of_track[track] = bar
+        else:
+            last_of_track.append(bar)
         placed.append(bar._replace(track=track))
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
@@ -200,11 +207,11 @@ def _instance_lanes(
 
 def _unchanged_periods(runs: Sequence[Stay], end_us: int) -> Iterator[tuple[int, int, list[Stay]]]:
     """Yield each period between two starts or stops, with the run intervals that cover it."""
-    changes: list[tuple[int, int, int]] = []
+    changes: list[tuple[int, bool, int]] = []  # the time, whether the run begins, and its number
     for number, run in enumerate(runs):
         end = min(run.end_us, end_us)
         if end > run.begin_us:
-            changes += [(run.begin_us, 1, number), (end, 0, number)]
+            changes += [(run.begin_us, True, number), (end, False, number)]
     current: dict[int, Stay] = {}
     previous = 0
     for time_us, begins, number in sorted(changes):
