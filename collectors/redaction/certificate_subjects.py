@@ -63,11 +63,12 @@ def _bare_name(value: bytes) -> bytes:
 
 
 def _masked_attribute(attribute: re.Match[bytes]) -> bytes:
+    """Return an attribute such as L=Berlin with its value masked, if that may still identify the site."""
     attribute_type, value = attribute.groups()
-    rest = _PSEUDONYM.sub(b"", _bare_name(value))
-    if attribute_type not in _PRIVATE_TYPES or is_common(rest):
+    without_pseudonyms = _PSEUDONYM.sub(b"", _bare_name(value))
+    if attribute_type not in _PRIVATE_TYPES or is_common(without_pseudonyms):
         return attribute[0]
-    if attribute_type != b"postalCode" and not _LETTER.search(rest):
+    if attribute_type != b"postalCode" and not _LETTER.search(without_pseudonyms):
         return attribute[0]
     mask = b'"******"' if value.startswith(b'"') else b"******"
     return attribute[0].removesuffix(value) + mask

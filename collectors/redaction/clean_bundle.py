@@ -56,7 +56,7 @@ class BundleCleaner:
     limits: UnpackLimits = LIMITS
     read_form: FormReader = field(default=lambda _path, _into: None)  # by default, all files are taken for plain text
     jobs: int = 1  # processes that may share the work
-    searched_bytes: int = 0  # for names
+    searched_bytes: int = 0  # how much text has been searched for names
     real_names: NameSearch | None = None  # what the check has searched the copy for
     check: FinalCheck = field(default_factory=FinalCheck)
     redacted: dict[str, Counter[str]] = field(default_factory=dict)  # file -> name -> how often
@@ -66,7 +66,7 @@ class BundleCleaner:
     _forms: dict[str, FileForm] = field(default_factory=dict)  # of the files that are not plain text
     _copies: dict[str, tuple[Path, Path]] = field(default_factory=dict)  # file -> the original and its copy
     _to_pack: list[tuple[Path, Path, str | None]] = field(default_factory=list)  # folder, archive and compression
-    _numbers: Iterator[int] = field(default_factory=itertools.count)
+    _numbers: Iterator[int] = field(default_factory=itertools.count)  # for unique names in `scratch`
     _unreadable: set[Path] = field(default_factory=set)  # files that could not be read, and are left out
     _without_secrets: set[Path] = field(default_factory=set)  # files without secrets by name or pattern
     _name_search: Workers[bytes, FoundNames] = field(default_factory=lambda: Workers(names_in, 1))
@@ -89,6 +89,10 @@ class BundleCleaner:
             pack.pack_folder(folder, archive, compression)
         if self.ours:
             self.write_manifest(source, into)
+        self._write_record(into)
+
+    def _write_record(self, into: Path) -> None:
+        """Write redaction.json: what was masked in each file, and what was left out."""
         redacted = [
             {"file": self.pseudonymised(file), "name": name, "count": count}
             for file, counts in sorted(self.redacted.items())
@@ -120,18 +124,24 @@ class BundleCleaner:
             self._renaming.workers.wait()
 
     def _check_copies(self) -> None:
-        """Let the second reader go over the copies.  One whose form hides something from the masking becomes plain text."""
-        known, files = self.redactor.known, {file: copy for file, (_, copy) in self._copies.items()}
+        """Run the final check on the copies.
+
+        If the form of a file has hidden a secret or a name from the masking, its plain text is copied instead.
+        """
+        known = self.redactor.known
+        copies = {file: copy for file, (_, copy) in self._copies.items()}
         secrets, names = SecretSearch(original_secrets(known)), original_names(self.pseudonyms)
         self.real_names = names
         for file, form in self._forms.items():
-            if form.text and not form.is_opaque and file in files and self._hides(files[file], secrets, names):
+            has_kept_its_form = form.text and not form.is_opaque and file in copies
+            if has_kept_its_form and self._hides(copies[file], secrets, names):
                 self._forms[file] = form._replace(is_opaque=True)
-                files[file].unlink()
-                self._copy(*self._copies[file], file)
-        if found := self.check.check_configurations(files):
+                original, copy = self._copies[file]
+                copy.unlink()
+                self._copy(original, copy, file)
+        if found := self.check.check_configurations(copies):
             secrets = SecretSearch(original_secrets(known, found))
-        self.check.check_texts(files, secrets, names)
+        self.check.check_texts(copies, secrets, names)
         for file, count in self.check.masked.items():
             self.redacted.setdefault(file, Counter())[FOUND_BY_CHECK] += count
 
@@ -147,7 +157,9 @@ class BundleCleaner:
     @property
     def excluded_files(self) -> tuple[str, ...]:
         """The top-level files that are not copied: reports and generated records."""
-        return (*destination.REPORT_FILES, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
+        if self.ours:
+            return (*destination.REPORT_FILES, RECORD, bundle_format.MANIFEST)
+        return (*destination.REPORT_FILES, RECORD)
 
     def write_manifest(self, source: Path, into: Path) -> None:
         """Write the manifest of a bundle of ha-report: the sizes and hashes of its files now, and what was masked."""
@@ -184,7 +196,11 @@ class BundleCleaner:
 
     def learn(self, source: Path, prefix: str, depth: int) -> None:
         """Search all files below `source` for secrets and names."""
-        for path, name in files_of(source, lambda folder, why: self.left_out.update({f"{prefix}{folder}/": why})):
+
+        def leave_out_folder(folder: str, why: str) -> None:
+            self.left_out[f"{prefix}{folder}/"] = why
+
+        for path, name in files_of(source, on_error=leave_out_folder):
             file = prefix + name
             if path.is_symlink() or (not prefix and name in self.excluded_files):
                 continue
@@ -203,19 +219,24 @@ class BundleCleaner:
             if not SECRET_FILES.fullmatch(path.name) and not _head(path).startswith(UNSUPPORTED_ARCHIVES):
                 form = self.read_form(path, self.scratch / f"text-{next(self._numbers)}")
         if form and form.text and not form.is_opaque and has_configuration(file, b""):
-            form = None  # its own syntax can look like one
+            form = None  # the syntax of a configuration can be mistaken for another form
         if form:
             self._forms[file] = form
-        typed_in_text = 0
-        if form and form.text:
-            self.learn_names(form.text, file)
-            typed_in_text = self.learn_secrets(form.text, file)[TYPED_ARGUMENTS]
-        if not (form and form.is_opaque):
+        plain_text = form.text if form else None
+        is_opaque = form is not None and form.is_opaque
+        typed_in_text = 0  # how many arguments of typed commands are masked in the plain text
+        if plain_text:
+            self.learn_names(plain_text, file)
+            typed_in_text = self.learn_secrets(plain_text, file)[TYPED_ARGUMENTS]
+        if not is_opaque:
             self.learn_names(path, file)
-        if not (form and form.is_opaque) or form.text:  # the text lacks the markup, which may label a secret
-            typed_in_file = self.learn_secrets(path, file)[TYPED_ARGUMENTS]
-            if form and typed_in_file < typed_in_text:  # the form hides a prompt, and no check looks for plain words
-                self._forms[file] = form._replace(is_opaque=True)
+        if is_opaque and not plain_text:
+            return
+        # Search the file itself as well: its plain text lacks the markup, which may label a secret.
+        typed_in_file = self.learn_secrets(path, file)[TYPED_ARGUMENTS]
+        if form and typed_in_file < typed_in_text:
+            # The markup hides a prompt.  The final check does not look for plain words, so copy only the plain text.
+            self._forms[file] = form._replace(is_opaque=True)
 
     @contextmanager
     def recording_read_errors(self, path: Path, file: str) -> Iterator[None]:
@@ -235,16 +256,21 @@ class BundleCleaner:
     @property
     def is_partial(self) -> bool:
         """Whether anything is left out other than earlier reports and forms without text, such as images."""
-        without_text = {(file, form.name) for file, form in self._forms.items() if not form.text}
-        return any(why != EARLIER_REPORT for _, why in self.left_out.items() - without_text)
+        for file, why in self.left_out.items():
+            form = self._forms.get(file)
+            is_form_without_text = form is not None and not form.text and why == form.name
+            if why != EARLIER_REPORT and not is_form_without_text:
+                return True
+        return False
 
     def learn_secrets(self, path: Path, file: str) -> Counter[str]:
         """Scan an ordinary file for secrets, and return how many of each kind it has."""
         counts: Counter[str] = Counter()
         with self.recording_read_errors(path, file), open_decompressed(path) as plain:
             blocks = self.redactor.first_pass(file, plain.read, counts)
-            # With pseudonyms, all digests are replaced.
-            deque(blocks if self.pseudonyms else self.redactor.digests.learn_from(file, blocks), maxlen=0)
+            if not self.pseudonyms:  # with pseudonyms, all digests are replaced, so none has to be learnt
+                blocks = self.redactor.digests.learn_from(file, blocks)
+            deque(blocks, maxlen=0)  # run the search, and discard the masked text
             if not counts:
                 self._without_secrets.add(path)
         return counts
@@ -264,12 +290,13 @@ class BundleCleaner:
             head = text = plain.read(SCANNED_BYTES)
             sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
             while text:
-                text += plain.readline(BLOCK)
+                text += plain.readline(BLOCK)  # complete the last line
                 spans = sections.within(text.decode("latin-1")) if sections else ()
                 configurations = [text[begin:end] for _, begin, end in spans]
                 self.searched_bytes += len(text)
                 self._name_search.put(text, len(text), partial(learn_block, head, configurations))
-                head, text = b"", plain.read(BLOCK)
+                head = b""  # only the first block is searched for nodes
+                text = plain.read(BLOCK)
 
     def learn_archive(self, path: Path, file: str, depth: int) -> None:
         """Unpack an archive that is in the bundle, and search its files."""
@@ -368,7 +395,7 @@ class BundleCleaner:
                 read = reader(self.redactor.first_pass(file, read, counts))
             if self._renaming and not compression:
                 append = _new_file(target, mtime)
-                for block in self.redactor.last_pass(file, read, counts, lambda text: text):
+                for block in self.redactor.last_pass(file, read, counts, _renamed_later):
                     self._renaming.put(block, append)
             else:
                 masked = self.redactor.last_pass(file, read, counts, self._renaming_here())
@@ -381,7 +408,7 @@ class BundleCleaner:
             received = compressed_files.receive(self.redactor, store, file, read, mtime, needs_search=has_secrets)
             if self._renaming and received.plain.size <= BLOCK:  # such as a scheduler's input
                 plain = reader(received.plain.take())
-                text = b"".join(self.redactor.last_pass(file, plain, received.redacted, lambda text: text))
+                text = b"".join(self.redactor.last_pass(file, plain, received.redacted, _renamed_later))
                 self._renaming.put(text, _new_file(target, mtime), received.compression)
             else:
                 compressed_files.write_masked(self.redactor, received, target, self._renaming_here())
@@ -390,7 +417,10 @@ class BundleCleaner:
         return received.redacted
 
     def _renaming_here(self) -> Callable[[bytes], bytes] | None:
-        """Return what puts pseudonyms into the next file in this process.  They are numbered in the order of the files."""
+        """Return the function that puts pseudonyms into a file in this process, rather than in the workers.
+
+        Pseudonyms are numbered in the order of the files, so the workers must finish the earlier ones first.
+        """
         self._finish_earlier_files()
         return self.pseudonyms.pseudonymise_file if self.pseudonyms else None
 
@@ -402,6 +432,11 @@ class Unreadable(Exception):  # the file is skipped and reported
 def unreadable_reason(error: OSError) -> str:
     """Return why a file or a directory is left out."""
     return f"{UNREADABLE}: {error.strerror or error}"
+
+
+def _renamed_later(text: bytes) -> bytes:
+    """Stand in for `Pseudonyms.pseudonymise_file` where the workers will put in the pseudonyms."""
+    return text
 
 
 def _new_file(path: Path, mtime: float) -> Callable[[bytes], None]:

@@ -53,11 +53,12 @@ BASE64 = lazy_compile(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
 PRINTABLE = lazy_compile(rb"[ -~]{6,}\s?")
 MAX_BASE64_BYTES = 8192
 USER_AND_PASSWORD = lazy_compile(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
-PLAIN_WORD = lazy_compile(
-    rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
-)  # may be part of a sentence rather than a value
+# Such a word may be part of a sentence rather than a value.
+PLAIN_WORD = lazy_compile(rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?")
 NEXT_OPTION = lazy_compile(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 MIN_SECRET_FIELD = 8  # bytes; a shorter field is probably a word
+MIN_KEY_LINE = 32  # bytes of a line of a private key
+MIN_TOKEN_PART = 16  # bytes; a shorter part of a webhook or token is the number of a team
 KEY_ADJECTIVE = lazy_compile(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
 # A literal to search for, the patterns that it triggers, and whether it is part of a secret's name.
@@ -92,15 +93,16 @@ class SecretFinder:
 
     def find(self, text: bytes) -> list[Secret]:
         """Return the secrets of `text` in order."""
-        secrets = {secret[:2]: secret for secret in self._in_continued_commands(text)}
+        continued = {(secret.begin, secret.end): secret for secret in self._in_continued_commands(text)}
         as_written = self._find_as_written(text)
-        if not secrets:
+        if not continued:
             return as_written
         for secret in as_written:
-            secrets.pop(secret[:2], None)
-        return sorted([*as_written, *secrets.values()])
+            continued.pop((secret.begin, secret.end), None)
+        return sorted([*as_written, *continued.values()])
 
     def _in_continued_commands(self, text: bytes) -> Iterator[Secret]:
+        """Yield the secrets that are found once continued lines are joined, with their positions in `text`."""
         for joined, spans in continued_commands(text):
             for secret in self._find_as_written(joined):
                 begin, end = spans[secret.begin][0], spans[secret.end - 1][1]
@@ -116,9 +118,10 @@ class SecretFinder:
                 if patterns:
                     all_secrets += _pattern_secrets(text, begin, patterns, tried_until)
                 if is_name_part and begin >= examined_until and not is_harmless_key(text, begin):
-                    first, examined_until = name_at(text, begin, end)
-                    if is_secret_name(text[first:examined_until]) and not LOGIN_OF_SSHD.match(text, first):
-                        secrets, examined_until = _named_secrets(text, first, examined_until)
+                    name_begin, name_end = name_at(text, begin, end)
+                    examined_until = name_end
+                    if is_secret_name(text[name_begin:name_end]) and not LOGIN_OF_SSHD.match(text, name_begin):
+                        secrets, examined_until = _named_secrets(text, name_begin, name_end)
                         all_secrets += secrets
         if self._custom_names:
             all_secrets += self._custom_name_secrets(text, self._custom_names)
@@ -126,10 +129,11 @@ class SecretFinder:
         return sorted(secret for secret in distinct if not _is_masked(text[secret.begin : secret.end]))
 
     def is_secret_name(self, name: bytes) -> bool:
-        """Return whether a whole name denotes a secret, here or everywhere."""
+        """Return whether a whole name denotes a secret, by the built-in names or by the user's patterns."""
         return is_secret_name(name) or bool(self._custom_names and self._custom_names.fullmatch(name))
 
     def _without_cluster_names(self, text: bytes, secrets: Iterable[Secret]) -> Iterator[Secret]:
+        """Yield the secrets, but leave the names of nodes and resources that begin a sudo command's arguments."""
         for secret in secrets:
             if secret.name != SUDO_ARGUMENTS:
                 yield secret
@@ -149,9 +153,10 @@ class SecretFinder:
 
     def _custom_name_secrets(self, text: bytes, custom_names: re.Pattern[bytes]) -> Iterator[Secret]:
         for match in custom_names.finditer(text):
-            first, last = name_at(text, match.start(), match.end())
-            if match.end() > match.start() and last == match.end():
-                yield from _named_secrets(text, first, last, is_custom_name=True)[0]
+            name_begin, name_end = name_at(text, match.start(), match.end())
+            if match.end() > match.start() and match.end() == name_end:
+                secrets, _ = _named_secrets(text, name_begin, name_end, is_custom_name=True)
+                yield from secrets
 
 
 def _is_masked(value: bytes) -> bool:
@@ -161,10 +166,10 @@ def _is_masked(value: bytes) -> bool:
 
 def is_harmless_key(text: bytes, begin: int) -> bool:
     """Return whether this is "key=" alone, or the key of an operation; this quick test comes first."""
-    return text.startswith(b"key=", begin) and (
-        (text[begin - 1 : begin] in b" (" and not text[begin - 2 : begin - 1].isalpha())
-        or text.endswith(OPERATION_KEY_PREFIXES, 0, begin)
-    )
+    if not text.startswith(b"key=", begin):
+        return False
+    stands_alone = text[begin - 1 : begin] in b" (" and not text[begin - 2 : begin - 1].isalpha()
+    return stands_alone or text.endswith(OPERATION_KEY_PREFIXES, 0, begin)
 
 
 @cache
@@ -188,18 +193,31 @@ def _row_groups() -> list[list[_Row]]:
 @cache
 def search_rows() -> list[_Row]:
     """Return all literals that may announce a secret."""
-    names = set(SECRET_OPTIONS)
-    for part in (*NAME_PARTS, *(word + sign for word, signs in SEPARATORS_BY_WORD.items() for sign in signs)):
-        first = next(index for index, letter in enumerate(part) if letter.isalpha())
-        for spelled in (part, part.upper(), part[:first] + part[first:].capitalize()):
-            names.add(spelled.encode())
-    patterns: dict[bytes, tuple[SecretPattern, ...]] = {}
-    for row in SECRET_PATTERNS:
-        for trigger in row.triggers:
-            patterns[trigger] = (*patterns.get(trigger, ()), row)
-    names_in = literal_finder(sorted(names))
-    rows = [(literal, patterns.get(literal, ()), any(names_in(literal))) for literal in names | patterns.keys()]
+    name_parts = _spelled_name_parts()
+    patterns_by_trigger: dict[bytes, tuple[SecretPattern, ...]] = {}
+    for pattern in SECRET_PATTERNS:
+        for trigger in pattern.triggers:
+            patterns_by_trigger[trigger] = (*patterns_by_trigger.get(trigger, ()), pattern)
+    find_name_parts = literal_finder(sorted(name_parts))
+    rows = []
+    for literal in name_parts | patterns_by_trigger.keys():
+        has_name_part = any(find_name_parts(literal))  # the trigger of a pattern may contain one, too
+        rows.append((literal, patterns_by_trigger.get(literal, ()), has_name_part))
     return sorted(rows, key=lambda row: (_prefix_length(row[0]), row[0]))
+
+
+def _spelled_name_parts() -> set[bytes]:
+    """Return the parts of secret names in each spelling that is searched for."""
+    parts = list(NAME_PARTS)
+    for word, separators in SEPARATORS_BY_WORD.items():
+        parts += [word + separator for separator in separators]
+    spellings = set(SECRET_OPTIONS)
+    for part in parts:
+        first_letter = next(index for index, character in enumerate(part) if character.isalpha())
+        capitalised = part[:first_letter] + part[first_letter:].capitalize()
+        for spelling in (part, part.upper(), capitalised):
+            spellings.add(spelling.encode())
+    return spellings
 
 
 def _prefix_length(literal: bytes) -> int:
@@ -209,18 +227,15 @@ def _prefix_length(literal: bytes) -> int:
 def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
     """Extend a matched part to the whole name around it; return that name's start and end."""
     before = text[max(0, begin - LONGEST_NAME) : begin]
-    first = begin - (len(before) - len(before.rstrip(NAME_BYTES)))
-    while text[end - 1] not in NAME_BYTES:
+    name_begin = begin - (len(before) - len(before.rstrip(NAME_BYTES)))
+    while text[end - 1] not in NAME_BYTES:  # the part may end with a separator, as "key=" does
         end -= 1
-    last = REST_OF_NAME.match(text, end)
-    if (
-        first == begin
-        and before.endswith(b" ")
-        and before[-2:-1].isalpha()
-        and (phrase := KEY_ADJECTIVE.search(before))
-    ):
-        first = begin - len(phrase[0])
-    return first, last.end() if last else end
+    rest = REST_OF_NAME.match(text, end)
+    name_end = rest.end() if rest else end
+    follows_word = name_begin == begin and before.endswith(b" ") and before[-2:-1].isalpha()
+    if follows_word and (adjective := KEY_ADJECTIVE.search(before)):  # a name of two words, such as "private key"
+        name_begin = begin - len(adjective[0])
+    return name_begin, name_end
 
 
 def _named_secrets(text: bytes, begin: int, end: int, *, is_custom_name: bool = False) -> tuple[list[Secret], int]:
@@ -229,7 +244,11 @@ def _named_secrets(text: bytes, begin: int, end: int, *, is_custom_name: bool = 
     secrets = []
     for value in value_syntax.values_for_name(text, begin, end):
         content = text[value.begin : value.end]
-        if (content and content.strip(b"*")) if is_custom_name else is_secret_value(name, content):
+        if is_custom_name:
+            is_secret = bool(content.strip(b"*"))  # any value that is neither empty nor masked
+        else:
+            is_secret = is_secret_value(name, content)
+        if is_secret:
             is_certain = value.is_certain or not PLAIN_WORD.fullmatch(content)
             secrets.append(Secret(value.begin, value.end, name.decode("ascii", "replace"), is_certain, begin))
         end = max(end, value.end)
@@ -247,13 +266,7 @@ def _pattern_secrets(
             continue
         match = row.pattern.match(text, begin)
         if match is None:
-            # If the pattern failed here, it also fails at later triggers in the same command.
-            if stop := LINE_END.search(text, begin, begin + ARGUMENT_RANGE // 2):
-                tried_until[row] = stop.start()
-            elif row.needs:
-                tried_until[row] = begin + ARGUMENT_RANGE // 2
-            else:
-                tried_until[row] = begin + 1
+            tried_until[row] = _next_try_after_failure(row, text, begin)
             continue
         tried_until[row] = match.end()
         for group in row.pattern.groupindex:
@@ -262,7 +275,16 @@ def _pattern_secrets(
                     yield Secret(first, last, row.name, row.masks_everywhere, begin)
 
 
+def _next_try_after_failure(row: SecretPattern, text: bytes, begin: int) -> int:
+    """Return from where to try a pattern again.  If it failed at `begin`, it fails in the rest of that command, too."""
+    limit = begin + ARGUMENT_RANGE // 2
+    if command_end := LINE_END.search(text, begin, limit):
+        return command_end.start()
+    return limit if row.needs else begin + 1
+
+
 def _spans_in_group(row: SecretPattern, text: bytes, begin: int, end: int) -> Iterable[tuple[int, int]]:
+    """Return the spans to mask in a matched group: the secrets in its decoded text, some parts of it, or all of it."""
     if row.decode:
         plain, spans = row.decode(text, begin, end)
         return [(spans[secret.begin][0], spans[secret.end - 1][1]) for secret in SecretFinder().find(plain)]
@@ -273,7 +295,7 @@ def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
     """Yield the secrets embedded in a secret, such as the password in `Basic` credentials or the lines of a key."""
     if name == PRIVATE_KEY:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
-        yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
+        yield from (line for line in KEY_BREAKS.split(value) if len(line) >= MIN_KEY_LINE)
     elif name in ("password list", "the whole file", "fence device"):
         yield from _secret_fields(name, value)
     elif credentials := USER_AND_PASSWORD.fullmatch(value):
@@ -283,7 +305,7 @@ def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
     elif with_options := NEXT_OPTION.fullmatch(value):
         yield with_options[1]
     if name in ("webhook", "token"):
-        yield from (part for part in re.split(rb"[/:@]", value) if len(part) >= 16 and part != value)  # noqa: PLR2004 - shorter ones are numbers of teams
+        yield from (part for part in re.split(rb"[/:@]", value) if len(part) >= MIN_TOKEN_PART and part != value)
     elif name.lower().endswith("auth"):
         yield value.partition(b":")[2]
     if len(value) <= MAX_BASE64_BYTES and BASE64.fullmatch(value):
@@ -308,11 +330,12 @@ def apply_masks(
     only a private key becomes one line.
     """
     pieces, copied_to = [], 0
+    # Of the secrets that begin at the same place, the longest comes first, and then one with a mask of its own.
     for secret in sorted(secrets, key=lambda secret: (secret.begin, -secret.end, not secret.mask, secret.name)):
         if secret.end <= copied_to:
             continue
         begin = max(copied_to, secret.begin)
-        is_new = secret.begin >= copied_to
+        is_new = secret.begin >= copied_to  # otherwise it overlaps the previous secret, and shares its mask
         if is_new:
             counts[secret.name] += 1
         line_ends = b"" if secret.name == PRIVATE_KEY else b"\n" * text.count(b"\n", begin, secret.end)

@@ -28,7 +28,8 @@ def domain_logins_in(text: bytes) -> Iterator[bytes]:
         if bool(bracket) != bool(closing_bracket) or domain in _BUILT_IN:
             continue
         is_announced = _ANNOUNCEMENT.search(before[: domain_match.start()]) is not None
-        if not bracket and login[0] in _ESCAPE_LETTERS:  # FAILED\nretrying
+        may_be_escape = not bracket and login[0] in _ESCAPE_LETTERS  # as in FAILED\nretrying
+        if may_be_escape:
             is_login = is_announced and domain.isupper() and not _is_word(login[1:])
         else:
             is_login = is_announced or domain.isupper()

@@ -27,7 +27,8 @@ SAP_INSTANCE = lazy_compile(rb"(?:.*/)?[A-Z][A-Z0-9]{2}_[A-Z]{1,8}\d\d_(" + NAME
 HOST_ASSIGNMENT = lazy_compile(
     rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))"""
 )
-_ASSIGNED_PARAMETER, _LONGEST_PARAMETER = lazy_compile(PARAMETER + b"="), 16
+_ASSIGNED_PARAMETER = lazy_compile(PARAMETER + b"=")
+_LONGEST_PARAMETER = 16  # bytes
 # Settings of services whose value is a host; HAProxy's `server` has a label first.
 SETTING = (
     rb"\n[ \t]{0,16}(?:(?:[\w.-]{0,30}(?:host|hostname|hosts)|password server|netbios name|workgroup)[ \t]*=[ \t]*[\"'\[]?"
@@ -77,24 +78,18 @@ CERTAIN_HOST_PATTERNS = tuple(
         (rb"helo=<", rb">"),
         (rb",(?:domain|dom|workgroup)=" + _NO_DEFAULT_DOMAIN, END),  # options of mount.cifs
         (rb"domain=(?<![\w-]domain=)" + _NO_DEFAULT_DOMAIN, rb",\w+="),
-        (
-            rb"\\\\(?<![^\s\"'=]\\\\)(?!x[0-9a-f]{2}|u[0-9a-f]{4})",
-            rb"(?:\\\w| has not responded)",
-        ),  # a share of Windows
+        # A share of Windows.
+        (rb"\\\\(?<![^\s\"'=]\\\\)(?!x[0-9a-f]{2}|u[0-9a-f]{4})", rb"(?:\\\w| has not responded)"),
         (rb"//", rb"/\S{1,256}[ \t]{1,64}/\S{0,256}[ \t]{1,64}cifs\b"),  # a row of fstab
         (rb"mount request from ", rb"(?::\d+)? for "),  # of rpc.mountd
         (rb"Linux \d\S{1,80} \(", rb"\) ?\t"),  # the title of sar
         (rb"com\.vmware:", rb"-[0-9a-f]{4,8}\b"),  # the iSCSI name of an ESXi host
         (rb"workstation \[", rb"\]"),  # of Samba
         (rb"'@'", rb"'"),  # an account of MySQL
-        (
-            rb"(?: host: |Host(?: ?name)? |_(?:host|HOST) ?= ?)'(?!connecting host)",
-            rb"'",
-        ),  # its clients and its primary
-        (
-            rb"(?:MASTER(?: <-> REPLICA sync:)?|PRIMARY|REPLICAOF|SLAVE ?OF|[Rr]eplica|[Ss]lave) ",
-            rb":\d{2,5}\b",
-        ),  # of Redis
+        # The clients and the primary of MySQL.
+        (rb"(?: host: |Host(?: ?name)? |_(?:host|HOST) ?= ?)'(?!connecting host)", rb"'"),
+        # The primary and the replicas of Redis.
+        (rb"(?:MASTER(?: <-> REPLICA sync:)?|PRIMARY|REPLICAOF|SLAVE ?OF|[Rr]eplica|[Ss]lave) ", rb":\d{2,5}\b"),
         (rb"postgres: (?:[\w/.:-]{1,64} ){1,4}", rb"\(\d+\)"),  # a client in the title of its process
         (rb"host\t(?<![^\n]host\t)\S{1,256}\t", END),  # rows of needs.txt
         (rb"binds\t\S{1,256}\t", END),
@@ -116,9 +111,8 @@ BEFORE_EXPORT = lazy_compile(
 MOUNTS = lazy_compile(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
 NUMBERED = lazy_compile(rb"[^._]*\d[^._]*")
 CONTEXT_BYTES = 120  # bytes of context examined on each side of an export
-DOMAIN_COMPONENTS = lazy_compile(
-    rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)"
-)  # of LDAP, without com or org
+# The components of a domain in LDAP, except the last one, such as com or org.
+DOMAIN_COMPONENTS = lazy_compile(rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)")
 SHARE = lazy_compile(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
 WEB_URL = lazy_compile(rb"https?://(?:[^\s/@]{0,200}@)?(" + NAME + rb")(?::\d+)?(?:/[^\s@]*)?")
 HOST_LIST = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
@@ -164,23 +158,34 @@ def hosts_in(text: bytes) -> Iterator[bytes]:
 
 
 def _assignments_in(text: bytes) -> Iterator[re.Match[bytes]]:
-    """Yield the matches of HOST_ASSIGNMENT, which is slow to search for; most texts have no such name."""
-    ends = {piece[-_LONGEST_PARAMETER:] for piece in text.translate(None, b"0123456789").split(b"=")}
-    if _ASSIGNED_PARAMETER.search(b"=".join(ends) + b"="):
+    """Yield the matches of HOST_ASSIGNMENT.
+
+    That regex is slow, and most texts have no such parameter.  So first look only at what stands before each "=".
+    """
+    without_digits = text.translate(None, b"0123456789")
+    before_equals = {piece[-_LONGEST_PARAMETER:] for piece in without_digits.split(b"=")}
+    if _ASSIGNED_PARAMETER.search(b"=".join(before_equals) + b"="):
         yield from HOST_ASSIGNMENT.finditer(text)
 
 
 def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:
     """Yield the hosts that the value of a parameter or attribute names."""
-    if share := SHARE.fullmatch(value) or SAP_INSTANCE.fullmatch(value) or WEB_URL.fullmatch(value):
-        yield from filter(is_private, [share[share.lastindex or 0]])
+    match = SHARE.fullmatch(value) or SAP_INSTANCE.fullmatch(value) or WEB_URL.fullmatch(value)
+    if match:
+        host = match[match.lastindex or 0]  # the only group that has matched
+        if is_private(host):
+            yield host
     elif HOST_PARAMETER.fullmatch(name):
         yield from filter(is_private, _names_in_list(value))
 
 
 def _names_in_list(value: bytes) -> list[bytes]:
+    """Return the names in a list of hosts, without logins, IPv6 addresses and their zones, such as %eth0."""
     match = HOST_LIST.fullmatch(value)
-    without_addresses = IPV6.sub(b"", re.sub(rb"%\w+|[\w.-]{1,64}@", b"", match[1])) if match else b""
+    if match is None:
+        return []
+    without_logins_and_zones = re.sub(rb"%\w+|[\w.-]{1,64}@", b"", match[1])
+    without_addresses = IPV6.sub(b"", without_logins_and_zones)
     return re.findall(NAME, without_addresses)
 
 
@@ -195,20 +200,21 @@ def _export_hosts(text: bytes) -> Iterator[bytes]:
 
 
 def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
+    """Yield the dotted names that end in a top-level domain, and seem to be hosts rather than files or settings."""
     for match in LAST_LABEL.finditer(text):
         tld = match[1]
         if tld not in _USUAL_TLDS and not public_suffix(tld):
             continue
         before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
-        rest = before.rstrip(NAME_BYTES)
-        name = before[len(rest) :].lstrip(b".-")
-        if rest.endswith(b"%") and name.startswith(b"40"):  # the @ of an address in a URL
+        before_name = before.rstrip(NAME_BYTES)
+        name = before[len(before_name) :].lstrip(b".-")  # without its top-level domain
+        if before_name.endswith(b"%") and name.startswith(b"40"):  # the @ of an address in a URL
             name = name.removeprefix(b"40")
         if not name:
             continue
-        is_qualified = (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")
+        is_qualified = (b"." in name and not before_name.endswith(b"/")) or before_name.endswith(b"@")
         is_usual_host = tld in CERTAIN_TLDS or (tld in AMBIGUOUS_TLDS and is_qualified)
-        is_whole_word = not rest.endswith(b"_")
+        is_whole_word = not before_name.endswith(b"_")
         if is_usual_host or (is_whole_word and is_site_name(name + match[0])):
             yield name + match[0]
 

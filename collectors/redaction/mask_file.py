@@ -43,6 +43,7 @@ HEAD_BYTES = 4096  # bytes that show whether a file is text
 CIB = lazy_compile(rb"<cib\b")
 WHOLE_FILE = "the whole file"
 COMMENT = "comment"
+# These are masked by their position, and are mostly ordinary words.
 POSITIONAL_KINDS = (
     UNIT_COMMAND,
     PROCESS_ARGUMENTS,
@@ -51,7 +52,7 @@ POSITIONAL_KINDS = (
     LOGGED_LOGIN,
     REJECTED_SETTING,
     TYPED_ARGUMENTS,
-)  # masked by position; mostly ordinary words
+)
 MARKED_FROM_AFAR = (CALL_ARGUMENTS, LOGGED_LOGIN, REJECTED_SETTING)  # a truncated line may lack their marker
 MAX_EXCERPTS = 10_000  # entries learnt from whole files
 
@@ -132,13 +133,14 @@ class Redactor:
             self.known.learn_common(text)
         secrets = self.finder.find(text)
         if parsed := xml_secrets(text, self.finder.is_secret_name):
-            spans = {secret[:2] for secret in parsed}
-            secrets = sorted([*parsed, *(secret for secret in secrets if secret[:2] not in spans)])
+            parsed_spans = {(secret.begin, secret.end) for secret in parsed}
+            others = [secret for secret in secrets if (secret.begin, secret.end) not in parsed_spans]
+            secrets = sorted([*parsed, *others])
         self.remember(text, secrets)
         return self.settings.number_command_masks(text, secrets)
 
     def remember(self, text: bytes, secrets: Sequence[Secret]) -> None:
-        """Remember the secrets that were found in `mask_text`, to mask them elsewhere."""
+        """Remember the secrets that were found in `text`, to mask them elsewhere."""
         for secret in secrets:
             value = text[secret.begin : secret.end]
             is_argument = secret.name in POSITIONAL_KINDS
@@ -160,9 +162,10 @@ class Redactor:
         if b"\0" in data or not data.isascii():
             self.known.learn(data, WHOLE_FILE)
         if data.isascii():
-            for part in (*(word.strip(b"\"'") for word in data.split()), *embedded_secrets(WHOLE_FILE, data)):
+            words = [word.strip(b"\"'") for word in data.split()]
+            for part in (*words, *embedded_secrets(WHOLE_FILE, data)):
                 self.known.learn(part, WHOLE_FILE)
-        while read(BLOCK):
+        while read(BLOCK):  # discard the rest
             pass
         if data:
             counts[WHOLE_FILE] += 1
@@ -187,7 +190,7 @@ class Redactor:
         self, name: str, read: Read, counts: Counter[str], pseudonymise: Callable[[bytes], bytes] | None
     ) -> Iterator[bytes]:
         """Yield a file as it is written into a bundle: after `second_pass`, and without digests of masked values."""
-        if pseudonymise:  # which replaces all digests, and drops the other comments
+        if pseudonymise:  # it replaces all digests itself, and drops the comments that `without_file_comments` leaves
             blocks = self.second_pass(name, read, counts, by_line=True)
             return (pseudonymise(without_file_comments(name, block, is_anonymous=True)) for block in blocks)
         has_digests = self.digests.are_present()
@@ -200,27 +203,31 @@ class Redactor:
         """Yield a file with all configuration values masked, except those known to be harmless."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
-            yield self._masked(name, block, self.settings.find(sections, block)[0], counts)
+            masks, _ = self.settings.find(sections, block)
+            yield self._masked(name, block, masks, counts)
 
     def _mask_blocks(self, name: str, read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
-        """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
-        pending, binary = b"", False
-        more = _first_block(read)
+        """Yield the contents that `read` returns, with the secrets that `find` finds masked.
+
+        The end of each block is held back and searched again with the next one, as a secret may continue there.
+        """
+        held_back, is_binary = b"", False
+        next_block = _first_block(read)
         while True:
-            text = pending + more
-            more = more and read(BLOCK)  # read ahead, or the end of each file would be searched twice
-            binary = binary or b"\0" in text[:HEAD_BYTES]
+            text = held_back + next_block
+            if next_block:
+                next_block = read(BLOCK)  # read ahead, or the end of each file would be searched twice
+            is_binary = is_binary or b"\0" in text[:HEAD_BYTES]
             secrets = find(text)
-            cut = _safe_split_offset(text, secrets) if more else len(text)
+            cut = _safe_split_offset(text, secrets) if next_block else len(text)
             block, secrets = text[:cut], [secret for secret in secrets if secret.end <= cut]
-            yield (
-                apply_masks(block, secrets, counts, binary=True)
-                if binary
-                else self._masked(name, block, secrets, counts)
-            )
-            if not more:
+            if is_binary:
+                yield apply_masks(block, secrets, counts, binary=True)
+            else:
+                yield self._masked(name, block, secrets, counts)
+            if not next_block:
                 return
-            pending = text[cut:]
+            held_back = text[cut:]
 
     def _masked(self, name: str, text: bytes, secrets: Sequence[Secret], counts: Counter[str]) -> bytes:
         masked = mask_document(name, text, secrets, counts)
@@ -245,7 +252,7 @@ def _uncommented(name: str, text: bytes, counts: Counter[str]) -> bytes:
 
 
 def _peek_head(read: Read) -> tuple[bytes, Read]:
-    """Return at least the first HEAD bytes of a file, and a function that reads it again from the start."""
+    """Return at least the first HEAD_BYTES of a file, and a function that reads it again from the start."""
     head = read(BLOCK)
     while 0 < len(head) < HEAD_BYTES and (more := read(BLOCK)):
         head += more
@@ -258,9 +265,11 @@ def _whole_lines(read: Read) -> Iterator[bytes]:
     while more := read(BLOCK):
         text = pending + more
         cut = text.rfind(b"\n") + 1 if len(text) >= BLOCK else 0
-        if text.startswith(b"#==[ ", last := text.rfind(b"\n", 0, max(cut - 1, 0)) + 1):
-            cut = min(cut, last)
-        cut = cut or (len(text) if len(text) >= MAX_SECRET_BYTES else 0)
+        last_line_start = text.rfind(b"\n", 0, max(cut - 1, 0)) + 1
+        if text.startswith(b"#==[ ", last_line_start):
+            cut = min(cut, last_line_start)
+        if not cut and len(text) >= MAX_SECRET_BYTES:  # too long to wait for the end of the line
+            cut = len(text)
         if cut:
             yield text[:cut]
         pending = text[cut:]
@@ -279,7 +288,7 @@ def _first_block(read: Read) -> bytes:
 
 
 def _safe_split_offset(text: bytes, secrets: list[Secret]) -> int:
-    """Return the offset up to which `mask_text` can be emitted without splitting a secret or its name."""
+    """Return the offset up to which `text` can be emitted without splitting a secret or its name."""
     cut = _line_start(text, len(text) - OVERLAP_BYTES)
     for secret in sorted(secrets, reverse=True):
         if secret.begin < cut < secret.end or secret.context_begin < cut <= secret.begin:
@@ -293,4 +302,7 @@ def _line_start(text: bytes, offset: int) -> int:
     """Return the start of the line that contains `offset`, or `offset` itself if the line is too long."""
     offset = max(0, offset)
     begin = text.rfind(b"\n", max(0, offset - OVERLAP_BYTES), offset) + 1
-    return begin or (offset if offset > OVERLAP_BYTES else 0)
+    if begin:
+        return begin
+    is_line_too_long = offset > OVERLAP_BYTES
+    return offset if is_line_too_long else 0

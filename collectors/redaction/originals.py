@@ -13,22 +13,31 @@ from collectors.redaction.structure.known_names import is_known_name
 
 
 def original_secrets(known: KnownSecrets, found_by_check: Iterable[bytes] = ()) -> list[bytes]:
-    """Remember the values that the check has found, and return all that may stand nowhere."""
+    """Remember the values that the check has found, and return all values that must not appear in any copy."""
     for value in found_by_check:
         known.learn(value, FOUND_BY_CHECK)
-    return [
-        value
-        for value in known.values
-        if known.needs_word_boundaries(value) is not None
-        if not (is_known_name(value) or b"******" in value or re.fullmatch(PSEUDONYM_WORD.encode(), value))
-    ]
+    secrets = []
+    for value in known.values:
+        is_masked_everywhere = known.needs_word_boundaries(value) is not None
+        if is_masked_everywhere and not _may_stay(value):
+            secrets.append(value)
+    return secrets
+
+
+def _may_stay(value: bytes) -> bool:
+    """Return whether a value is a known name, has a mask already, or is a pseudonym."""
+    return bool(is_known_name(value) or b"******" in value or re.fullmatch(PSEUDONYM_WORD.encode(), value))
 
 
 def original_names(pseudonyms: Pseudonyms | None) -> NameSearch | None:
-    """Return the search for all that has a pseudonym.  An address can also be the pseudonym of another."""
+    """Return the search for the real names and addresses that have pseudonyms."""
     if pseudonyms is None:
         return None
     names = [name for name in pseudonyms.real_names() if is_telling(name) and name not in pseudonyms.parameters]
-    addresses = pseudonyms.addresses.known
-    usual_words = [word.encode() for name in names for word in keywords_around(name.lower().decode("latin-1"))]
-    return NameSearch(names, addresses.keys() - addresses.values(), usual_words)
+    pseudonym_by_address = pseudonyms.addresses.known
+    # A real address that is also the pseudonym of another one may appear in the copy.
+    addresses = pseudonym_by_address.keys() - pseudonym_by_address.values()
+    usual_words = []  # those that contain a name, as "mariadb" contains "maria"
+    for name in names:
+        usual_words += [word.encode() for word in keywords_around(name.lower().decode("latin-1"))]
+    return NameSearch(names, addresses, usual_words)

@@ -63,6 +63,8 @@ ISCSI_NAME = lazy_compile(rb"iqn\.\d{4}-\d\d\.([^:]+)")
 MIN_HOST_LENGTH = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
 MIN_USER_LENGTH = 3  # letters; shorter ones are part of too many words
 SCANNED_BYTES = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
+# A person's name of one word counts only before a mail address, so it is stored with the bracket that follows it.
+_BEFORE_ADDRESS = (b" <", b" &lt;")
 
 
 @dataclass
@@ -88,9 +90,8 @@ class Pseudonyms:
     _users: dict[bytes, bytes] = field(default_factory=dict)
     _accounts: dict[bytes, None] = field(default_factory=dict)  # without a pseudonym so far
     _full_names: dict[bytes, bytes] = field(default_factory=dict)  # in lower case, each with its account
-    qualified_hosts: dict[bytes, bytes] = field(
-        default_factory=dict
-    )  # other hosts, each with the pseudonym of its domain
+    # The other hosts of known domains.  In a key, the domain has been replaced already: www.domain1.example.
+    qualified_hosts: dict[bytes, bytes] = field(default_factory=dict)
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
     _chosen_hosts: set[bytes] = field(default_factory=set)  # pseudonyms that `_host_names` must skip
     _names: list[bytes] = field(default_factory=list)  # the literals that `_find` searches for
@@ -98,8 +99,9 @@ class Pseudonyms:
 
     @property
     def users(self) -> dict[bytes, bytes]:
-        """The pseudonyms of people.  They are given late, as any file may show that an account is a service's."""
-        for name in [name for name in self._accounts if not self.system_accounts.has(name, self.resources)]:
+        """The pseudonyms of people.  They are assigned only now, as any file may show that an account is a service's."""
+        people = [name for name in self._accounts if not self.system_accounts.has(name, self.resources)]
+        for name in people:
             del self._accounts[name]
             if not is_bundle_node(name.lower(), self._bundles):
                 self._users.setdefault(name, b"user%d" % (len(self._users) + 1))
@@ -176,7 +178,8 @@ class Pseudonyms:
         pseudonym = b"account%d" % (len(self.cloud_accounts) + 1)
         if iscsi := ISCSI_NAME.match(name.lower()):
             pseudonym = b"iqn.2000-01.invalid:" + pseudonym
-            self._learn_organisation(b".".join(reversed(iscsi[1].split(b"."))), is_of_node=False)
+            domain = b".".join(reversed(iscsi[1].split(b".")))  # an iSCSI name has it backwards: com.example
+            self._learn_organisation(domain, is_of_node=False)
         self.cloud_accounts.setdefault(name.lower(), pseudonym)
 
     def learn_account(self, account: bytes) -> None:
@@ -184,7 +187,9 @@ class Pseudonyms:
         realm, _, rest = account.rpartition(b"\\")
         user, _, domain = rest.partition(b"@")
         self._learn_user(user)
-        for name in filter(None, (realm.rstrip(b"\\"), domain.rstrip(b"."))):
+        for name in (realm.rstrip(b"\\"), domain.rstrip(b".")):
+            if not name:
+                continue
             if b"." not in name:
                 self.learn_host(name)
             elif is_private(name):
@@ -207,7 +212,7 @@ class Pseudonyms:
         if account not in self._accounts and account not in self._users:
             account = name.removesuffix(b" <").removesuffix(b" &lt;")
             self._accounts[account] = None
-        if not name.endswith((b" <", b" &lt;")):
+        if not name.endswith(_BEFORE_ADDRESS):
             self.system_accounts.learn_person(account)
         for spelling in (name, name.decode("utf-8", "replace").upper().encode()):  # bytes.lower() knows only ASCII
             self._full_names.setdefault(spelling.lower(), account)
@@ -248,7 +253,9 @@ class Pseudonyms:
             self._learn_domain(domain)
         elif domain and host not in self.hosts:
             self._learn_domain(name)
-        if (HOST_NAME_CHARACTER.search(host) and not host.isdigit()) or (not domain and len(host) >= MIN_HOST_LENGTH):
+        looks_like_host = HOST_NAME_CHARACTER.search(host) and not host.isdigit()
+        is_long_bare_name = not domain and len(host) >= MIN_HOST_LENGTH
+        if looks_like_host or is_long_bare_name:
             self.learn_host(host)
 
     def _new_host(self) -> bytes:
@@ -316,32 +323,34 @@ class Pseudonyms:
     def real_names(self) -> list[bytes]:
         """Return all names that have a pseudonym."""
         tables = (*self._places(), self._full_names, self.users)
-        if len(self._names) != sum(map(len, tables)):
+        is_search_outdated = len(self._names) != sum(map(len, tables))
+        if is_search_outdated:
             self._names = [name for table in tables for name in table]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         return self._names
 
     def _places(self) -> tuple[dict[bytes, bytes], ...]:
+        """Return the tables of all pseudonyms that are not those of people."""
         return self.hosts, self.domains, self.clusters, self.organisations, self.cloud_accounts
 
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each name."""
         names = self.real_names()
-        for number, begin, end in self._find(text.lower().decode("latin-1")) if self._find else ():
+        if self._find is None:
+            return
+        for number, begin, end in self._find(text.lower().decode("latin-1")):
             name = names[number]
             begins_word = not text[begin - 1 : begin].isalnum() or name_positions.follows_escape(text, begin)
-            if name.endswith((b" <", b" &lt;")):  # a single word, which is a name only before an address
+            if name.endswith(_BEFORE_ADDRESS):
                 if begins_word and (person := self._pseudonym_of(name)):
                     yield begin, begin + name.rindex(b" "), person
             elif begins_word and not text[end : end + 1].isalnum() and self._is_meant(name, text, begin, end):
                 if pseudonym := self._pseudonym_of(name):
                     yield begin, end, pseudonym
-            elif self._is_unmistakable(name) and (pseudonym := self._pseudonym_of(name)):
-                yield (
-                    begin,
-                    end,
-                    pseudonym + b"x" if text[end : end + 1].isdigit() else pseudonym,
-                )  # host1x2 is not host12
+            elif self._is_unmistakable(name) and (pseudonym := self._pseudonym_of(name)):  # even inside a word
+                if text[end : end + 1].isdigit():
+                    pseudonym += b"x"  # or host1 followed by 2 would read as host12
+                yield begin, end, pseudonym
 
     def _is_meant(self, name: bytes, text: bytes, begin: int, end: int) -> bool:
         """Return whether a word is the name.  A host may be part of a resource id; a user must stand alone."""
@@ -349,10 +358,12 @@ class Pseudonyms:
             return False
         if name in name_positions.SYSCTL_ROOTS and name_positions.begins_sysctl(text, begin, end, self.domains):
             return False
-        if name not in self._users or any(name in table for table in (*self._places(), self._full_names)):
+        is_only_login = name in self._users and not any(name in table for table in (*self._places(), self._full_names))
+        if not is_only_login:
             return True
         is_alone = text[begin - 1 : begin] not in (b"_", b".", b"-") and text[end : end + 1] not in (b"_", b"-")
-        return text[begin:end] == name and (is_alone or name in self.resources)  # shop_start_0, fail-count-shop
+        # A login that also names a resource is replaced in longer names, too: shop_start_0, fail-count-shop.
+        return text[begin:end] == name and (is_alone or name in self.resources)
 
     def _is_unmistakable(self, name: bytes) -> bool:
         is_of_site = name in self._nodes or name in self.organisations or name in self.clusters
@@ -374,14 +385,15 @@ class Pseudonyms:
     def as_json(self) -> str:
         """Return the map from real names to pseudonyms, which only its owner may read."""
         real_domains = {pseudonym: name for name, pseudonym in self.domains.items()}
-        others = {
-            QUALIFIED.sub(
-                lambda match: match["host"] + b"." + real_domains.get(match["domain"], match["domain"]), name
-            ): pseudonym
-            for name, pseudonym in self.qualified_hosts.items()
-        }
+
+        def with_real_domain(match: re.Match[bytes]) -> bytes:
+            return match["host"] + b"." + real_domains.get(match["domain"], match["domain"])
+
+        other_hosts = {}
+        for name, pseudonym in self.qualified_hosts.items():
+            other_hosts[QUALIFIED.sub(with_real_domain, name)] = pseudonym
         tables = {
-            "hosts": self.hosts | others,
+            "hosts": self.hosts | other_hosts,
             "domains": self.domains,
             "users": self.users,
             "addresses": self.addresses.known,
@@ -394,15 +406,17 @@ class Pseudonyms:
             "resources": self.prefixed.by_real_name,
         }
         tables |= {what: table for what, table in optional.items() if table}
-        decoded_tables = {
-            what: {
-                name.decode("utf-8", "replace"): pseudonym.decode()
-                for name, pseudonym in sorted(table.items())
-                if name != pseudonym
-            }
-            for what, table in tables.items()
-        }
+        decoded_tables = {what: _decoded(table) for what, table in tables.items()}
         return json.dumps({"schema": SCHEMA, **decoded_tables}, indent=1) + "\n"
+
+
+def _decoded(table: dict[bytes, bytes]) -> dict[str, str]:
+    """Return a table of pseudonyms as sorted text, without the names that stay as they are."""
+    decoded = {}
+    for name, pseudonym in sorted(table.items()):
+        if name != pseudonym:
+            decoded[name.decode("utf-8", "replace")] = pseudonym.decode()
+    return decoded
 
 
 def with_known_qualified_hosts(text: bytes, known: dict[bytes, bytes]) -> bytes | None:
@@ -414,11 +428,15 @@ def with_known_qualified_hosts(text: bytes, known: dict[bytes, bytes]) -> bytes 
 
 
 def _qualified_names(text: bytes) -> Iterator[re.Match[bytes]]:
-    """Yield the matches of QUALIFIED, which is slow to search for, whose hosts have no pseudonym."""
-    done = 0
+    """Yield the matches of QUALIFIED whose hosts have no pseudonym.
+
+    That regex is slow to search for, so find each domain's pseudonym first, and go back to where the name begins.
+    """
+    previous_end = 0
     for domain in DOMAIN_PSEUDONYM.finditer(text):
-        first = max(done, domain.start() - MAX_HOST_LENGTH)
-        if match := QUALIFIED.match(text, first + len(text[first : domain.start()].rstrip(NAME_BYTES + b"_"))):
-            done = match.end()
+        earliest = max(previous_end, domain.start() - MAX_HOST_LENGTH)
+        before_name = text[earliest : domain.start()].rstrip(NAME_BYTES + b"_")
+        if match := QUALIFIED.match(text, earliest + len(before_name)):
+            previous_end = match.end()
             if not PSEUDONYM.search(match["host"]):
                 yield match

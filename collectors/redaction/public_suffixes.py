@@ -50,11 +50,16 @@ def is_site_name(name: bytes) -> bool:
     *hosts, owner = name[: -len(suffix) - 1].split(b".")
     if hosts and _USUAL_HOST.fullmatch(hosts[0].lower()):
         return not _is_word(owner) or suffix not in _OTHER_ENDINGS
-    if suffix in _OTHER_ENDINGS or not _OWNER.fullmatch(owner) or _SYSLOG_FACILITY.fullmatch(owner) or _is_word(owner):
+    if suffix in _OTHER_ENDINGS or not _may_be_owner(owner):
         return False
     if suffix != b"info" and _is_word(suffix):  # billing.data may be anything, unlike db1.billing.data
         return bool(hosts and _NUMBERED_HOST.fullmatch(hosts[0]))
     return True
+
+
+def _may_be_owner(label: bytes) -> bool:
+    """Return whether the label before a public suffix can be the name of an organisation."""
+    return bool(_OWNER.fullmatch(label)) and not _SYSLOG_FACILITY.fullmatch(label) and not _is_word(label)
 
 
 def _is_word(label: bytes) -> bool:

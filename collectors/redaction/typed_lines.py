@@ -46,12 +46,13 @@ def continued_commands(text: bytes) -> Iterator[DecodedText]:
             or has_safe_arguments(program.decode("latin-1"))
             or begins_with_prompt(first_line)
         ):
-            yield _joined(text, text.rfind(b"\n", 0, rest.start()) + 1, rest.end())
+            line_start = text.rfind(b"\n", 0, rest.start()) + 1
+            yield _joined(text, line_start, rest.end())
 
 
 def _joined(text: bytes, begin: int, end: int) -> DecodedText:
     """Drop the line breaks as a shell does, and all but one of the blanks around each."""
-    kept: list[int] = []
+    kept: list[int] = []  # the offsets of the bytes that stay
     for line_break in _CONTINUATION.finditer(text, begin, end):
         kept += range(begin, line_break.start())
         begin = line_break.end()

@@ -121,7 +121,9 @@ MAX_MAILBOX_BYTES = 64
 
 def mail_addresses_in(text: bytes) -> Iterator[tuple[bytes, bytes]]:
     """Yield the mailbox and the domain of each mail address, also of one that is encoded for a URL."""
-    for domain in MAIL_DOMAIN.finditer(text) if b"@" in text or b"%40" in text else ():
+    if b"@" not in text and b"%40" not in text:
+        return
+    for domain in MAIL_DOMAIN.finditer(text):
         if mailbox := MAILBOX.search(text, max(0, domain.start() - MAX_MAILBOX_BYTES), domain.start()):
             yield mailbox[1], domain[1]
 
@@ -130,7 +132,8 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
     """Yield the users and groups in any text, each with its domain or host if it has one."""
     text = b"\n" + text
     for match in matches_of((*ACCOUNT_PATTERNS, LOGIN), text):
-        yield from match[match.lastindex or 0].replace(b":", b" ").split()
+        names = match[match.lastindex or 0]  # there may be several: "ann:staff", "ann staff"
+        yield from names.replace(b":", b" ").split()
     yield from domain_logins_in(text)
     yield from accounts_in_prompts(text)
     if b"'@'" in text or b"`@`" in text:
@@ -143,5 +146,6 @@ def accounts_in(text: bytes) -> Iterator[bytes]:
     for owners in NFT_OWNERS.findall(text):
         yield from re.findall(rb'"%b"' % ACCOUNT, owners)
     for name, is_cut in dict.fromkeys(PROCESS_OWNER.findall(text)):
-        if not (is_cut and any(user.startswith(name) for user in SYSTEM_USERS)):
+        may_be_system_user = is_cut and any(user.startswith(name) for user in SYSTEM_USERS)
+        if not may_be_system_user:
             yield name

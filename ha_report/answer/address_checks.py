@@ -62,7 +62,7 @@ def _notes(paths: Sequence[Path]) -> str:
 def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
     """Yield each check that an address has passed, with a count unless all have."""
     counts = {words: _count_passed(data, paths, question) for question, words in _PASSED.items()}
-    counts[Phrase("no other machine answers ARP")] = sum(other_holders(data, path.address) == [] for path in paths)
+    counts[Phrase("no other machine answers ARP")] = sum(_is_alone_by_arp(data, path) for path in paths)
     counts[Phrase("another node can connect")] = sum(_accepts_peer(data, path) for path in paths)
     for words, count in counts.items():
         if count and count == len(paths):
@@ -75,8 +75,8 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
     """Return the main checks in a sentence or two; None if an address is not known to be up, or was tried on request."""
     held = _count_passed(data, paths, Question.HELD)
     listening = _count_passed(data, paths, Question.LISTENER)
-    open_count = _count_passed(data, paths, Question.FIREWALL)
-    was_tried = any(other_holders(data, path.address) == [] or _accepts_peer(data, path) for path in paths)
+    unblocked = _count_passed(data, paths, Question.FIREWALL)
+    was_tried = any(_is_alone_by_arp(data, path) or _accepts_peer(data, path) for path in paths)
     if held < len(paths) or was_tried:
         return None
     state = Phrase.counted("{count} address is up on its node", "{count} addresses are up on their nodes", held)
@@ -84,9 +84,9 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
         state = Phrase("{state}, with a listener", state=state)
     elif listening:
         state = Phrase("{state}, {count} with a listener", state=state, count=listening)
-    if not 0 < open_count < held:
-        return state
-    return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=open_count)
+    if 0 < unblocked < held:
+        return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=unblocked)
+    return state
 
 
 def _count_passed(data: ClusterData, paths: Sequence[Path], question: Question) -> int:
@@ -94,6 +94,11 @@ def _count_passed(data: ClusterData, paths: Sequence[Path], question: Question) 
     if question is Question.ALONE and unreached_nodes(data):
         return 0  # a node that was not reached may hold any of them
     return sum(path.check(question).verdict is Verdict.HOLDS for path in paths)
+
+
+def _is_alone_by_arp(data: ClusterData, path: Path) -> bool:
+    """Say whether ARP was tried for an address, and no other machine answered."""
+    return other_holders(data, path.address) == []  # None: it was not tried
 
 
 def _accepts_peer(data: ClusterData, path: Path) -> bool:

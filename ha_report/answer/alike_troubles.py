@@ -8,7 +8,8 @@ from ha_report.common.translation import Phrase
 from ha_report.results.finding import Aspect, Basis, Finding
 from reports.summary.answer_data import AlikeTroubles
 
-_MAX_TOLD_APART = 5  # failures with the same ending may still have different causes
+# Failures with the same ending may still have different causes, so up to this many are reported one by one.
+_MAX_TOLD_APART = 5
 
 
 def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding]) -> Iterator[AlikeTroubles]:

@@ -65,6 +65,7 @@ class _Draft:
 
 
 def _work_in(step: Step) -> Sequence[Hashable]:
+    """Return what identifies a step's work in both a finding and the plan: its actions, or else its sentence."""
     return step.actions or (step.sentence,)
 
 
@@ -118,6 +119,7 @@ def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]
 
 
 def _key_of(cause: Finding | Subject) -> Hashable:
+    """Return the key of a cause's block: the number of its finding, or else that of its incident."""
     if isinstance(cause, Finding):
         return cause.number
     return "incident", cause.incident.number if cause.incident else None
@@ -132,9 +134,9 @@ class _Division:
         self._leading = _Draft(causes.headline, incident.number if incident else None)
         self._by_cause = {_key_of(causes.headline.finding or choice.subject): self._leading}
         self._by_resource: dict[str, _Draft] = {}
-        self._findings = causes.of_outages
-        self._positions: dict[str, int] = {}  # of the first finding that keeps a resource down
-        for position, finding in enumerate(self._findings):
+        self._outage_findings = causes.of_outages
+        self._positions: dict[str, int] = {}  # by resource: the index of the first of these that keeps it down
+        for position, finding in enumerate(self._outage_findings):
             for name in finding.claim.outages:
                 self._positions.setdefault(name, position)
         self._first_alike: dict[int | None, Finding] = {}  # the first finding with the same cause, by number
@@ -146,23 +148,24 @@ class _Division:
         """Put a service into the block of its cause."""
         positions = [self._positions[name] for name in service.resources if name in self._positions]
         if positions:
-            draft = self._draft_on(self._findings[min(positions)])
+            draft = self._draft_of_finding(self._outage_findings[min(positions)])
         else:
             draft = self._draft_of_incident(service)
         if draft:
             draft.services.append(service)
             self._by_resource |= dict.fromkeys(service.resources, draft)
 
-    def _draft_on(self, finding: Finding) -> _Draft | None:
+    def _draft_of_finding(self, finding: Finding) -> _Draft | None:
+        """Return the block for a service whose outage a finding explains."""
         finding = self._first_alike.get(finding.number, finding)
         if self._follows_from_headline(finding):
             return self._leading
-        number = None
+        incident_number = None
         if self._choice.is_chosen:
-            number = self._leading.incident
+            incident_number = self._leading.incident
         elif incidents := incidents_about(self._data, finding):
-            number = incidents[-1].number
-        return self._draft_for(finding, _Draft(headline_on(finding), number))
+            incident_number = incidents[-1].number
+        return self._existing_or_new(finding, _Draft(headline_on(finding), incident_number))
 
     def _follows_from_headline(self, finding: Finding) -> bool:
         """Say whether a finding belongs in the headline's block.
@@ -185,12 +188,12 @@ class _Division:
             return self._leading
         if not service.is_surely_down:
             return None
-        if not self._findings and not self._choice.subject.down_resources:
+        if not self._outage_findings and not self._choice.subject.down_resources:
             return self._leading  # its headline was chosen as the possible cause of that outage
         headline = headline_of(self._data, subject)
         if headline is None or subject.incident is None:
             return None
-        return self._draft_for(headline.finding or subject, _Draft(headline, subject.incident.number))
+        return self._existing_or_new(headline.finding or subject, _Draft(headline, subject.incident.number))
 
     def _subject_with_outage_of(self, service: _DownService) -> Subject:
         for subject in (self._choice.subject, *self._choice.others):
@@ -198,13 +201,19 @@ class _Division:
                 return subject
         return Subject()
 
-    def _draft_for(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
+    def _existing_or_new(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
+        """Return the block of a cause, and add `new` if it has none yet; None if there is no room for another."""
         if len(self._by_cause) < MAX_BLOCKS:
             self._by_cause.setdefault(_key_of(cause), new)
         return self._by_cause.get(_key_of(cause))
 
     def share_out_troubles(self) -> None:
         """Add each trouble without a block of its own to the block of a service that it also keeps down."""
+        self._share_out_related_troubles()
+        self._share_out_other_troubles()
+
+    def _share_out_related_troubles(self) -> None:
+        """Place the related troubles.  One that keeps no block's service down goes to the headline's block."""
         explained = {finding.number for finding in self._causes.findings if finding.basis.names_cause} - {None}
         for related in self._causes.related_troubles:
             if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
@@ -212,12 +221,15 @@ class _Division:
             if related.finding.number not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]
                 drafts[0].related_troubles.append(related)
-        told: set[int | None] = set()
+
+    def _share_out_other_troubles(self) -> None:
+        """Place the other troubles that keep a block's service down, unless they only repeat another finding."""
+        repeats: set[int | None] = set()
         for group in alike_troubles(self._causes.findings, self._causes.other_troubles):
-            told.update(finding.number for finding in group.others)
+            repeats.update(finding.number for finding in group.others)
         for finding in self._causes.other_troubles:
             drafts = self._drafts_of(finding.claim.outages)
-            is_told = finding.number in self._by_cause or finding.number in told
+            is_told = finding.number in self._by_cause or finding.number in repeats
             if drafts and not is_told:
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
@@ -225,13 +237,13 @@ class _Division:
         """Give each block the steps that protect data, restore its services and repair its faults."""
         advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
         # The steps that rejoin a replica keep it stopped during the repairs, so all repairs stay in one block.
-        has_recipe = any(step.rejoin for step in self._plan)
+        rejoins_replica = any(step.rejoin for step in self._plan)
         for step in self._plan:
             if step.purpose is Purpose.PROTECT:
                 drafts = [*advised]
             elif step.restores:
                 drafts = self._drafts_of(step.restores)
-            elif step.purpose is Purpose.REPAIR and not has_recipe:
+            elif step.purpose is Purpose.REPAIR and not rejoins_replica:
                 drafts = [draft for draft, work in advised.items() if not work.isdisjoint(_work_in(step))]
             else:
                 drafts = []
@@ -264,9 +276,10 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
         outages += service.outages
         resources += service.resources
     states = outage_lines(data, outages)
-    is_later_trouble = causes.first_fault is not None and causes.data_loss is None  # it did not cause that outage
-    has_own_subject = draft.services or is_later_trouble
-    if not has_own_subject and choice.subject.incident:
+    # A block without services shows the past outage of the incident, unless its headline is on a later trouble.
+    is_later_trouble = causes.first_fault is not None and causes.data_loss is None
+    shows_past_outage = not draft.services and not is_later_trouble
+    if shows_past_outage and choice.subject.incident:
         states = recovered_lines(data, choice.subject.incident, is_healthy=False)
     return Block(
         incident=draft.incident,
@@ -282,7 +295,10 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
 
 
 def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
-    """Say whether a headline on a failure that is over would read as the reason why a node is down."""
+    """Say whether the headline is on a failure that is over, while a node is down on request.
+
+    Such a headline would read as the reason why the node is down.
+    """
     finding = draft.headline.finding
     if draft.services or not state.members.down:
         return False

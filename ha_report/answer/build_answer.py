@@ -56,10 +56,9 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     data_warnings = _data_warnings(data, causes, warnings)
     state_lines = _state_lines(data, choice, causes, state)
     risk_lines = _risk_lines(data, choice, causes, state)
-    only = subject.down_resources if choice.is_chosen else None
-    plan = plan_of(
-        data, account, _findings_with_steps(causes, subject), causes.other_troubles, findings, only, warnings
-    )
+    only_resources = subject.down_resources if choice.is_chosen else None
+    with_steps = _findings_with_steps(causes, subject)
+    plan = plan_of(data, account, with_steps, causes.other_troubles, findings, only_resources, warnings)
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
     events = events_of_answer(data, choice, causes, account, state_lines, blocks)
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events.rows))
@@ -95,11 +94,11 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 def _state_lines(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState) -> tuple[StateLine, ...]:
     incident, fault = choice.subject.incident, causes.fault
     # Any failure would contradict the line that none was recorded, and a healthy headline says so itself.
-    has_failures = bool(data.failed_operations or fault.finding or incident or fault.is_healthy)
+    omits_nothing_failed_line = bool(data.failed_operations or fault.finding or incident or fault.is_healthy)
     lines = state_lines_of(
         data,
         state,
-        has_failures=has_failures,
+        has_failures=omits_nothing_failed_line,
         is_healthy=fault.is_healthy,
         is_sure=not _may_not_serve(data, fault.finding),
         has_logs=has_logs(data),
@@ -141,6 +140,7 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
     for related in causes.related_troubles:
         if related.finding.number not in causes.survived:
             findings.append(related.finding)
+    # A headline on a loss of data gets its place only here.  Any other keeps its earlier place.
     findings += [causes.headline.finding, *explanatory_findings(subject.findings)]
     by_number = {finding.number: finding for finding in findings if finding}
     return list(by_number.values())

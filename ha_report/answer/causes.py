@@ -74,7 +74,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     lead = _lead(data, choice, fault, related, others)
     if lead:
         related = [each for each in related if not _is_among(each.finding, (lead.headline.finding, *lead.passed))]
-        if fault.finding:  # or else the events tell it
+        if fault.finding:  # a fault without a finding appears only in the events
             related.insert(0, RelatedTrouble(lead.fault_label, fault.finding))
     headline = lead.headline if lead else fault
     placed = {finding.number for finding in _findings_in(headline, related, ())}
@@ -189,8 +189,15 @@ def _earlier_obstacles(
     data: ClusterData, choice: Choice, services: Sequence[ServiceObstacles], others: Sequence[Finding]
 ) -> list[Finding]:
     """Return the findings outside the incident that keep a service down: a leftover ban, or a failure that bars a node."""
+    survived = [each for each in others if was_survived(data, each)]
+    found = [*survived, *_findings_behind_bans(services), *_findings_on_remaining_outages(data, choice, others)]
     own = {finding.number for finding in choice.subject.findings}
-    found = [each for each in others if was_survived(data, each)]
+    return _without_duplicates(found, excluded=own)
+
+
+def _findings_behind_bans(services: Sequence[ServiceObstacles]) -> list[Finding]:
+    """Return the findings on the failures for which a service that is down is banned from a node."""
+    found = []
     for service in services:
         for obstacle in service.obstacles:
             is_blocking_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
@@ -198,6 +205,12 @@ def _earlier_obstacles(
                 continue
             if obstacle.finding and obstacle.finding.claim.outages:
                 found.append(obstacle.finding)
+    return found
+
+
+def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Sequence[Finding]) -> list[Finding]:
+    """Return the findings that restore a service which neither the subject's findings nor the `others` restore."""
+    found = []
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
         if finding.restores_service and not was_survived(data, finding):
@@ -209,14 +222,15 @@ def _earlier_obstacles(
         if not restored.issuperset(finding.claim.outages):
             restored.update(finding.claim.outages)
             found.append(finding)
-    return _without_duplicates(found, excluded=own)
+    return found
 
 
 def _other_troubles(
     data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble]
 ) -> list[Finding]:
     """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
-    if choice.subject == Subject() and not fault.is_healthy:
+    has_no_subject = choice.subject == Subject()
+    if has_no_subject and not fault.is_healthy:
         return [each for each in choice.considered if not each.claim.is_about_future]
     own = {finding.number for finding in choice.subject.findings}
     shown = set(fault.evidence)
@@ -247,7 +261,7 @@ def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
 
 
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
-    """Return the findings of a subject that keep a service down, its obstacle first, or else the first that is not over."""
+    """Return the findings of a subject that keep a service down; without any, the first one that is not over."""
     fault = finding_on_fault(data, subject)
     findings = [fault] if fault else []
     findings += [related.finding for related in related_troubles_of(data, subject, fault)]

@@ -1,7 +1,8 @@
 """Chooses the clues that stand under a finding's title, once for all outputs.
 
-The parts of the evidence (`_TURNS`) take turns, so that none crowds out the others.  If the cause is known, a clue
-that mentions none of its objects is marked as a bystander: it is probably unrelated.
+The clues come in sections, such as what was "said" and what was "done".  The sections take turns, so that none crowds
+out the others.  If the cause is known, a clue that mentions none of its objects is marked as a bystander: it is probably
+unrelated.  A "part" here is always a `Part` of the finding's explanation, which the clues should not repeat.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -20,11 +21,14 @@ from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 
 _CLUES_FOR_KNOWN_CAUSE = 3
-_MINOR_CLUES = 2  # of a part
-_TURNS = ("waited", "said", "differs", "unusual", "done")
+_MAX_MINOR_CLUES = 2  # of a section
+_SECTIONS_IN_TURN = ("waited", "said", "differs", "unusual", "done")
 _UNIT_END = lazy_compile(r"process exited, code=\w+, status=\d")
-_GIST_LENGTH = 100  # characters
-_PREFIX_LENGTH = 24  # characters of a message, such as its level, that a quotation may lack and still stand for it
+# Lengths in characters.
+_MAX_GIST_LENGTH = 100
+_MIN_GIST_LENGTH = 24  # a shorter gist is too little to compare
+_QUOTED_TAIL_LENGTH = 24  # a cause that has this much of the end of a message counts as quoting it
+_MAX_OMITTED_PREFIX = 24  # a quotation may lack the beginning of a message, such as its level, and still stand for it
 
 
 def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
@@ -48,7 +52,7 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
 
 
 def _has_found_nothing(finding: Finding, evidence: TroubleEvidence) -> bool:
-    """Say whether a finding has no cause, no part of one, and no message to quote."""
+    """Say whether a finding has no cause, no open question, and no message to quote."""
     has_message = evidence.said or any(part.words for part in finding.parts)
     return finding.basis is Basis.NONE and not (has_message or finding.open_question)
 
@@ -72,35 +76,35 @@ def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: Cause
             unusual.append(clue._replace(is_bystander=False) if clue.program in quoted else clue)
         return evidence._replace(unusual=tuple(unusual))
 
-    def judged(name: str, clues: Sequence[Clue]) -> Iterable[Clue]:
+    def judged(section: str, clues: Sequence[Clue]) -> Iterable[Clue]:
         for clue in clues:
-            yield clue if objects.shares_clue(name, clue) else clue._replace(is_bystander=True)
+            yield clue if objects.shares_clue(section, clue) else clue._replace(is_bystander=True)
 
-    return _with_parts(evidence, judged)
+    return _map_sections(evidence, judged)
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:
     """Number the chosen clues in the order of display.  Bystanders come last, and displace no other clue."""
 
-    def without_bystanders(_name: str, clues: Sequence[Clue]) -> list[Clue]:
+    def without_bystanders(_section: str, clues: Sequence[Clue]) -> list[Clue]:
         return [clue for clue in clues if not clue.is_bystander]
 
-    chosen = _chosen_clues(finding, _with_parts(evidence, without_bystanders))
+    chosen = _chosen_clues(finding, _map_sections(evidence, without_bystanders))
     if finding.basis.names_cause:
         chosen = chosen[:_CLUES_FOR_KNOWN_CAUSE]
     chosen += [clue for clue in _chosen_clues(finding, evidence) if clue.is_bystander]
     places = {clue: place for place, clue in enumerate(chosen)}
 
-    def numbered(_name: str, clues: Sequence[Clue]) -> list[Clue]:
+    def numbered(_section: str, clues: Sequence[Clue]) -> list[Clue]:
         return [clue._replace(place=places.get(clue)) for clue in clues]
 
-    return _with_parts(evidence, numbered)
+    return _map_sections(evidence, numbered)
 
 
-def _with_parts(evidence: TroubleEvidence, new: Callable[[str, Sequence[Clue]], Iterable[Clue]]) -> TroubleEvidence:
-    """Return the evidence with the clues of each part replaced by `new(name of the part, its clues)`."""
-    parts = {name: tuple(new(name, clues)) for name, clues in evidence.parts.items()}
-    return TroubleEvidence(evidence.time, evidence.has_logs, empty_search=None, as_of=evidence.as_of, **parts)
+def _map_sections(evidence: TroubleEvidence, new: Callable[[str, Sequence[Clue]], Iterable[Clue]]) -> TroubleEvidence:
+    """Return the evidence with the clues of each section replaced by `new(section, clues)`."""
+    sections = {section: tuple(new(section, clues)) for section, clues in evidence.parts.items()}
+    return TroubleEvidence(evidence.time, evidence.has_logs, empty_search=None, as_of=evidence.as_of, **sections)
 
 
 class _ClueOrder(NamedTuple):
@@ -108,19 +112,19 @@ class _ClueOrder(NamedTuple):
 
     round: int
     is_minor: bool
-    rank_in_part: int
-    turn_of_part: int
+    rank_in_section: int
+    turn_of_section: int
 
 
 def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
     """Return the clues that are worth showing, the most revealing first."""
     order: dict[Clue, _ClueOrder] = {}
-    for turn, name in enumerate(_TURNS):
+    for turn, section in enumerate(_SECTIONS_IN_TURN):
         clues = []
-        for clue in _worthwhile(name, finding, evidence):
-            if not _is_in_explanation(name, clue, finding.parts):
+        for clue in _worthwhile(section, finding, evidence):
+            if not _is_in_explanation(section, clue, finding.parts):
                 clues.append(clue)
-        clues_per_round = 2 if name == "said" else 1  # the service's own messages get two turns
+        clues_per_round = 2 if section == "said" else 1  # the service's own messages get two turns
         for rank, clue in enumerate(_without_repeats(clues, finding)):
             round_number = rank // clues_per_round
             if clue.is_minor:
@@ -129,30 +133,37 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
     return sorted(order, key=order.__getitem__)
 
 
-def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the clues of a part by rank."""
-    clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
+def _worthwhile(section: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the major clues of a section by rank, and then the best minor ones that may matter."""
+    clues = sorted(evidence.parts[section], key=lambda clue: clue.rank)
     major = [clue for clue in clues if not clue.is_minor]
-    minor = [clue for clue in clues if clue.is_minor][:_MINOR_CLUES]
-    if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
-        is_open = name == "said" and not finding.is_cause_settled
-        return [*major, *minor] if name == "unusual" or is_open else major
-    return [*major, *_minor_clues(name, finding, evidence)]
+    minor = [clue for clue in clues if clue.is_minor]
+    if finding.resource is None:
+        minor = _minor_clues_on_node(section, minor, finding)
+    else:
+        minor = _minor_clues_on_resource(section, minor, finding, evidence)
+    return [*major, *minor[:_MAX_MINOR_CLUES]]
 
 
-def _minor_clues(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
-    """Return the best minor clues of a part: what people did and, if the cause is unknown, messages that are no errors."""
-    is_remark_beside_cause = finding.basis.names_cause and name != "done"
-    if name == "differs" or is_remark_beside_cause:
+def _minor_clues_on_node(section: str, minor: list[Clue], finding: Finding) -> list[Clue]:
+    """Keep the minor messages: why a machine went down is often in a line that does not sound like an error."""
+    may_reveal_cause = section == "said" and not finding.is_cause_settled
+    return minor if section == "unusual" or may_reveal_cause else []
+
+
+def _minor_clues_on_resource(
+    section: str, minor: list[Clue], finding: Finding, evidence: TroubleEvidence
+) -> list[Clue]:
+    """Keep what people did and, if the cause is unknown, the messages that are not errors."""
+    if section == "done":
+        return [clue for clue in minor if clue.is_by_person]
+    if section == "differs" or finding.basis.names_cause:
         return []
-    minor = [clue for clue in evidence.parts[name] if clue.is_minor]
-    minor.sort(key=lambda clue: clue.rank)
-    if name == "done":
-        return [clue for clue in minor if clue.is_by_person][:_MINOR_CLUES]
-    has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
     is_unexplained = finding.basis is Basis.NONE and not finding.open_question
-    may_be_in_remark = name == "said" and is_unexplained  # the complaints have led nowhere
-    return minor[:_MINOR_CLUES] if may_be_in_remark or not has_complaint else []
+    if section == "said" and is_unexplained:  # the service's complaints, if any, have led nowhere
+        return minor
+    has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
+    return [] if has_complaint else minor
 
 
 def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
@@ -160,7 +171,7 @@ def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
     gists = {_gist(part.words) for part in finding.parts if part.words}
     kept = []
     for clue in clues:
-        if clue.program is None:
+        if clue.program is None:  # a sentence of ours, not a message
             kept.append(clue)
         elif not _is_in_cause(clue, finding):
             gist = _gist(clue.text)
@@ -176,8 +187,8 @@ def _starts_with_any(gist: str, known_gists: Collection[str]) -> bool:
 
 def _gist(message: str) -> str:
     """Return the beginning of a message without its tags and numbers; empty if that is too little to compare."""
-    gist = " ".join(without_varying_numbers(clause_of(message)).split())[:_GIST_LENGTH]
-    return gist if len(gist) >= _PREFIX_LENGTH else ""
+    gist = " ".join(without_varying_numbers(clause_of(message)).split())[:_MAX_GIST_LENGTH]
+    return gist if len(gist) >= _MIN_GIST_LENGTH else ""
 
 
 def _is_in_cause(clue: Clue, finding: Finding) -> bool:
@@ -185,19 +196,21 @@ def _is_in_cause(clue: Clue, finding: Finding) -> bool:
     tested = finding.claim.reasoning.tested
     if clue.program == "systemd" and _UNIT_END.search(clue.text):
         return any(each.kind == "ending" for each in tested) or clue.proof[0] in finding.evidence
-    taken = " ".join(words_in(finding.claim.chosen_clauses))  # what the cause took from the files
-    words = " ".join(clause_of(clue.text).split())
-    has_quoted_line = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
-    is_quoted_in_part = has_quoted_line and words[-_PREFIX_LENGTH:] in taken
-    return words in taken or is_quoted_in_part
+    quoted_in_cause = " ".join(words_in(finding.claim.chosen_clauses))
+    message = " ".join(clause_of(clue.text).split())
+    if message in quoted_in_cause:
+        return True
+    is_line_quoted = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
+    return is_line_quoted and message[-_QUOTED_TAIL_LENGTH:] in quoted_in_cause
 
 
-def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:
+def _is_in_explanation(section: str, clue: Clue, parts: Sequence[Part]) -> bool:
     """Say whether the `parts` of a finding's explanation already say what a clue says."""
-    if clue.program is None:
-        return any(_covers(part, name, clue) for part in parts)
-    words = " ".join(clue.text.split()).rstrip(".! ")
-    ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
+    if clue.program is None:  # a sentence of ours, not a message
+        return any(_covers(part, section, clue) for part in parts)
+    message = " ".join(clue.text.split()).rstrip(".! ")
+    prefix_length = min(_MAX_OMITTED_PREFIX, len(message) // 3)
+    without_prefix = message[prefix_length:]
     quotations, texts = [], []
     for part in parts:
         if part.words:
@@ -206,17 +219,18 @@ def _is_in_explanation(name: str, clue: Clue, parts: Sequence[Part]) -> bool:
             quotations.append(part.words)
         texts.append(part.words or _taken_from_files(part))
     texts.append(" ".join(quotations))  # a message may be quoted line by line
-    return any(ending in " ".join(text.split()) for text in texts)
+    return any(without_prefix in " ".join(text.split()) for text in texts)
 
 
-def _covers(part: Part, name: str, clue: Clue) -> bool:
-    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not say how."""
+def _covers(part: Part, section: str, clue: Clue) -> bool:
+    """Say whether a part rests on the same lines as a clue, and tells as much about them."""
     if set(part.proof).isdisjoint(clue.proof):
         return False
     setting = clue.proof[0].text.strip()
     if setting in clue.text:
         return setting in _taken_from_files(part)
-    is_comparison = name == "differs" and len(clue.proof) > 1
+    # A part that says only that a file changed does not cover a clue that shows how.
+    is_comparison = section == "differs" and len(clue.proof) > 1
     return not (is_comparison and part.aspect is Aspect.CHANGED)
 
 

@@ -50,7 +50,10 @@ def warns_of_lost_writes(warnings: list[DataWarning]) -> bool:
 
 
 def is_part_of(incident: Incident | None, time_us: int | None) -> bool:
-    """Say whether a loss belongs to an incident.  Without one, it came with planned work, and is told nowhere else."""
+    """Say whether a loss belongs to an incident.
+
+    Without an incident, every loss counts: it came with planned work, and is reported nowhere else.
+    """
     if incident is None or time_us is None:
         return True
     return incident.span[0] <= time_us <= incident.span[1] + SETTLED

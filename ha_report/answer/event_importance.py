@@ -1,4 +1,4 @@
-"""Rates events by severity and importance for display, and finds duplicates of the same message."""
+"""Builds the table of all events, rated by severity and importance, and the rows for changes and quoted lines."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
@@ -33,6 +33,7 @@ QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are not events
 def event_table(columns: Any, failures: Iterable[FailedOperation] = ()) -> EventTable:
     """Return the events of `by_column` with severity and weight; results of the operations in `failures` are errors."""
     failure_lines = {source for failure in failures for source in failure.sources}
+    # There may be a million events, so `map` works on whole columns.
     failure_flags = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
     ratings = [
         *map(_severity_and_weight, columns.kind, columns.level, columns.operation, columns.interval_ms, failure_flags)
@@ -65,26 +66,27 @@ def event_columns_of(data: ClusterData) -> Any:
 
 def by_column(events: Sequence[Event]) -> Any:
     """Transpose events: each field of the returned Event holds a whole column."""
-    values, width = tuple(chain.from_iterable(events)), len(Event._fields)
-    return Event._make(values[first::width] for first in range(width))
+    cells = tuple(chain.from_iterable(events))  # row after row
+    width = len(Event._fields)
+    return Event._make(cells[column::width] for column in range(width))
 
 
 def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
     """Yield a row for each change, so that the search of the page finds it."""
     for change in changes:
-        resource = next(iter(change.resources), None)
-        for source in change.sources[:1]:
-            yield EventRow(
-                time=utc(change.time_us),
-                node=change.node,
-                kind=CHANGE,
-                severity="notice",
-                text=change.sentence,
-                resource=resource,
-                operation=None,
-                source=source,
-                weight=1,
-            )
+        if not change.sources:
+            continue
+        yield EventRow(
+            time=utc(change.time_us),
+            node=change.node,
+            kind=CHANGE,
+            severity="notice",
+            text=change.sentence,
+            resource=next(iter(change.resources), None),
+            operation=None,
+            source=change.sources[0],
+            weight=1,
+        )
 
 
 def quoted_rows(

@@ -37,7 +37,7 @@ from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import Block, StateLine
 
 MAX_ROWS = 8
-MAX_STEPS = 12  # of a transcript, whose every test takes a command and a status
+MAX_STEPS = 12  # of a transcript, in which each test takes two: a command and a status
 
 
 class Events(NamedTuple):
@@ -162,6 +162,7 @@ def _add_surroundings(
     services: Sequence[ServiceObstacles],
     failures: dict[Fact, _Need],
 ) -> None:
+    """Add the failures and the origins of the obstacles, what surrounds them, and each service's last move or stop."""
     troubles = [fact for fact in failures if fact.time_us is not None]
     troubles.sort(key=order_of)
     table.add_failures(troubles, failures)
@@ -171,8 +172,14 @@ def _add_surroundings(
                 table.add([link], _Need.ESSENTIAL)
                 troubles.append(obstacle.fact)
     table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
-    if incident is None or not table.rows:
-        return
+    if incident is not None and table.rows:
+        _add_last_turns(data, table, incident, services)
+
+
+def _add_last_turns(
+    data: ClusterData, table: "_Table", incident: Incident, services: Sequence[ServiceObstacles]
+) -> None:
+    """Add how each service came to run where it does, and its stop if it has gone down since its last return."""
     main_service = incident.main_outage.service if incident.main_outage else None
     stops: list[Fact] = []
     for own in services[:MAX_ROWS]:
@@ -221,7 +228,7 @@ def _is_undated_failure(fact: Fact) -> bool:
 
 
 def _undated_failures(
-    data: ClusterData, causes: Causes, failures: Sequence[Fact], titled: Sequence[AccountLink]
+    data: ClusterData, causes: Causes, failures: Sequence[Fact], own_links: Sequence[AccountLink]
 ) -> tuple[AccountLink, ...]:
     """Return rows for all failures without a time, unless the findings shown above cover every one of them."""
     explained: set[str] = set()
@@ -229,9 +236,10 @@ def _undated_failures(
         explained.update(finding.claim.facts, finding.claim.failures)
     if all(fact.id in explained for fact in failures):
         return ()
-    titles = {link.statement.facts: link for link in titled if link.title}
+    # Prefer the subject's own link on a failure, if that has the title of a finding.
+    titled = {link.statement.facts: link for link in own_links if link.title}
     links = links_for_failures(data, list(dict.fromkeys(failures)))
-    return tuple(titles.get(link.statement.facts, link) for link in links[:MAX_ROWS])
+    return tuple(titled.get(link.statement.facts, link) for link in links[:MAX_ROWS])
 
 
 class _Table:
@@ -294,7 +302,7 @@ class _Table:
         bans = {}
         for own in services:
             for obstacle in own.obstacles:
-                is_told = obstacle.fact.id in on_nodes or self._tells_block(obstacle.fact)
+                is_told = obstacle.fact.id in on_nodes or self._shows_as_blocked(obstacle.fact)
                 if obstacle.kind is ObstacleKind.FAILURES and not is_told:
                     bans[obstacle.fact.id] = obstacle.fact
         replaced = on_nodes | bans.keys()
@@ -324,7 +332,8 @@ class _Table:
         """Return the links, without the least needed of those beyond `MAX_ROWS`."""
         dispensable = [position for position, row in enumerate(self.rows) if row.need is not _Need.ESSENTIAL]
         dispensable.sort(key=lambda position: self.rows[position].need)
-        dropped = set(dispensable[: max(0, len(self.rows) - MAX_ROWS)])
+        excess = max(0, len(self.rows) - MAX_ROWS)
+        dropped = set(dispensable[:excess])
         return tuple(row.link for position, row in enumerate(self.rows) if position not in dropped)
 
     def _ban_rows(self, bans: Sequence[Fact], services: Sequence[ServiceObstacles]) -> list[_Row]:
@@ -337,13 +346,13 @@ class _Table:
             rows.append(_Row(link, _Need.ESSENTIAL))
         return rows
 
-    def _tells_block(self, ban: Fact) -> bool:
+    def _shows_as_blocked(self, ban: Fact) -> bool:
         """Say whether a row has the resource blocked on that node, which says more than its ban."""
         if ban.ban_cause is BanCause.CONSTRAINT:
             return False
         for link, _ in self.rows:
-            is_block_there = link.kind is FactKind.HELD and link.node == ban.node
-            if is_block_there and is_about(self._data, link, [str(ban.resource)]):
+            is_held_there = link.kind is FactKind.HELD and link.node == ban.node
+            if is_held_there and is_about(self._data, link, [str(ban.resource)]):
                 return True
         return False
 

@@ -30,7 +30,8 @@ def failures_with_steps(data: ClusterData, steps: Iterable[Step]) -> list[Fact]:
 def recent_failures_on_record(data: ClusterData) -> list[Fact]:
     """Return the failures of the last day, or without a time, that are not known to have been cleaned up.
 
-    A probe that fails where its resource is not meant to run does no harm, and an agent's error need be no failure.
+    Probes are left out, as they may fail harmlessly where a resource is not meant to run.  So are an agent's errors
+    without a result, as the operation may not have failed.
     """
     since_us = (data.window_us[1] or 0) - RECENT_PAST
     facts = []

@@ -38,7 +38,8 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
         return None
     account = account_of(data, subject.incident, (), course_of(data, subject.incident))
     opening = opening_statement(account, orderly_stop_text(data, account))
-    is_bare_outage = account.fault.link.is_outage and not account.course.obstacles  # its source is a whole status
+    # The source of a bare outage is a whole status, so there is no line to quote.
+    is_bare_outage = account.fault.link.is_outage and not account.course.obstacles
     evidence = () if is_bare_outage else quotes(data, opening.sources)
     return Headline(opening.text, "error", None, None, None, evidence)
 
@@ -50,7 +51,7 @@ def headline_on(finding: Finding) -> Headline:
 
 
 def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = None) -> Statement:
-    """Return the fault; if nothing failed, with what cost the quorum or left the service with nowhere to run."""
+    """Return the statement of the fault.  For a bare outage or a lost quorum, add what is known about the reason."""
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
     if fault.kind in OUTAGES and has_obstacle:
@@ -72,7 +73,7 @@ def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = No
 
 
 def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | None:
-    """Return that the scheduler chose to stop or move what had not failed; None if its log does not show that."""
+    """Return a sentence on resources that the scheduler stopped or moved without a failure; None if it logged none."""
     stops = [fact_with_id(data, fact_id) for fact_id in account.fault.link.statement.facts]
     is_planned = any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)
     nodes = {stop.node for stop in stops}
@@ -81,7 +82,8 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
     if len(nodes) != 1 or None in nodes:
         return None
     node, present = str(nodes.pop()), present_state(data)
-    if stops[0].lasts:  # without a configuration, the members of a group are services of their own
+    if stops[0].lasts:
+        # Add what stopped with them: without a configuration, the members of a group are services of their own.
         for other in present.facts(FactKind.DOWN):
             is_simultaneous = other.node == node and other.begin.is_near(stops[0].begin, CLOCK_SKEW)
             if is_simultaneous and other not in stops:

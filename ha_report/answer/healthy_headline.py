@@ -186,7 +186,8 @@ def _may_include_log(data: ClusterData) -> bool:
         if not entry.lines and entry.skipped not in harmless_skips:
             continue
         for name in (entry.format or "").split(", "):
-            if not name or is_log_format(name):
+            is_unknown_format = not name
+            if is_unknown_format or is_log_format(name):
                 return True
     return False
 

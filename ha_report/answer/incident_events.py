@@ -73,6 +73,7 @@ def _without_unrelated_repairs(data: ClusterData, account: IncidentAccount) -> l
 
 
 def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Collection[int | None]) -> bool:
+    """Say whether a link only repeats the headline, a finding that is shown, or the facts `stated` by the state lines."""
     link, finding = explained
     is_dated = link.time.time_us is not None
     if link.role is LinkRole.FAULT and is_dated:
@@ -106,12 +107,12 @@ def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[Accoun
         return ()
     services = services_named_by(data, finding) if finding.claim.outages else set()
     lasting = [each for each in lapses_of(data) if each.end is None]
-    stated = [each for each in lasting if client_service_name(data, each.resource) in services]
-    own = stated or [each for each in lasting if rests_on(finding, each.sources)]
-    if not own:
+    of_named_services = [each for each in lasting if client_service_name(data, each.resource) in services]
+    lapses = of_named_services or [each for each in lasting if rests_on(finding, each.sources)]
+    if not lapses:
         return ()
-    links = lapse_links(data, own[0])
-    is_told_by_state = bool(stated) and len(links) == 1
+    links = lapse_links(data, lapses[0])
+    is_told_by_state = bool(of_named_services) and len(links) == 1
     if is_told_by_state:
         return ()
     return tuple(main_links(links, MAX_EVENTS))

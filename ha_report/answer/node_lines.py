@@ -32,6 +32,7 @@ from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import NodeLine, NodeLines
 
 MAX_LINES = 4
+_MIN_REASONS = 2  # the headline gives a single one
 _NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state lines show a standby; such a ban is intended
 _HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
 _REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
@@ -60,17 +61,18 @@ def node_lines_of(
     if any(name in multi_node_resources(data) and not is_promotable(data, name) for name in down):
         return None
     reasons = _reasons_of(data, own, down, unpromoted)
-    alike = list(grouped(reasons.with_obstacle, _reason_key).values())
-    by_scheduler = list(grouped(reasons.by_scheduler, attrgetter("kind", "element", "name", "value")).values())
-    count = len(by_scheduler) + sum(group[0].kind not in _NO_NEWS for group in alike)
+    # The nodes of each group share a line.
+    obstacle_groups = list(grouped(reasons.with_obstacle, _reason_key).values())
+    scheduler_groups = list(grouped(reasons.by_scheduler, attrgetter("kind", "element", "name", "value")).values())
+    reason_count = len(scheduler_groups) + sum(group[0].kind not in _NO_NEWS for group in obstacle_groups)
     if reasons.unexplained:
         if unpromoted or not _is_beyond_the_files(data, own, state, findings):
             return None
-        count += 1
-    if count < 2:  # noqa: PLR2004
+        reason_count += 1
+    if reason_count < _MIN_REASONS:
         return None
-    lines = [_obstacle_line(data, group, headline) for group in alike]
-    lines += [_reason_line(data, same, findings, headline) for same in by_scheduler]
+    lines = [_obstacle_line(data, group, headline) for group in obstacle_groups]
+    lines += [_reason_line(data, group, findings, headline) for group in scheduler_groups]
     lines.sort(key=lambda line: not _is_of_headline(line, headline))
     if reasons.unexplained:
         text = Phrase("ha-report could not tell what keeps it off {nodes}", nodes=listed(reasons.unexplained))
@@ -136,7 +138,11 @@ def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], u
 def _is_beyond_the_files(
     data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding]
 ) -> bool:
-    """Say whether a status shows the service stopped beside a banned node, and nothing else could explain another node."""
+    """Say whether the files cannot tell what keeps a service off the nodes that have no known obstacle.
+
+    That is so if another node has a ban and a status lists the fail counts, but neither the scheduler nor a further
+    finding gives a reason.
+    """
     has_ban = any(obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN) for obstacle in own.obstacles)
     lists_fail_counts = state.has_status and bool(data.fail_counts)
     if not (has_ban and lists_fail_counts):

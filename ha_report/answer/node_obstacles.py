@@ -45,7 +45,7 @@ class ServiceObstacles(NamedTuple):
     service: ClientService
     is_down: bool  # or it may be
     nodes: tuple[str, ...]  # all that could run it, but for their obstacles
-    obstacles: tuple[NodeObstacle, ...]  # of each node, the one that counts first
+    obstacles: tuple[NodeObstacle, ...]  # of all nodes, in the order of `ObstacleKind`
 
     def main_obstacle(self, node: str) -> NodeObstacle | None:
         """Return the obstacle that counts on a node."""

@@ -17,7 +17,8 @@ def attachment_request(report: Report) -> str | None:
     if finding is None or headline.severity != "error":
         return None
     has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and headline.confidence != "certain"
-    if headline.confidence not in (None, "possible") and not has_open_question:
+    has_probable_cause = headline.confidence not in (None, "possible")
+    if has_probable_cause and not has_open_question:
         return None
     node = finding.node or Phrase("each node")
     if finding.claim.topic is Topic.LOST_NODE and finding.node:

@@ -59,7 +59,10 @@ class Told(NamedTuple):
 def other_news_of(
     data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState, told: Told
 ) -> OtherNews:
-    """Return the news from outside the incident.  With --incident, that is only a pointer to the other incident."""
+    """Return the news from outside the incident.
+
+    With --incident, or without a status, that is only the sentence that points to another incident.
+    """
     is_excerpt = choice.has_old_failures or _has_unread_periods(data)
     pointer = None if is_excerpt else _only_other_incident(data, choice, findings, told)
     if choice.is_chosen or not state.has_status:
@@ -81,7 +84,7 @@ def other_news_of(
 
 
 def _is_of_told_services(incident: Incident, told: Told) -> bool:
-    """Say whether an incident took down only services whose returns the events tell."""
+    """Say whether an incident took down only services of the answer, whose recovery the events show."""
     services = {own.service.name for own in told.causes.services}
     return all(outage.service in services for outage in incident.outages)
 
@@ -142,7 +145,10 @@ def _recent_outage_line(
 
 
 def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | None) -> Finding:
-    """Add its time to an earlier incident's failure of the headline's resource, which would otherwise seem the cause."""
+    """Date a finding if it is on a failure of the headline's resource in an earlier incident.
+
+    Without its time, that failure would seem to be the cause of the present one.
+    """
     if leading is None or finding.outcome:
         return finding
     if leading.time is None or finding.time is None:
@@ -210,6 +216,7 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
 
 
 def _is_left_behind(data: ClusterData, ban: Fact) -> bool:
+    """Say whether a running service is still banned from a node, after failures or by a manual ban."""
     if ban.resource is None or ban.node is None:
         return False
     is_by_design = ban.ban_cause is BanCause.CONSTRAINT and not (ban.constraint or "").startswith("cli-ban-")

@@ -60,11 +60,12 @@ def _service(data: ClusterData, resource: str) -> ClientService | None:
 
 
 def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
+    """Return the name of a service, with its affected `parts` unless they make up all of it."""
     service = _service(data, parts[0])
     affected = set(parts)
     for part in parts:
         affected.update(primitives_in(data, part))
-    # A group is down under its own name, or by those of all its members.
+    # The outage of a whole group has either the group's name, or the names of all its members.
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:
         return name

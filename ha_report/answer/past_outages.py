@@ -66,26 +66,23 @@ def _is_proven(outage: ServiceOutage) -> bool:
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
-    """Return the service that was hit hardest with its downtime, as the list has it, and then the others."""
+    """Return the service that was hit hardest, with its downtime as in the list of incidents, and then the others."""
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
     down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
     own = [outage for outage in outages if outage.service == longest.service]
-    words = {
-        "names": longest.service,
-        "length": _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own),
-        "time": time_formatter(data)(down_us),
-    }
+    length = _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own)
+    words = {"names": longest.service, "length": length, "time": time_formatter(data)(down_us)}
     began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
     up_us = longest.end.latest_us if longest.end else None
-    # The list dates an incident by its first trouble.  Another time for its beginning would seem to contradict that.
-    is_dated_by_end = len(own) == 1 and began_later and words["length"]
+    # The list of incidents dates each by its first trouble.  A later beginning here would seem to contradict that.
+    is_dated_by_end = len(own) == 1 and began_later and length
     if is_dated_by_end and up_us:
-        what = Phrase.joined([longest.service, words["length"]], ", ")
+        what = Phrase.joined([longest.service, length], ", ")
         text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(up_us))
     elif len(own) == 1:
         text = Phrase("{names}, {length|} around {time}", **words)
-    elif words["length"]:
+    elif length:
         text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)
     else:
         text = Phrase.joined([longest.service, how_often(len(own))], ", ")

@@ -40,6 +40,7 @@ def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountL
 
 
 def _bears_on(work: Incident, finding: Finding) -> bool:
+    """Say whether a finding refers to some planned work, or began during it."""
     claim = finding.claim
     facts = {*claim.facts, *claim.stated, *claim.reasoning.triggers}
     if any(fact and fact.id in facts for fact in (work.request, *work.facts)):
@@ -50,7 +51,8 @@ def _bears_on(work: Incident, finding: Finding) -> bool:
     if work.request:
         request_begin_us, request_end_us = work.request.span
         begin_us = min(begin_us, request_begin_us)
-        if request_end_us != END_OF_TIME or claim.topic is Topic.HELD_BACK:
+        has_request_ended = request_end_us != END_OF_TIME
+        if has_request_ended or claim.topic is Topic.HELD_BACK:
             end_us = max(end_us, request_end_us)
     return begin_us <= microseconds(finding.time) <= end_us + SETTLED
 
@@ -59,8 +61,8 @@ def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None
     """Yield the request for planned work, and how that ended."""
     yield from islice(trigger_links(data, work, None), 1)
     if work.request is None and work.main_outage:
-        stops = work.main_outage.facts[:1]
-        yield link_of(LinkRole.TRIGGER, stops[0].begin, describe_start(stops, None), stops)
+        stop = work.main_outage.facts[0]  # it stands in for the unknown request
+        yield link_of(LinkRole.TRIGGER, stop.begin, describe_start([stop], None), [stop])
     if work.request and work.request.end != work.request.begin:
         yield end_link(LinkRole.TRIGGER, [work.request])
     elif work.main_outage:

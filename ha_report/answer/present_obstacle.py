@@ -58,27 +58,33 @@ def _pending_operation(findings: Sequence[Finding], fault: Finding | None) -> Fi
 
 def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> Finding | None:
     """Return what keeps an incident's services down, if that is not its fault.  Troubles they survived do not count."""
-    own = choice.subject.findings
+    candidates = _possible_obstacles(data, choice, incident, fault)
+    if not candidates or _follows_from_setup(candidates[0], fault):
+        return None
+    best = candidates[0]
+    root = root_of(best, choice.subject.findings)
+    root_still_matters = _may_keep_down(data, root) or _is_standing_cause(root)
+    obstacle = root if root_still_matters else best
+    return None if obstacle is fault else obstacle
+
+
+def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> list[Finding]:
+    """Return the findings that may keep the services down, the best first; none if the fault itself blocks them."""
     down = {fact.resource for fact in _outage_facts(incident)}
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
-    best_first = [*explanatory_findings(own), *explanatory_findings(earlier)]
-    candidates = [each for each in best_first if _may_keep_down(data, each)]
-    standing = [each for each in candidates if stands_in_the_way(data, each)]
-    if fault and _may_keep_down(data, fault):
-        if stands_in_the_way(data, fault):
-            return None
-        candidates = [each for each in standing if _is_other_trouble(data, each, fault)]
-        if fault.claim.failures:  # what ended the last run says more than a suspicion about another node
-            candidates = [each for each in candidates if not each.claim.scope.lacks_obstacle]
-    else:
-        candidates = standing or candidates
-    if not candidates or _follows_from_setup(candidates[0], fault):
-        return None
-    root = root_of(candidates[0], own)
-    still_matters = _may_keep_down(data, root) or _is_standing_cause(root)
-    obstacle = root if still_matters else candidates[0]
-    return None if obstacle is fault else obstacle
+    best_first = [*explanatory_findings(choice.subject.findings), *explanatory_findings(earlier)]
+    possible = [each for each in best_first if _may_keep_down(data, each)]
+    blocking = [each for each in possible if stands_in_the_way(data, each)]
+    if fault is None or not _may_keep_down(data, fault):
+        return blocking or possible
+    if stands_in_the_way(data, fault):
+        return []
+    # The fault may still explain the outage, so only a different trouble that blocks the recovery outranks it.
+    others = [each for each in blocking if _is_other_trouble(data, each, fault)]
+    if fault.claim.failures:  # what ended the last run says more than a suspicion about another node
+        others = [each for each in others if not each.claim.scope.lacks_obstacle]
+    return others
 
 
 def _outage_facts(incident: Incident) -> list[Fact]:
@@ -162,11 +168,12 @@ def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool
 
 def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
     """Say whether a start failed again after the repair of a failed start, so that the old error says nothing of it."""
-    before, after = explained_failures(data, fault)[-1:], explained_failures(data, later)[:1]
-    if not (before and after):
+    old_failures, new_failures = explained_failures(data, fault), explained_failures(data, later)
+    if not (old_failures and new_failures):
         return False
-    are_starts = all((each.resource, each.operation) == (fault.resource, "start") for each in (*before, *after))
-    return are_starts and not is_repeat(data, before[0].operations[-1], after[0].first)
+    last_old, first_new = old_failures[-1], new_failures[0]
+    are_starts = all((each.resource, each.operation) == (fault.resource, "start") for each in (last_old, first_new))
+    return are_starts and not is_repeat(data, last_old.operations[-1], first_new.first)
 
 
 def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> bool:

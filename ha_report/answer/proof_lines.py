@@ -51,7 +51,7 @@ def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline
     rulesets = {entry.path for entry in data.inputs if entry.format == "firewall"}
     exit_reasons = _exit_reason_candidates(headline.evidence, reasons)
     proofs = {headline.evidence: _build_proof(headline.evidence, exit_reasons, events, results)}
-    for finding in reversed(findings):
+    for finding in reversed(findings):  # if several have the same evidence, the first one's proof stays
         symptom = symptoms_by_id.get(finding.symptom) if finding.symptom else None
         candidates = (
             *_quotation_candidates(finding, symptom),
@@ -88,18 +88,32 @@ def _build_proof(
     marked = _fragments_in_line(words, deciding)
     if not marked and event:
         marked = _fragments_in_line(_SUBSYSTEM.sub("", message_text(event.text)), deciding)
+    first = _first_lines(deciding, informative, evidence, events)
+    rest = tuple(line for line in evidence if line not in first)
+    states_claim = bool(words or event or is_result)  # any other line only shows that something happened
+    return Proof(first, rest, marked, states_claim=states_claim, is_result=is_result)
+
+
+def _first_lines(
+    deciding: Evidence, informative: Sequence[Evidence], evidence: Sequence[Evidence], events: Mapping[Source, Event]
+) -> tuple[Evidence, ...]:
+    """Return the few lines that are shown first, chosen to differ as much as possible.
+
+    After the deciding line comes one informative line of each other kind.  Any room that is left goes to lines with
+    other messages.  Lines that repeat a message are included only if all the evidence fits.
+    """
     by_kind: dict[str, Evidence] = {}
     for line in (deciding, *informative):
         by_kind.setdefault(_equivalence_key(line, events), line)
     by_message: dict[str, Evidence] = {}
     for line in (*by_kind.values(), *evidence):
-        by_message.setdefault(message_text(line.text).rpartition(": ")[2], line)
-    first = tuple(dict.fromkeys((*by_kind.values(), *by_message.values())))[:FIRST_LINES]
+        message = message_text(line.text).rpartition(": ")[2]
+        by_message.setdefault(message, line)
+    most_different_first = tuple(dict.fromkeys((*by_kind.values(), *by_message.values())))
+    first = most_different_first[:FIRST_LINES]
     if len(evidence) <= FIRST_LINES:
-        first = tuple(dict.fromkeys((*first, *evidence)))
-    rest = tuple(line for line in evidence if line not in first)
-    states_claim = bool(words or event or is_result)  # any other line only shows that something happened
-    return Proof(first, rest, marked, states_claim=states_claim, is_result=is_result)
+        return tuple(dict.fromkeys((*first, *evidence)))
+    return first
 
 
 def _first_equivalent(wanted: Evidence, lines: Sequence[Evidence], events: Mapping[Source, Event]) -> Evidence:
@@ -115,7 +129,8 @@ def _equivalence_key(line: Evidence, events: Mapping[Source, Event]) -> str:
     """Return a key that is equal for equivalent lines: duplicates in other logs, and the same message on other nodes."""
     event = events.get(Source(line.file, line.line))
     if event is None:
-        return "".join(re.findall("[A-Za-z]", line.text.rpartition(": ")[2]))
+        message = line.text.rpartition(": ")[2]
+        return "".join(re.findall("[A-Za-z]", message))  # only its letters, as its numbers may vary
     return "agent" if "agent" in event.kind else event.kind
 
 
@@ -133,7 +148,10 @@ def _fragments_in_line(words: str, line: Evidence) -> tuple[str, ...]:
 
 
 def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines that the finding quotes, with the quoted words; those that match its symptom come first."""
+    """Yield the lines that the finding quotes, with the quoted words.
+
+    Those that match its symptom come first, unless the files show a faulty object to be the cause.
+    """
     quotations = []
     for part in finding.parts:
         if part.aspect is Aspect.SAID:
@@ -152,7 +170,7 @@ def _symptom_candidates(evidence: Iterable[Evidence], symptom: Symptom | None) -
         text = join_escaped_lines(line.text)
         header_ends = [header.end() for header in _AFTER_HEADER.finditer(text)]
         starts = [0, *header_ends][:_MAX_HEADERS]
-        for start in reversed(starts):
+        for start in reversed(starts):  # the last first, so that the match includes as few headers as possible
             match = symptom.search(text[start:])
             if match:
                 yield line, match[0]

@@ -85,7 +85,8 @@ def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
     present, resources = present_state(data), own.service.resources
     if own.is_down or not multi_node_resources(data).isdisjoint(resources):
         return None
-    if any(is_node_up(data, node) is not False for node in remote_nodes(data)):  # one of them may take it
+    may_move_to_remote_node = any(is_node_up(data, node) is not False for node in remote_nodes(data))
+    if may_move_to_remote_node:
         return None
     locations = {frozenset(present.location(name).running) for name in resources}
     if len(locations) != 1 or not present.unreachable.isdisjoint(resources):
@@ -175,14 +176,16 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     names = resources_without_replica(data)
     gaps = lasting_gaps(data)
     if has_hana(data):
-        lines = takeover_lines(data, names)
-        yield from lines.values()
-        names = [name for name in names if name not in lines]
-        gaps = [gap for gap in gaps if gap.resource not in lines]
+        hana_lines = takeover_lines(data, names)  # by resource; they replace the general lines below
+        yield from hana_lines.values()
+        names = [name for name in names if name not in hana_lines]
+        gaps = [gap for gap in gaps if gap.resource not in hana_lines]
     for gap in gaps:
-        label = Phrase("Replication") if gap.spares or not gap.copy.counts_as_broken else Phrase("Without a spare")
-        if gap.resource not in names:
-            yield StateLine("doubtful", label, gap_clause(data, gap))
+        if gap.resource in names:  # the last line lists it
+            continue
+        lacks_spare = not gap.spares and gap.copy.counts_as_broken
+        label = Phrase("Without a spare") if lacks_spare else Phrase("Replication")
+        yield StateLine("doubtful", label, gap_clause(data, gap))
     if names:
         yield StateLine("doubtful", NO_REPLICA, list_text(names))
 

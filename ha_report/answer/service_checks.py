@@ -21,7 +21,7 @@ def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     """Yield the instances that run, but do not or may not do their work."""
     failing, suspect = [], []
     for ailing in state.ailing:
-        instance = ailing[:2]  # resource and node
+        instance = (ailing.resource, ailing.node)
         if ailing.stops_clients:
             failing.append(instance)
         else:

@@ -115,6 +115,7 @@ def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[State
 
 
 def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
+    """Return the facts that show an outage, with the planned stops before them; without any, the last failure."""
     present = present_state(data)
     if outage.trouble == "not monitored":
         return present.facts(FactKind.MAINTENANCE)
@@ -225,6 +226,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
     names, clock = list_text(list(facts)), time_formatter(data)
 
     def noting_planned_stop(time: str, *owners: str) -> str:
+        """Add a remark to a time if the outage of any of these names began with a planned stop."""
         for owner in owners:
             if any(planned_stop_before(data, fact) for fact in facts[owner]):
                 return Phrase("{time} (including a planned stop)", time=time)
@@ -265,7 +267,7 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
         return None
     begin = Bounds(first.span[0], first.time_us)  # an open lower bound is worded as "or earlier"
     is_last_sign_of_life = first.begin.latest_us is None and first.stop_cause is StopCause.LOST_NODE
-    if is_last_sign_of_life and first.follows:
+    if is_last_sign_of_life and first.follows:  # the outage began between that sign and the loss of the node
         begin = begin._replace(latest_us=last_of(first.time_us, fact_with_id(data, first.follows).time_us))
     return min(_failures_before(data, facts, first), default=begin)
 
@@ -276,14 +278,14 @@ def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> I
     A failed resource is not the first to stop: the cluster first stops the resources that depend on it.
     """
     for outage in facts:
-        good_us = outage.begin.earliest_us
+        last_good_us = outage.begin.earliest_us
         is_failure = outage.kind is FactKind.DOWN and outage.stop_cause is StopCause.FAILURE
-        if not is_failure or good_us is None:
+        if not is_failure or last_good_us is None:
             continue
         for failure in facts_of_resource(data, str(outage.resource), FactKind.FAILED):
             is_own_check = failure.operation is Operation.MONITOR and failure.node == outage.node
-            if is_own_check and good_us < failure.span[1] < first.span[0]:
-                yield Bounds(good_us, failure.span[1])
+            if is_own_check and last_good_us < failure.span[1] < first.span[0]:
+                yield Bounds(last_good_us, failure.span[1])
 
 
 def _is_mere_gap(fact: Fact) -> bool:
@@ -381,6 +383,7 @@ def _unconfirmed_recovery_line(data: ClusterData, services: Sequence[InDoubt]) -
 
 
 def _unread_resources_text(data: ClusterData) -> str | None:
+    """Return why the last status does not show all resources; None if it does, or if there is no status."""
     status = last_status(data)
     if status and status.snapshot.limited_to:
         return Phrase("crm_mon was told to show only a part of the cluster")

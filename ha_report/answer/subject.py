@@ -100,9 +100,10 @@ def choose_subject(
     if question.incident:
         return choice_of_incident(question.incident, findings, findings_by_number(data, findings))
     if question.asked_us is None and _is_unsettled(data, state):
+        # Lead with what `status` would have led with at the end of the files.
         present = _most_urgent(data, findings, state, Question(asked_us=data.window_us[1]))
         if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):
-            return _most_urgent(data, findings, state, question, present.subject)
+            return _most_urgent(data, findings, state, question, preferred=present.subject)
     return _most_urgent(data, findings, state, question)
 
 
@@ -122,8 +123,9 @@ def _most_urgent(
     findings: Sequence[Finding],
     state: ServiceState,
     question: Question,
-    first: Subject | None = None,
+    preferred: Subject | None = None,
 ) -> Choice:
+    """Choose the `preferred` subject or else the most urgent one, and list the other troubles that go on."""
     candidates = _Candidates(data, findings, state, question)
     urgent = [*candidates.lasting(), *candidates.harming_a_running_service()]
     subjects = chain(
@@ -133,7 +135,7 @@ def _most_urgent(
         candidates.other_past_troubles(),
         candidates.notices(),
     )
-    subject = first or next(subjects, Subject())
+    subject = preferred or next(subjects, Subject())
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
     ongoing = chain(
@@ -194,7 +196,7 @@ class _Candidates:
     def lasting(self) -> Iterator[Subject]:
         """A service is down or may be down, or a node is lost.  A leftover ban does not count."""
         lasting = [incident for incident in self._latest_first if incident.lasts]
-        lasting.sort(key=_is_outage_unconfirmed)
+        lasting.sort(key=_is_outage_unconfirmed)  # the confirmed ones first
         explained: set[str] = set()
         for incident in lasting:
             subject = self._incidents[self._latest_alike(incident).number]
@@ -222,10 +224,11 @@ class _Candidates:
             has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
             if has_cost_replica or _harms_service(finding):
                 yield from self._of([finding])
-        for finding in self._unresolved:
-            if finding.number in self._outside and _is_understood_trouble(finding):
-                return  # a locked copy only outranks trouble that is over
-        yield from self._of(filter(_hides_locked_copy, self._unresolved))
+        has_trouble_outside_incidents = any(
+            finding.number in self._outside and _is_understood_trouble(finding) for finding in self._unresolved
+        )
+        if not has_trouble_outside_incidents:  # a locked copy outranks only trouble that is over
+            yield from self._of(filter(_hides_locked_copy, self._unresolved))
 
     def past_interruptions(self) -> Iterator[Subject]:
         """The incidents that interrupted a service or lost a node."""
@@ -368,7 +371,7 @@ def _is_current(finding: Finding, asked_us: int) -> bool:
     """Say whether a trouble was not over.  Nothing ends a message of unknown meaning, so only its age counts."""
     if finding.claim.depth is Depth.QUOTATION and finding.time:
         return asked_us - microseconds(finding.time) <= PERIODIC_REPORT
-    return (finding.claim.over_us or asked_us) >= asked_us
+    return not finding.claim.over_us or finding.claim.over_us >= asked_us
 
 
 class _TimeOrder(NamedTuple):
@@ -426,6 +429,7 @@ def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
 
 
 def _was_disruptive(incident: Incident) -> bool:
+    """Say whether an incident interrupted a service or lost a node."""
     if not incident.troubles:  # a short stop for no visible reason is most likely a move that somebody asked for
         was_long = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         return was_long and not incident.may_be_planned

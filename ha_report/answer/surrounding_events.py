@@ -108,7 +108,7 @@ def _with_pause(arrival: AccountLink, outage: ServiceOutage) -> AccountLink:
 
 
 def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> list[Fact]:
-    """Return the first stops of a service that last, if they came after a time."""
+    """Return the stops after `after_us` that still keep a service down: the earliest, and those similar to it."""
     outage = _last_outages(data).get(own.service.name)
     if outage is None:
         return []
@@ -137,7 +137,8 @@ def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -
             return None
         facts = [fact_with_id(data, fact_id) for fact_id in link.statement.facts]
         own = [fact for fact in facts if fact.kind is link.kind]
-        if describe_start(own, None).text != link.statement.text:  # it names a whole group
+        names_whole_group = describe_start(own, None).text != link.statement.text
+        if names_whole_group:
             return None
         arrivals += own
     if len(group_similar(arrivals)) > 1:
@@ -161,6 +162,7 @@ def _responses(
     resources: Collection[str],
     kinds: Collection[FactKind] = (*RETURNS, *_RESPONSES_ON_NODES),
 ) -> Iterator[AccountLink]:
+    """Yield the cluster's dated responses of some `kinds` in an incident: those on nodes, and on the `resources`."""
     for link in consequences_of(data, incident).links:
         is_dated_response = link.role is LinkRole.RESPONSE and link.time.time_us is not None
         if link.kind not in kinds or not is_dated_response:

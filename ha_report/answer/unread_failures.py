@@ -63,6 +63,8 @@ def unread_log_failures(data: ClusterData, shown: Iterable[Evidence]) -> str | N
 
 
 def _reports_other_failure(text: str, failed: set[str]) -> bool:
+    """Say whether a line seems to report a failed operation, and names none of the resources known to have `failed`."""
     if "failed" not in text or not _LOOSE_FAILURE.search(text):
         return False
-    return failed.isdisjoint(base_name(_END_OF_KEY.sub("", word)) for word in _NAME.findall(text))
+    names = (base_name(_END_OF_KEY.sub("", word)) for word in _NAME.findall(text))  # web_start_0 names web
+    return failed.isdisjoint(names)

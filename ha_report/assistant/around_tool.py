@@ -16,7 +16,9 @@ from ha_report.logs.reader.message import LogMessage
 
 MAX_LINES = 50_000  # in the period
 MAX_SIMILAR_LINES = 3  # messages of a node that differ only in their numbers
-_WIDTH, _TROUBLE_WIDTH = 360, 1200  # characters of a line; the reason of an error often stands at its end
+_WIDTH = 360  # characters of a line
+_TROUBLE_WIDTH = 1200  # the reason for an error often stands at the end of its line
+_WEIGHT_OF_LATER = 3  # causes come before a moment, so a line after it counts as this many times as far
 
 
 def around(
@@ -104,12 +106,17 @@ def _rank(message: LogMessage, moment_us: int) -> _Rank:
 
 
 def _distance(message: LogMessage, moment_us: int) -> int:
-    """Return how far a line is from a moment that is given to the second.  Causes come first, so later lines count as further."""
-    return max(moment_us - message.time_us, 3 * (message.time_us - moment_us - SECOND), 0)
+    """Return how far a line is from a moment that is given to the second; 0 within that second."""
+    before_us = moment_us - message.time_us
+    after_us = message.time_us - (moment_us + SECOND)
+    return max(before_us, _WEIGHT_OF_LATER * after_us, 0)
 
 
 def _informative(bundle: OpenBundle, messages: Sequence[LogMessage], moment_us: int) -> list[LogMessage]:
-    """Drop routine messages, and all but the nearest few of each shape.  However often a job runs, it may be the trigger."""
+    """Drop routine messages, and all but the nearest few of each shape.
+
+    A cron job never counts as routine: however often it runs, it may be the trigger.
+    """
     counts: Counter[object] = Counter()
     kept = set()
     for message in sorted(messages, key=lambda message: _distance(message, moment_us)):

@@ -47,7 +47,8 @@ if TYPE_CHECKING:
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
 T = TypeVar("T")
-Copies = dict[str, tuple[str, int]]  # by file: the file that has all its lines, and how many more precede them there
+# For each skipped copy: the file that was kept and has all its lines, and the number of lines before them in that file.
+Copies = dict[str, tuple[str, int]]
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
@@ -74,11 +75,15 @@ class Window(NamedTuple):
         """Say whether a time is in the window; an unknown time counts as inside."""
         if time_us is None:
             return True
-        return (self.begin_us or time_us) <= time_us <= (self.end_us or time_us)
+        is_too_early = self.begin_us and time_us < self.begin_us
+        is_too_late = self.end_us and time_us > self.end_us
+        return not (is_too_early or is_too_late)
 
     def meets(self, begin_us: int, end_us: int) -> bool:
         """Say whether any part of a period is in the window."""
-        return (self.begin_us or end_us) <= end_us and begin_us <= (self.end_us or begin_us)
+        is_too_early = self.begin_us and end_us < self.begin_us
+        is_too_late = self.end_us and begin_us > self.end_us
+        return not (is_too_early or is_too_late)
 
 
 ALL_TIMES = Window()
@@ -146,7 +151,7 @@ class Series:
         return self.positions.get(snapshot.file, len(self.earlier))
 
     def was_collected_before(self, file: str, time_us: int) -> bool:
-        """Say whether a file belongs to a bundle that was complete by a time, and so ends for no other reason."""
+        """Say whether a file belongs to a bundle that was collected before a time, which explains why it ends earlier."""
         position = self.positions.get(file, len(self.earlier))
         return position < len(self.earlier) and self.earlier[position].time_us < time_us
 
@@ -214,8 +219,8 @@ class ClusterData:
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
     zone: tzinfo = timezone.utc  # the time zone of most log lines
-    # False: nothing tells it, so times are true only as they were written, in `zone`.  That is then an unknown zone,
-    # except for logs that span a change of daylight saving time: they keep the zone of this machine.
+    # False: the files do not reveal their time zone, so a time is right only when shown in `zone`, as it was written.
+    # `zone` is then an unknown zone or, for logs that span a change of daylight saving time, that of this machine.
     has_zone: bool = True
     clock_shifts: dict[str, int] = field(default_factory=dict)  # microseconds that were added to the times of nodes
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
@@ -256,12 +261,12 @@ class ClusterData:
 
     @property
     def gathered(self) -> frozenset[str]:
-        """The released name of `collected`."""
+        """The former name of `collected`, kept for compatibility."""
         return self.collected
 
     @property
     def gathered_since_us(self) -> int | None:
-        """The released name of `collected_since_us`."""
+        """The former name of `collected_since_us`, kept for compatibility."""
         return self.collected_since_us
 
     @property
@@ -323,7 +328,7 @@ def with_original_lines(data: ClusterData) -> ClusterData:
 def per_cluster(function: Function) -> Function:
     """Cache the results of `function` in its first argument, a `ClusterData`.  The other arguments must be hashable.
 
-    It is given all events, so that a window never changes what things were.
+    The function gets the data with all events, so that its result does not depend on --from and --to.
     """
     return _cached(function, sees_whole=True)
 

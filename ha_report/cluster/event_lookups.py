@@ -28,6 +28,8 @@ _COMMON_KINDS = (
 )  # fmt: skip
 _MESSAGE_KEY = attrgetter("writer", "kind", "node", "resource", "operation", "value", "rc")  # equal in all files
 
+_CallsBySecond = dict[int | None, set[int | None]]  # the executor's call ids with which one message was seen
+
 
 @per_cluster
 def events_of(data: ClusterData, *kinds: str) -> list[Event]:
@@ -55,7 +57,8 @@ def _indexes_by_kind(data: ClusterData) -> dict[str, list[int]]:
 
 def _truncated(event: Event) -> Event:
     """Return an event with its texts cut to MAX_TEXT_LENGTH characters."""
-    reason, value = event.reason and event.reason[:MAX_TEXT_LENGTH], event.value and event.value[:MAX_TEXT_LENGTH]
+    reason = event.reason and event.reason[:MAX_TEXT_LENGTH]
+    value = event.value and event.value[:MAX_TEXT_LENGTH]
     return event._replace(text=event.text[:MAX_TEXT_LENGTH], reason=reason, value=value)
 
 
@@ -177,34 +180,45 @@ def file_rank(name: str) -> int:
 
 
 def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
-    """Return the events without those that repeat the same message of another file, in order of time."""
+    """Return the events without those that repeat the same message of another file, in order of time.
+
+    A repeat comes within a second, and has the same call id: a second start soon after the first has another.
+    Where results lack a call id, the operations between them tell two runs apart.
+    """
     distinct: list[AnyEvent] = []
-    # Message -> second -> calls of the executor: a second start soon after the first has another call.
-    seen_calls: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
-    recent_results: dict[tuple[str, str | None, str | None], list[Event]] = {}  # by file, node and resource
+    calls_by_message: dict[object, _CallsBySecond] = defaultdict(dict)
+    # The last three results without a call id, by file, node and resource.
+    recent_results: dict[tuple[str, str | None, str | None], list[Event]] = {}
     for event in _most_detailed_first(events):
+        recent: list[Event] = []
         if event.kind == "operation-result" and event.call is None:
             recent = recent_results.setdefault((event.file, event.node, event.resource), [])
-        else:
-            recent = []
         attribute = event.reason if event.kind == "attribute-changed" else None
-        seconds, call = seen_calls[_MESSAGE_KEY(event), attribute], event.call
+        calls_by_second = calls_by_message[_MESSAGE_KEY(event), attribute]
         second = None if event.time_us is None else round(event.time_us / SECOND)
-        near_seconds = (None,) if second is None else (second, second - 1, second + 1)
-        for near in () if _is_run_again(event, recent) else near_seconds:
-            # A line without a call id matches any call.
-            if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
-                break
-        else:
-            seconds.setdefault(second, set()).add(call)
+        is_run_again = bool(recent) and _is_run_again(event, recent)
+        if is_run_again or not _was_seen(event.call, second, calls_by_second):
+            calls_by_second.setdefault(second, set()).add(event.call)
             distinct.append(event)
-            recent[:] = [*recent[-2:], event]
+            recent.append(event)
+            del recent[:-3]
     return sorted(distinct, key=time_or_end)
+
+
+def _was_seen(call: int | None, second: int | None, calls_by_second: _CallsBySecond) -> bool:
+    """Say whether a message was seen with this call id in the same or an adjacent second.  A missing id matches any."""
+    near_seconds = (None,) if second is None else (second, second - 1, second + 1)
+    for near in near_seconds:
+        if near in calls_by_second:
+            calls = calls_by_second[near]
+            if call is None or None in calls or call in calls:
+                return True
+    return False
 
 
 def _is_run_again(result: Event, recent: list[Event]) -> bool:
     """Say whether a log has another operation between two equal results, as a failed start between two stops."""
-    if not recent or result.time_us is None:
+    if result.time_us is None:
         return False
     *earlier, last = recent
     if last.operation == result.operation or time_or_end(last) > result.time_us:
@@ -226,6 +240,7 @@ class TimeIndex(Generic[Row]):
         self._rows = list(rows)
         self._spans = sorted((*span_of(row), number) for number, row in enumerate(self._rows))
         self._begins = [begin_us for begin_us, _, _ in self._spans]
+        # The latest end up to each span.  Unlike the ends themselves, these are sorted, and so can be bisected.
         self._latest_ends = list(accumulate((end_us for _, end_us, _ in self._spans), max))
 
     def overlapping(self, begin_us: int, end_us: int) -> list[Row]:
@@ -233,7 +248,8 @@ class TimeIndex(Generic[Row]):
         spans = self._spans[bisect_left(self._latest_ends, begin_us) : bisect_right(self._begins, end_us)]
         if not spans:
             return []
-        return [self._rows[number] for number in sorted(number for _, end, number in spans if end >= begin_us)]
+        numbers = sorted(number for _, end, number in spans if end >= begin_us)
+        return [self._rows[number] for number in numbers]
 
     def touches(self, begin_us: int, end_us: int) -> bool:
         """Say whether any row overlaps the span, in logarithmic time."""

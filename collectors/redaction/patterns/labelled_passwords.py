@@ -1,6 +1,8 @@
-"""Passwords whose label is not a name of ASCII letters with an ASCII sign, and logins of the form user/password@database.
+"""Passwords after labels that the search for names misses, and logins of the form user/password@database.
 
-Source of the latter: the logon string in Oracle's SQL*Plus, which other clients and sites' own agents take over.
+Such a label has letters outside ASCII, several words or a full-width sign, or has no sign at all, as auth_pass.
+
+Source of the logins: the logon string in Oracle's SQL*Plus, which other clients and sites' own agents have adopted.
 """
 
 import re
@@ -36,7 +38,7 @@ _LOGINS = tuple(
     spelling.encode() + sign for name in _NAMES_OF_LOGINS for spelling in (name, name.upper()) for sign in (b"=", b'"')
 )
 
-# Labels of one word in ASCII are names of secrets, like `password`.
+# Labels that are a single word in ASCII are not listed: the search for names finds them, as it does `password`.
 _EUROPEAN_WORDS = (
     "mot de passe", "contraseña", "clave de acceso", "palavra-passe", "parola d'ordine", "parolă", "hasło", "lösenord",
     "jelszó", "şifre", "slaptažodis", "κωδικός πρόσβασης",
@@ -76,7 +78,7 @@ LABELLED_PASSWORDS = (
         "password", _EUROPEAN_LABELS, _EUROPEAN_LABEL + b"(?:=|:(?=" + _BLANKS + b"(?! )" + _NO_PLAIN_WORD + b"))" + _BLANKS + _QUOTED_OR_BARE,
         "acceso denegado, contraseña=«Kx7.pQ2»", narrow=_unless_message,
     ),
-    # A plain word after a colon may begin a sentence, so it is masked only there.
+    # A plain word after a colon may begin a sentence, so it is masked in that place and nowhere else.
     SecretPattern(
         "password", _EUROPEAN_LABELS, _EUROPEAN_LABEL + b":" + _BLANKS + _QUOTED_OR_BARE,
         "connexion refusée, mot de passe : «cerisebleue»", masks_everywhere=False, narrow=_unless_message,

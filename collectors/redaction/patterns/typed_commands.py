@@ -26,6 +26,7 @@ _FILE = lazy_compile(rb"/[\w./@+*-]*")
 
 
 def _is_typed(text: bytes, begin: int) -> bool:
+    """Return whether the command at `begin` starts its line, or stands in a line with a prompt."""
     before = line_before(text, begin)
     return _BEFORE_BARE_COMMAND.fullmatch(before) is not None or begins_with_prompt(before)
 
@@ -37,18 +38,21 @@ def _written_text(text: bytes, begin: int, end: int) -> Iterator[Span]:
     arguments = text[begin:end].partition(b" ")[2].strip()
     written = _OPTIONS_OF_ECHO.sub(b"", arguments, count=1)
     if written.strip(b"\"'.* "):  # otherwise it is empty, or masked already
-        last = begin + len(text[begin:end].rstrip())
-        yield last - len(written), last
+        written_end = begin + len(text[begin:end].rstrip())
+        yield written_end - len(written), written_end
 
 
 def _scripts_of_sed(text: bytes, begin: int, end: int) -> Iterator[Span]:
     """Yield the arguments with which sed edits a file, except options and paths."""
-    words = list(_ARGUMENT.finditer(text, begin, end))[1:]
-    if not (any(_IN_PLACE.fullmatch(word[0]) for word in words) and _is_typed(text, begin)):
+    words = list(_ARGUMENT.finditer(text, begin, end))[1:]  # those after "sed"
+    edits_in_place = any(_IN_PLACE.fullmatch(word[0]) for word in words)
+    if not (edits_in_place and _is_typed(text, begin)):
         return
     for word in words:
         is_option = _IN_PLACE.fullmatch(word[0]) or _OPTION_OF_SED.fullmatch(word[0])
-        if not (is_option or _FILE.fullmatch(word[0])) and word[0].strip(b".*"):
+        if is_option or _FILE.fullmatch(word[0]):
+            continue
+        if word[0].strip(b".*"):  # otherwise it is masked already
             yield word.span()
 
 

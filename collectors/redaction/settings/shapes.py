@@ -7,6 +7,7 @@ harmless in configurations, but not in command lines.
 """
 
 import ipaddress
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 from typing import NamedTuple
@@ -77,8 +78,8 @@ _MAX_WORD_LENGTH = 1000  # longer words are masked whole
 
 def looks_like_password(word: str) -> bool:
     """Return whether a word mixes capitals, small letters and digits, as names and keywords seldom do."""
-    kinds = (str.isupper, str.islower, str.isdigit)
-    is_mixed = all(any(map(kind, word)) for kind in kinds) or looks_generated(word)
+    has_all_kinds = any(map(str.isupper, word)) and any(map(str.islower, word)) and any(map(str.isdigit, word))
+    is_mixed = has_all_kinds or looks_generated(word)
     return len(word) >= _SHORTEST_PASSWORD and is_mixed and not is_keyword(word)
 
 
@@ -104,15 +105,21 @@ def private_parts(word: str, kind: SettingKind, known: KnownNames) -> Iterator[S
     if len(word) > _MAX_WORD_LENGTH:
         yield 0, len(word)
     elif url := _URL.fullmatch(word):
-        yield from (url.span(part) for part in ("login", "query") if url[part] and not MASKED.fullmatch(url[part]))
-        is_usual_host = _URL_HOST.fullmatch(url["host"]) and not has_token(url["host"])
-        if not (is_usual_host or is_harmless(url["host"], SettingKind.WORD, known)):
-            yield url.span("host")
-        path_kind = SettingKind.WORD if _DATABASE_URL.match(word) else SettingKind.UNKNOWN
-        if not (is_harmless(url["path"], path_kind, known) or is_harmless(url["path"][1:], path_kind, known)):
-            yield url.start("path") + 1, url.end("path")
+        yield from _private_parts_of_url(url, known)
     elif not is_harmless(word, kind, known):
         yield from _spans_around_nodes(word, known)
+
+
+def _private_parts_of_url(url: re.Match[str], known: KnownNames) -> Iterator[Span]:
+    for part in ("login", "query"):
+        if url[part] and not MASKED.fullmatch(url[part]):
+            yield url.span(part)
+    is_usual_host = _URL_HOST.fullmatch(url["host"]) and not has_token(url["host"])
+    if not (is_usual_host or is_harmless(url["host"], SettingKind.WORD, known)):
+        yield url.span("host")
+    path_kind = SettingKind.WORD if _DATABASE_URL.match(url[0]) else SettingKind.UNKNOWN
+    if not (is_harmless(url["path"], path_kind, known) or is_harmless(url["path"][1:], path_kind, known)):
+        yield url.start("path") + 1, url.end("path")  # the leading slash stays
 
 
 def _spans_around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
@@ -124,10 +131,14 @@ def _spans_around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
         if begin >= 0 and not word[:begin][-1:].isalnum() and not word[end : end + 1].isalnum():
             visible_spans.append((begin, end))
     previous_end = 0
-    for begin, end in (*sorted(visible_spans), (len(word), len(word))):
-        first, last = previous_end + (previous_end > 0), begin - (begin < len(word))  # keep the adjacent separator too
-        if first < last and (not visible_spans or not is_harmless(word[first:last], SettingKind.UNKNOWN, known)):
-            yield first, last
+    end_of_word = (len(word), len(word))
+    for begin, end in (*sorted(visible_spans), end_of_word):
+        # The separator on either side of a visible span stays, too.
+        gap_begin = previous_end + 1 if previous_end > 0 else 0
+        gap_end = begin - 1 if begin < len(word) else begin
+        gap = word[gap_begin:gap_end]
+        if gap_begin < gap_end and (not visible_spans or not is_harmless(gap, SettingKind.UNKNOWN, known)):
+            yield gap_begin, gap_end
         previous_end = max(previous_end, end)
 
 
@@ -140,18 +151,29 @@ def is_harmless(word: str, kind: SettingKind, known: KnownNames) -> bool:
     if not any(map(str.isalnum, rest)):
         return len(rest) <= _MAX_SYMBOLS or len(set(rest)) == 1
     atoms = _ATOM.findall(rest)
-    if _LOGIN.search(rest) or any("/" not in atom and setting_kind(atom) in SECRET_KINDS for atom in atoms[:-1]):
+    if _LOGIN.search(rest) or _has_labelled_secret(atoms):
         return False
     if kind is SettingKind.WORD and not _is_list_or_endpoint(rest):
         kind = SettingKind.UNKNOWN
-    letters = sum(len(atom) == 1 for atom in atoms)
-    return letters <= _MAX_SYMBOLS and all(_is_harmless_atom(atom, kind, known) for atom in atoms)
+    lone_characters = sum(len(atom) == 1 for atom in atoms)
+    return lone_characters <= _MAX_SYMBOLS and all(_is_harmless_atom(atom, kind, known) for atom in atoms)
+
+
+def _has_labelled_secret(atoms: list[str]) -> bool:
+    """Return whether a part of a word follows the name of a secret, as in "password=x"."""
+    return any("/" not in atom and setting_kind(atom) in SECRET_KINDS for atom in atoms[:-1])
 
 
 def _is_list_or_endpoint(word: str) -> bool:
     """Return whether a word is "a,b", "host:5432" or "ann@host"; in "ann:x" and "ann/x@host", x is a password."""
-    items = (item.rpartition(":") for item in word.split(","))
-    return "/" not in word and all(not colon or (port.isdigit() and ":" not in host) for host, colon, port in items)
+    if "/" in word:
+        return False
+    for item in word.split(","):
+        host, colon, port = item.rpartition(":")
+        is_endpoint = port.isdigit() and ":" not in host
+        if colon and not is_endpoint:
+            return False
+    return True
 
 
 def _is_harmless_atom(word: str, kind: SettingKind, known: KnownNames) -> bool:
@@ -182,10 +204,11 @@ def _is_port_or_round(number: int) -> bool:
 
 
 def _has_no_random_part(word: str) -> bool:
-    is_random = not word.startswith("/dev/") and (
-        has_token(word) or any(map(_RANDOM.fullmatch, _SEGMENT.findall(word)))
-    )
-    return not (is_random or looks_generated(word) or any(map(looks_like_password, _SEGMENT.findall(word))))
+    segments = _SEGMENT.findall(word)
+    is_device = word.startswith("/dev/")
+    if not is_device and (has_token(word) or any(map(_RANDOM.fullmatch, segments))):
+        return False
+    return not (looks_generated(word) or any(map(looks_like_password, segments)))
 
 
 def _is_host(word: str, known: KnownNames) -> bool:
@@ -198,9 +221,12 @@ def _is_host(word: str, known: KnownNames) -> bool:
 
 
 def _is_address(word: str) -> bool:
-    if match := _IPV6.fullmatch(word):
-        try:
-            return bool(ipaddress.IPv6Address(match["address"]).version)
-        except ValueError:
-            return bool(_MAC.fullmatch(word))
-    return False
+    """Return whether a word is an IPv6 address or a MAC address."""
+    match = _IPV6.fullmatch(word)
+    if match is None:
+        return False
+    try:
+        ipaddress.IPv6Address(match["address"])
+    except ValueError:
+        return bool(_MAC.fullmatch(word))
+    return True

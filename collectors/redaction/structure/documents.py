@@ -56,18 +56,20 @@ def mask_document(name: str, text: bytes, secrets: Sequence[Secret], counts: Cou
 def outside_markup(text: bytes, names: Iterable[tuple[int, int, bytes]]) -> list[tuple[int, int, bytes]]:
     """Drop the plain words that are names of XML's elements and attributes; a user may be called "epoch"."""
     spans = [*names]
-    has_words = may_be_document(text) and any(
+    may_hit_markup = may_be_document(text) and any(
         text[begin:end].isalpha() and not _is_in_attribute(text, begin) for begin, end, _ in spans
     )
-    slots = _xml_value_spans(text) if has_words else None
+    slots = _xml_value_spans(text) if may_hit_markup else None
     if slots is None:
         return spans
-    ends = [slot.end for slot in slots]
-    return [
-        (begin, end, pseudonym)
-        for begin, end, pseudonym in spans
-        if slots[bisect_right(ends, begin)].begin <= begin or not text[begin:end].isalpha()
-    ]
+    slot_ends = [slot.end for slot in slots]
+    kept = []
+    for begin, end, pseudonym in spans:
+        slot = slots[bisect_right(slot_ends, begin)]  # the first that ends after the name begins
+        is_in_slot = slot.begin <= begin
+        if is_in_slot or not text[begin:end].isalpha():
+            kept.append((begin, end, pseudonym))
+    return kept
 
 
 def _is_in_attribute(text: bytes, offset: int) -> bool:
@@ -103,43 +105,59 @@ def _fitted_to_json_lines(text: bytes, secrets: Sequence[Secret]) -> Iterator[Se
     if not text.startswith(b'{"') and b'\n{"' not in text:
         yield from secrets
         return
-    starts = [0, *(newline.end() for newline in re.finditer(b"\n", text)), len(text) + 1]
-    for number, group in groupby(sorted(secrets), lambda secret: bisect_right(starts, secret.begin)):
-        begin, end, in_line = starts[number - 1], starts[number], [*group]
+    line_starts = [0, *(newline.end() for newline in re.finditer(b"\n", text)), len(text) + 1]
+    for line_number, group in groupby(sorted(secrets), lambda secret: bisect_right(line_starts, secret.begin)):
+        in_line = list(group)
+        begin, end = line_starts[line_number - 1], line_starts[line_number]
         line = text[begin:end]
         if line.startswith(b'{"') and all(secret.end < end for secret in in_line) and JSON.outline(line) is not None:
-            yield from (part.moved(begin) for part in _fitted(JSON, line, [each.moved(-begin) for each in in_line]))
+            relative_to_line = [secret.moved(-begin) for secret in in_line]
+            for part in _fitted(JSON, line, relative_to_line):
+                yield part.moved(begin)
         else:
             yield from in_line
 
 
 def _fitted(syntax: Syntax, text: bytes, secrets: Sequence[Secret]) -> list[Secret]:
-    """Return the parts of the secrets that lie in the slots of a document."""
-    slots, parts = [*syntax.slots(text)], []
+    """Return the parts of the secrets that lie in the slots of a document: its values, comments and keys.
+
+    A part grows to its whole slot if the mask needs quotes, and otherwise so that it splits no escape or character.
+    """
+    slots = list(syntax.slots(text))
     units = _Units(re.compile(syntax.escape + b"|" + _UTF_8_CHARACTER, re.DOTALL), text, {})
+    parts = []
     for secret in secrets:
         index = bisect_right(slots, secret.begin, key=attrgetter("end"))
-        while index < len(slots) and (slot := slots[index]).begin < secret.end:
+        while index < len(slots) and slots[index].begin < secret.end:
+            slot = slots[index]
             index += 1
             if slot.is_name and not _is_secret_of_key(text, secret, slot):
                 continue
             begin, end = max(secret.begin, slot.begin), min(secret.end, slot.end)
-            if slot.quoting is Quoting.ALWAYS or (slot.quoting is Quoting.AT_START and begin == slot.begin):
-                parts.append(secret._replace(begin=slot.begin, end=slot.end, mask=b'"%b"' % (secret.mask or MASK)))
+            needs_quotes = slot.quoting is Quoting.ALWAYS or (slot.quoting is Quoting.AT_START and begin == slot.begin)
+            if needs_quotes:
+                quoted_mask = b'"%b"' % (secret.mask or MASK)
+                parts.append(secret._replace(begin=slot.begin, end=slot.end, mask=quoted_mask))
             elif text[begin:end].strip():
-                parts.append(secret._replace(begin=units.around(slot, begin)[0], end=units.around(slot, end)[1]))
+                begin, _ = units.around(slot, begin)
+                _, end = units.around(slot, end)
+                parts.append(secret._replace(begin=begin, end=end))
     return parts
 
 
 def _is_secret_of_key(text: bytes, secret: Secret, key: Slot) -> bool:
-    """Return whether a secret was found in a key, rather than reaching into it, being a guess, or spelling its name."""
+    """Return whether a key has to be masked for a secret.
+
+    It stays if the secret only reaches into it, is a setting that is masked by default, or is merely a known name.
+    """
     if secret.begin < key.begin or secret.name == SERVICE_SETTING:
         return False
     if key.end - key.begin > _MAX_NAME_BYTES:
         return True
     name = text[key.begin : key.end]
     if not _PLAIN_NAME.fullmatch(name):  # a URL or a command, for example
-        return secret.context_begin < secret.begin or not is_known_name(text[secret.begin : secret.end])
+        has_label = secret.context_begin < secret.begin
+        return has_label or not is_known_name(text[secret.begin : secret.end])
     return secret.end <= key.end and not is_known_name(name) and not is_known_name(text[secret.begin : secret.end])
 
 

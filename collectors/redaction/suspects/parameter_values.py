@@ -31,6 +31,7 @@ _NAMES_IDENTIFIER = lazy_compile(
 _REPLACED = lazy_compile(
     rf"{MASKED.pattern}|iqn\.2000-01\.invalid|\b{PSEUDONYM_WORD}(?:\.example)?\b|\b{REPLACED_DIGEST_PREFIX}\w+"
 )
+# Two words are a typo apart if their variants overlap.
 _NEAR_SECRET = frozenset(
     near
     for name in ("token", "apikey", "authkey", "passcode", "secret", "password", "passwd")
@@ -63,10 +64,12 @@ class Standing(Enum):
 def is_near_secret(name: str) -> bool:
     """Return whether a name suggests a secret, even with a typo."""
     words = words_of(name)
-    if words and _OTHER_WORD_FOR_SECRET.fullmatch(words[-1]):
+    if not words:
+        return False
+    if _OTHER_WORD_FOR_SECRET.fullmatch(words[-1]):
         return True
     is_misspelt = any(not is_keyword(word) and not _NEAR_SECRET.isdisjoint(deletion_variants(word)) for word in words)
-    return bool(words) and (suggests_secret(name) or (is_misspelt and setting_kind(name) is SettingKind.UNKNOWN))
+    return suggests_secret(name) or (is_misspelt and setting_kind(name) is SettingKind.UNKNOWN)
 
 
 def suspect_parts(name: str, value: str, standing: Standing, known: KnownNames) -> list[str]:
@@ -75,30 +78,56 @@ def suspect_parts(name: str, value: str, standing: Standing, known: KnownNames) 
         return []
     if len(value) > _LONGEST_VALUE:
         return [value]
+    suspects = []
+    for part in (*_suspects_by_purpose(name, value, standing, known), *_embedded_values(name, value, standing)):
+        between_masks_and_pseudonyms = _REPLACED.sub("\n", part).split("\n")
+        for piece in between_masks_and_pseudonyms:
+            suspect = piece.strip(" :@,")
+            if not _is_harmless(suspect, SettingKind.UNKNOWN, known):
+                suspects.append(suspect)
+    return suspects
+
+
+def _suspects_by_purpose(name: str, value: str, standing: Standing, known: KnownNames) -> list[str]:
+    """Return what may be secret in a value, judging by what the parameter seems to be for."""
     is_command, kind = bool(_COMMAND.fullmatch(name)), setting_kind(name)
     if is_command or _OPTIONS.fullmatch(name) or _LIKE_COMMAND.search(value):
-        parts = [*_private_arguments(value, known, has_program=is_command)]
-    elif standing is Standing.UNDECLARED or is_near_secret(name):
-        kind = kind if kind in (SettingKind.PATH, SettingKind.AMOUNT) else SettingKind.UNKNOWN
-        parts = [] if _is_harmless(value, kind, known) else [value, *possible_keys_in(value)]
-    elif _NAMES_IDENTIFIER.fullmatch(name):
-        parts = []
-    elif kind in (SettingKind.WORD, SettingKind.PATH):  # the recipient of an alert may be a key
-        parts = [value] if standing is Standing.UNKNOWN and _LONG_KEY.fullmatch(value) else []
-    else:
-        parts = [*possible_keys_in(value)] if standing is Standing.UNKNOWN or " " in value else []
-    parts += _QUERY_VALUE.findall(value) if "://" in value else []
-    parts += _SQL_STRING.findall(value) if name.endswith(("sql", "query")) else []
+        return list(_private_arguments(value, known, has_program=is_command))
+    if standing is Standing.UNDECLARED or is_near_secret(name):
+        if kind not in (SettingKind.PATH, SettingKind.AMOUNT):
+            kind = SettingKind.UNKNOWN
+        if _is_harmless(value, kind, known):
+            return []
+        return [value, *possible_keys_in(value)]
+    if _NAMES_IDENTIFIER.fullmatch(name):
+        return []
+    if kind in (SettingKind.WORD, SettingKind.PATH):
+        may_be_key = standing is Standing.UNKNOWN and _LONG_KEY.fullmatch(value)  # as the recipient of an alert may be
+        return [value] if may_be_key else []
+    if standing is Standing.UNKNOWN or " " in value:
+        return list(possible_keys_in(value))
+    return []
+
+
+def _embedded_values(name: str, value: str, standing: Standing) -> list[str]:
+    """Return the values in the query of a URL, the strings in SQL, and the password in a login such as user/password."""
+    values = []
+    if "://" in value:
+        values += _QUERY_VALUE.findall(value)
+    if name.endswith(("sql", "query")):
+        values += _SQL_STRING.findall(value)
     if standing is Standing.UNKNOWN and _NAMES_LOGIN.fullmatch(name):
-        parts += _LOGIN.findall(value)
-    pieces = (piece.strip(" :@,") for part in parts for piece in _REPLACED.sub("\n", part).split("\n"))
-    return [piece for piece in pieces if not _is_harmless(piece, SettingKind.UNKNOWN, known)]
+        values += _LOGIN.findall(value)
+    return values
 
 
 def _private_arguments(value: str, known: KnownNames, *, has_program: bool) -> Iterator[str]:
     for span in LineValues(value, known).read_command(has_program=has_program):
         argument = value[span.begin : span.end]
-        yield from [argument] if span.is_secret else _SIGNED_SETTING.findall(argument)
+        if span.is_secret:
+            yield argument
+        else:
+            yield from _SIGNED_SETTING.findall(argument)  # the values in "uid=1,gid=2"
 
 
 def _is_harmless(value: str, kind: SettingKind, known: KnownNames) -> bool:

@@ -59,19 +59,19 @@ def configurations(data: ClusterData) -> Iterator[Configuration]:
 def _dated_configurations(data: ClusterData) -> list[tuple[int | None, Configuration]]:
     """Return the configurations with their times, the latest first.  Stopped nodes miss changes, so they come last."""
     stopped_nodes = {file.node for file in data.inputs if file.node and file.marks_stopped_cluster}
-    files = sorted(data.facts, key=lambda file: file.node not in stopped_nodes)
-    config_files = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
-    # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
-    unreliable = {snapshot.file for snapshot in data.snapshots if snapshot.input_name}
-    unreliable |= {file.path for file in data.inputs if file.skipped or file.node in stopped_nodes}
-    cibs = (
-        index
-        for index, (file, facts) in enumerate(config_files)
-        if facts.source_format == "cib" and file.file not in unreliable
-    )
-    if config_files and config_files[0][1].source_format != "cib":
-        config_files.insert(0, config_files.pop(next(cibs, 0)))
-    return [(file.time_us, facts) for file, facts in config_files]
+    latest_first = reversed(data.facts)
+    files = sorted(latest_first, key=lambda file: file.node in stopped_nodes)
+    config_files = [(file, file.facts) for file in files if isinstance(file.facts, Configuration)]
+    formats = [configuration.source_format for _, configuration in config_files]
+    if formats and formats[0] != "cib":
+        # A text of pcs or crm may be incomplete, so the latest reliable CIB moves to the front.
+        unreliable = {snapshot.file for snapshot in data.snapshots if snapshot.input_name}  # may be months old
+        unreliable |= {file.path for file in data.inputs if file.skipped or file.node in stopped_nodes}
+        for index, (file, configuration) in enumerate(config_files):
+            if configuration.source_format == "cib" and file.file not in unreliable:
+                config_files.insert(0, config_files.pop(index))
+                break
+    return [(file.time_us, configuration) for file, configuration in config_files]
 
 
 def _current_configurations(data: ClusterData) -> Iterator[Configuration]:
@@ -96,10 +96,11 @@ def resource_of(data: ClusterData, name: str) -> ConfiguredResource | None:
     versions = _versions_by_resource(data).get(base_name(name))
     if not versions:
         return None
-    latest = versions[0][0]
-    simultaneous = [
-        resource for time_us, resource in versions if time_us == latest or _within_a_second(time_us, latest)
-    ]
+    latest_us, _ = versions[0]
+    simultaneous = []
+    for time_us, resource in versions:
+        if time_us == latest_us or _within_a_second(time_us, latest_us):
+            simultaneous.append(resource)
     merged = simultaneous[0]
     for other in simultaneous[1:]:
         merged = replace(
@@ -134,7 +135,7 @@ def parents_of(data: ClusterData, name: str) -> tuple[ConfiguredResource, ...]:
         while (parent := parents.get(member)) is not None and parent not in ancestors:
             ancestors.append(parent)
             member = parent.id
-        if ancestors or member in names:
+        if ancestors or member in names:  # the latest configuration that has the resource decides
             return tuple(ancestors)
     return ()
 
@@ -144,8 +145,10 @@ def _parents_by_child(data: ClusterData) -> list[tuple[dict[str, ConfiguredResou
     """Return for each configuration the parent of each resource and the names of all resources, the latest first."""
     parent_maps = []
     for configuration in configurations(data):
-        # The first group that names a resource is its parent: in a dict the last entry stays.
-        parents = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
+        parents: dict[str, ConfiguredResource] = {}
+        for resource in configuration.resources:
+            for child in resource.children:
+                parents.setdefault(child, resource)  # the first group that names a resource is its parent
         parent_maps.append((parents, frozenset(resource.id for resource in configuration.resources)))
     return parent_maps
 
@@ -165,7 +168,8 @@ def members_in(data: ClusterData, name: str) -> list[str]:
     members: dict[str, None] = {}
     pending = [name]
     while pending:
-        resource = resource_of(data, current := pending.pop())
+        current = pending.pop()
+        resource = resource_of(data, current)
         if current not in members:  # a damaged file may have a group that contains itself
             members[current] = None
             if resource:
@@ -175,11 +179,12 @@ def members_in(data: ClusterData, name: str) -> list[str]:
 
 def primitives_in(data: ClusterData, name: str) -> list[str]:
     """Return the primitives in a group, clone or bundle; for any other resource, its own name."""
-    return [
-        member
-        for member in members_in(data, name)
-        if not ((resource := resource_of(data, member)) and resource.children)
-    ]
+    primitives = []
+    for member in members_in(data, name):
+        resource = resource_of(data, member)
+        if resource is None or not resource.children:
+            primitives.append(member)
+    return primitives
 
 
 def resource_and_parents(data: ClusterData, name: str) -> list[ConfiguredResource]:
@@ -217,7 +222,7 @@ def is_user_service(data: ClusterData, resource: str) -> bool:
 
 def states_of(data: ClusterData, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
-    if not data.resources:  # the history asks before they are known, and that must not be remembered
+    if not data.resources:  # the history calls this before they are known, and an empty index must not be cached
         return []
     return _states_by_resource(data).get(name, [])
 
@@ -280,16 +285,19 @@ def agent_of(data: ClusterData, name: str, reported: str | None = None) -> str |
 def _agents_in_logs(data: ClusterData) -> dict[str, str]:
     """Return the agents that log lines name with a resource.  A tag such as "IPaddr2(r_ip)[158]" lacks the class."""
     lines = events_of(data, "agent-error", "agent-warning")
-    tagged = {
-        base_name(event.resource): event.program
-        for event in lines
-        if event.resource and event.program in _AGENT_LOG_TAGS
-    }
+    # Each loop overrides those before it.
+    agents = {}
+    for event in lines:
+        if event.resource and event.program in _AGENT_LOG_TAGS:
+            agents[base_name(event.resource)] = event.program
     for event in lines:
         if event.resource and event.program and event.program.startswith(_FENCE_PLUGIN_PREFIX):
-            tagged[base_name(event.resource)] = f"stonith:{event.program}"
-    by_hand = (event.text for event in events_of(data, "operation-result") if event.text.startswith("Operation "))
-    return tagged | {base_name(match[1]): match[2] for text in by_hand if (match := _RUN_BY_HAND.match(text))}
+            agents[base_name(event.resource)] = f"stonith:{event.program}"
+    for event in events_of(data, "operation-result"):
+        if event.text.startswith("Operation ") and (by_hand := _RUN_BY_HAND.match(event.text)):
+            resource, agent = by_hand.groups()
+            agents[base_name(resource)] = agent
+    return agents
 
 
 def agent_type(agent: str | None) -> str | None:
@@ -316,7 +324,10 @@ def failure_timeout_of(data: ClusterData, name: str) -> str | None:
     """Return the failure-timeout of a resource; None if none is set."""
     defaults = next((configuration.rsc_defaults for configuration in configurations(data)), {})
     timeout = _meta_of(data, name, "failure-timeout") or defaults.get("failure-timeout")
-    return timeout if timeout and timeout.strip("0smh") else None
+    if not timeout:
+        return None
+    is_zero = not timeout.strip("0smh")  # "0", "0s", ...
+    return None if is_zero else timeout
 
 
 def migration_threshold_of(data: ClusterData, name: str) -> str | None:
@@ -357,14 +368,15 @@ def multi_node_resources(data: ClusterData) -> frozenset[str]:
     clones = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.
     cloned = {name for clone in clones for name in members_in(data, clone)}
-    cloned |= {
-        name for snapshot in data.snapshots if snapshot.format != "cib" for name in _clones_in_status(snapshot, kinds)
-    }
-    cloned |= {
-        base_name(event.resource)
-        for event in events_of(data, "operation-result", "action-requested", "action-planned")
-        if event.resource and (event.operation in _CLONE_OPERATIONS or base_name(event.resource) != event.resource)
-    }
+    for snapshot in data.snapshots:
+        if snapshot.format != "cib":
+            cloned.update(_clones_in_status(snapshot, kinds))
+    for event in events_of(data, "operation-result", "action-requested", "action-planned"):
+        if event.resource:
+            name = base_name(event.resource)
+            has_instance_number = name != event.resource
+            if has_instance_number or event.operation in _CLONE_OPERATIONS:
+                cloned.add(name)
     return frozenset(cloned)
 
 

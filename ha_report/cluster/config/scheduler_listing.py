@@ -9,10 +9,11 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, base_name
 from ha_report.common.safe_regex import lazy_compile
 
-_MAX_RESOURCES, _LINES_AFTER = 20, 60
+_MAX_RESOURCES = 20
+_LINES_AFTER = 60  # how far after the report of a failure the list is looked for
 # Syslog may write a tab as #011.
 _LISTED = lazy_compile(r"native_print:\s+(?P<resource>[\w.:-]+)(?:\s|#011)+\((?P<agent>\w+:[\w.:@-]+)\):")
-# Anything after the node is a doubt, such as "FAILED" or "(unmanaged)".  Source: `native_print()` of lib/pengine/native.c.
+# Nothing may follow the node, such as "FAILED" or "(unmanaged)".  Source: `native_print()` of lib/pengine/native.c.
 _STARTED = lazy_compile(r"\):(?:\s|#011)+Started (?P<node>[\w.-]+)\s*$")
 
 
@@ -37,7 +38,7 @@ def listing_after(data: ClusterData, report: Event) -> Evidence | None:
 
 
 def started_node(listing: Evidence) -> str | None:
-    """Return the node on which such a line has its resource running, and well."""
+    """Return the node on which a line of the list shows its resource as started and healthy."""
     started = _STARTED.search(listing.text)
     return started["node"] if started else None
 

@@ -16,9 +16,8 @@ ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 TYPED = "typed"  # the effect of a command in a pasted session
 
 _MASK = lazy_compile(r"\*{4,}")  # as collectors write it in place of a secret
-_MAX_VALUE_LENGTH = (
-    300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
-)
+# Characters of a value in a sentence.  A longer one is left out, as a cut could hide that it is a secret.
+_MAX_VALUE_LENGTH = 300
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 _TIMEOUT = lazy_compile(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
 _MOVE = lazy_compile(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
@@ -102,7 +101,10 @@ class Change(NamedTuple):
             return sentence
         arguments = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
         key = self.kind, self.effect
-        template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, FALLBACK_SENTENCE)
+        if self.user and key in SENTENCES_WITH_USER:
+            template = SENTENCES_WITH_USER[key]
+        else:
+            template = SENTENCES.get(key, FALLBACK_SENTENCE)
         return Phrase(template, subject=self.subject, **{name: word for name, word in arguments.items() if word})
 
     @property
@@ -122,7 +124,7 @@ def describe_change(change: Change, nodes: str | None, when: str | None = None) 
 
 
 def _edit_sentence(change: Change) -> Phrase:
-    if " " in change.command_text:  # that of sudo, which says more than the name of a program
+    if " " in change.command_text:  # a whole command line from sudo's log, not just the name of a program
         return Phrase(SENTENCES[COMMAND, "ran"], user=change.user, command=change.command)
     program = Phrase(" with {program}", program=change.command) if change.command else ""
     return Phrase("{user} changed the configuration{program}", user=change.user, program=program)
@@ -151,12 +153,12 @@ def _mode_sentence(change: Change) -> Phrase | None:
         if value in TRUE:
             return Phrase("{user|Someone} put {subject} in maintenance mode", **arguments)
         return Phrase("{user|Someone} took {subject} out of maintenance mode", **arguments)
-    if change.name == "meta target-role" and value == "stopped":
-        return Phrase("{user|Someone} stopped {subject}", **arguments)
-    if change.name == "meta target-role" and (
-        value == "started" or ((change.before or "").lower() == "stopped" and not value)
-    ):
-        return Phrase("{user|Someone} told the cluster to start {subject}", **arguments)
+    if change.name == "meta target-role":
+        if value == "stopped":
+            return Phrase("{user|Someone} stopped {subject}", **arguments)
+        was_stopped = (change.before or "").lower() == "stopped"
+        if value == "started" or (was_stopped and not value):
+            return Phrase("{user|Someone} told the cluster to start {subject}", **arguments)
     return None
 
 
@@ -166,7 +168,9 @@ def _timeout_sentence(change: Change) -> Phrase | None:
         return None
     keyword, _, operation = change.name_text.partition(" ")
     before, after = _TIMEOUT.fullmatch(change.before), _TIMEOUT.fullmatch(change.after)
-    if keyword != "op" or not before or not after or before.group("head", "tail") != after.group("head", "tail"):
+    if keyword != "op" or not before or not after:
+        return None
+    if before.group("head", "tail") != after.group("head", "tail"):  # more than the timeout has changed
         return None
     arguments = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
     arguments |= {"before": before["seconds"], "after": after["seconds"]}
@@ -180,11 +184,12 @@ def _members_sentence(change: Change) -> Phrase | None:
     if change.name != "members" or change.before is None or change.after is None:
         return None
     before, after = change.before.split(), change.after.split()
-    added, removed = [name for name in after if name not in before], [name for name in before if name not in after]
+    added = [name for name in after if name not in before]
+    removed = [name for name in before if name not in after]
     arguments = {"user": change.user, "group": change.subject}
     if removed and not added:
         return Phrase("{user|Someone} took {names} out of {group}", names=listed(removed), **arguments)
-    if removed or not added:
+    if removed or not added:  # members were exchanged, or only reordered
         return None
     following = after[after.index(added[-1]) + 1 :]
     if following and len(added) > 1:
@@ -243,7 +248,10 @@ def _ban_or_move_sentence(change: Change) -> Phrase | None:
     if change.effect == ADDED and change.after and (move := _MOVE.fullmatch(change.after)):
         return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **arguments, **move.groupdict())
     statement = change.after or change.before
-    if change.effect == CHANGED or not statement or not (ban := _BAN.fullmatch(statement)):
+    if change.effect == CHANGED or not statement:
+        return None
+    ban = _BAN.fullmatch(statement)
+    if ban is None:
         return None
     arguments |= ban.groupdict()
     if change.effect == ADDED:

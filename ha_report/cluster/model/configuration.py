@@ -397,7 +397,7 @@ class ClusterUnit(NamedTuple):
 
 
 class Reset(NamedTuple):
-    """A boot before which `last` shows no shutdown."""
+    """A boot that the command `last` shows without a shutdown before it."""
 
     host: str | None
     booted_us: int

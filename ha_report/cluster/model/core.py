@@ -221,12 +221,15 @@ class ResourceState(NamedTuple):
 
     @property
     def runs(self) -> bool:
-        """Whether it is active, even if failed.  crm_mon also names nodes for stopped clones; crm_resource names none."""
+        """Whether it is active, even if failed.
+
+        The node alone does not tell: crm_mon names one for a stopped clone instance, too, and crm_resource names none.
+        """
         return self.role in RUNNING or (self.node is not None and self.role != "Stopped")
 
 
 class LastEdit(NamedTuple):
-    """The last change of the configuration, of which a status tells all but what it was."""
+    """The last change of the configuration, as a status shows it: when, by whom and where, but not what changed."""
 
     age_us: int  # at "Last updated"
     user: str
@@ -302,7 +305,8 @@ class Snapshot:
     cluster: ClusterFacts = field(default_factory=ClusterFacts)
     nodes: list[NodeState] = field(default_factory=list)
     leftovers: list[NodeState] = field(default_factory=list)  # old entries of active nodes, under another id
-    unjoined_nodes: tuple[NodeState, ...] = ()  # as a node lists them that has not joined; `nodes` then has no states
+    # The nodes as listed by a node that has not joined the cluster; `nodes` then has no states.
+    unjoined_nodes: tuple[NodeState, ...] = ()
     resources: list[ResourceState] = field(default_factory=list)
     attributes: dict[str, dict[str, str]] = field(default_factory=dict)  # node -> name -> value
     operations: list[OperationRecord] = field(default_factory=list)  # those that failed, or have a history entry
@@ -431,5 +435,5 @@ def looks_like_fence_device(resource: str) -> bool:
 
 def has_name(text: str, name: str, *, of_node: bool = False) -> bool:
     """Say whether `text` contains `name` as a whole word: "db" is not in "db_backup".  A node may have a domain."""
-    domain = "" if of_node else r"|\.\w"
-    return name in text and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-]{domain})", text) is not None
+    or_dotted_suffix = "" if of_node else r"|\.\w"  # what else must not follow the name
+    return name in text and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-]{or_dotted_suffix})", text) is not None
