@@ -30,7 +30,8 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
             for number in (cause, effect):
                 edges[number].append(f"#{cause + 1} causes #{effect + 1}")
     explanations = dict(_rank_explanations(diagnosis.ranks))
-    for number in (*explanations, *(number for number in range(len(claims)) if number not in explanations)):
+    dropped = [number for number in range(len(claims)) if number not in explanations]
+    for number in (*explanations, *dropped):
         finding = with_shown_confidence(claims[number])
         names = sorted(affected_resources(data, finding))
         symptom = f" ({finding.symptom})" if finding.symptom else ""
@@ -65,7 +66,8 @@ def _fact_line(fact: Fact) -> str:
 
 def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
     """Yield each kept claim's number, and the first rank field on which it loses to the previous claim."""
-    yield from ((number, "leads") for number in list(ranks)[:1])
+    if ranks:
+        yield next(iter(ranks)), "leads"
     for before, number in pairwise(ranks):
         keys = (name for name in Rank._fields if getattr(ranks[before], name) != getattr(ranks[number], name))
         key = next(keys, None)

@@ -27,9 +27,10 @@ from ha_report.logs.reader.message import UNIT, LogMessage, Shape, is_outside_cl
 from ha_report.logs.reader.node_messages import node_messages
 from ha_report.logs.reader.sessions import is_login
 
-# The number of windows in the healthy periods, and how many lines are read and messages kept in each.
-_SAMPLES, _SAMPLE_LINES, _SAMPLE_MESSAGES = 6, 1500, 250
-_REPEATED = 3  # times that the sample must have a complaint, or a notice of the cluster
+_SAMPLES = 6  # windows in the healthy periods
+_SAMPLE_LINES = 1500  # read in each window
+_SAMPLE_MESSAGES = 250  # kept from each window
+_REPEATED = 3  # how often the sample must have a complaint, or a notice of the cluster, for it to be routine
 # What Pacemaker says at the level notice about each transition, whatever is in it.
 _BOOKKEEPING = lazy_compile(
     r"State transition |Calculated transition |Transition \d+ \(Complete=|Initiating \w+ operation |Requesting local execution "
@@ -95,18 +96,21 @@ class UsualMessages:
         return {message.shape for message in messages}
 
     def has_seen_in(self, periods: Iterable[tuple[str | None, TimeRange]], message: LogMessage) -> bool:
-        """Say whether the like was logged in one of some good periods, each on its node.  The sample may miss a start."""
+        """Say whether a message of this shape was logged in one of the healthy `periods`, on that period's node.
+
+        This reads the periods themselves, as the sample may miss a start.
+        """
         unit = UNIT.search(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
         writer = unit[0] if unit else base_name(message.resource or message.program or "")
         log = _log_name(message.origin or message.source.file)
         return any(message.shape in self._shapes_in(node, period, writer, log) for node, period in periods)
 
     def earlier_starts_with(self, message: LogMessage) -> set[str]:
-        """Return the resources and units that logged the like at a good start before the logs begin."""
+        """Return the resources and units that logged a message of this shape at a good start before the logs begin."""
         return self._earlier_starts.get(message.shape, set())
 
     def is_routine(self, message: LogMessage) -> bool:
-        """Say whether a healthy cluster logs the like.  Without a healthy period, the level decides."""
+        """Say whether a healthy cluster logs such a message.  Without a healthy period, the level decides."""
         if message.is_from_cluster and _ACTION_FAILED.match(message.text, 0, MAX_QUOTE_LENGTH):
             return False
         if self._is_always_routine(message):
@@ -128,24 +132,28 @@ class UsualMessages:
         return reports_trouble(message) or not _failure_lines(self._data).isdisjoint((message.source, *message.twins))
 
     def has_seen(self, message: LogMessage) -> bool:
-        """Say whether the sample has the like.  A complaint or two may be the first signs of a trouble, and do not count."""
+        """Say whether the sample has this shape.  A complaint or two may be the first signs of a trouble, and do not count."""
         count = self._counts[message.shape]
         return count >= _REPEATED or (count > 0 and not reports_trouble(message))
 
     def _is_always_routine(self, message: LogMessage) -> bool:
-        text, is_detail = message.text[:MAX_QUOTE_LENGTH], message.level in ("info", "debug")
+        text = message.text[:MAX_QUOTE_LENGTH]
+        is_detail = message.level in ("info", "debug")
         if message.is_from_cluster:
-            if _CLUSTER_START.match(text) or (
-                text.endswith("state is now member") and message.program not in _CONTROLLERS
-            ):
+            if _CLUSTER_START.match(text):
                 return True
+            if text.endswith("state is now member") and message.program not in _CONTROLLERS:
+                return True  # each daemon says so, and only the controller's line is kept
             return is_detail or _BOOKKEEPING.match(text) is not None or self._data.is_harmless(text)
         if _is_command(message):
             return False
         if is_login(message) or _SYSTEM_START.match(f"{message.program}: {text}"):
             return True
-        # Agents narrate each monitor, in words that vary with the roles of the nodes.
-        return is_detail and not is_complaint(text) and bool(message.resource or not self._counts)
+        if not is_detail or is_complaint(text):
+            return False
+        if message.resource:
+            return True  # agents narrate each monitor, in words that vary with the roles of the nodes
+        return not self._counts  # without a sample, the level decides
 
 
 @per_cluster
@@ -188,7 +196,8 @@ def varied_lines(repeats: int) -> LineFilter:
 
 
 def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
-    longest = sorted(periods, key=lambda period: period.begin_us - period.end_us)[:_SAMPLES]
+    """Cut the longest periods into equal windows, at most `_SAMPLES` in all."""
+    longest = sorted(periods, key=lambda period: period.end_us - period.begin_us, reverse=True)[:_SAMPLES]
     for begin_us, end_us in longest:
         step_us = (end_us - begin_us) // (_SAMPLES // len(longest)) + 1
         for first_us in range(begin_us, end_us, step_us):
@@ -227,7 +236,8 @@ def _troubled_periods(data: ClusterData) -> Iterator[TimeRange]:
         for run in failure.operations:
             if run.time is not None:
                 failed_us = microseconds(run.time)
-                yield TimeRange(failed_us, starts[bisect_right(starts, failed_us)])
+                next_start_us = starts[bisect_right(starts, failed_us)]
+                yield TimeRange(failed_us, next_start_us)
 
 
 @per_cluster

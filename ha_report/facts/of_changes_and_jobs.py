@@ -20,7 +20,8 @@ def change_facts(data: ClusterData) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
     facts = {change: _change_fact(change) for change in changes_of(data) if change.kind != BOOT}
     for command in typed_commands(data):
-        change, time = change_by(command), Bounds(command.earliest_us, command.latest_us)
+        change = change_by(command)
+        time = Bounds(command.earliest_us, command.latest_us)
         facts[change] = _change_fact(change)._replace(begin=time, end=time)
     return with_ids_by_key(facts)
 

@@ -59,35 +59,46 @@ def links_down(data: ClusterData) -> list[Fact]:
 
 def _links_by_writer(data: ClusterData) -> Iterator[Fact]:
     """Yield each period in which one node saw a link down; after a restart of its corosync, the end is unknown."""
-    down: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
+    down_by_writer: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
     for event in events_of(data, "link-state", "link-joined", "stack-started"):
-        down_links = down.setdefault(event.writer, {})
+        down_links = down_by_writer.setdefault(event.writer, {})
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
-                yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
-        elif (link := _link_of(data, event)) and event.value_text.lower() in _LINK_DOWN_STATES:
-            if follows_clean_leave(data, event):
-                continue
-            peers = (link[0],) if link[0] else ()
-            fact = Fact(
-                FactKind.LINK_DOWN,
-                _link_change_bounds(data, event),
-                None,
-                node=event.writer,
-                others=peers,
-                specifics=BrokenLink(link[1]),
-            )
-            down_links.setdefault(link, fact._replace(sources=distinct_sources(event)))
-        elif (
-            link in down_links and link and (event.kind == "link-joined" or event.value_text.lower() in _LINK_UP_STATES)
-        ):
-            fact = down_links.pop(link)
-            end = _link_change_bounds(data, event)
-            yield fact._replace(
-                end=within(last_of(end.earliest_us, fact.begin.latest_us), end.latest_us),
-                sources=distinct_sources(*fact.sources, event),
-            )
-    yield from (_end_if_peer_rejoined(data, fact) for down_links in down.values() for fact in down_links.values())
+                for fact in down_by_writer.pop(event.writer).values():
+                    yield fact._replace(end=Bounds(fact.time_us, None))
+            continue
+        link = _link_of(data, event)
+        if link is None:
+            continue
+        state = event.value_text.lower()
+        if state in _LINK_DOWN_STATES:
+            if not follows_clean_leave(data, event):
+                down_links.setdefault(link, _link_down_fact(data, event, *link))
+        elif link in down_links and (event.kind == "link-joined" or state in _LINK_UP_STATES):
+            yield _ended_by_report(data, down_links.pop(link), event)
+    for down_links in down_by_writer.values():
+        yield from (_end_if_peer_rejoined(data, fact) for fact in down_links.values())
+
+
+def _link_down_fact(data: ClusterData, event: Event, peer: str | None, number: str) -> Fact:
+    return Fact(
+        FactKind.LINK_DOWN,
+        _link_change_bounds(data, event),
+        None,
+        node=event.writer,
+        others=(peer,) if peer else (),
+        specifics=BrokenLink(number),
+        sources=distinct_sources(event),
+    )
+
+
+def _ended_by_report(data: ClusterData, fact: Fact, report: Event) -> Fact:
+    """Give a link that was down the end that the `report` of its return shows."""
+    end = _link_change_bounds(data, report)
+    return fact._replace(
+        end=within(last_of(end.earliest_us, fact.begin.latest_us), end.latest_us),
+        sources=distinct_sources(*fact.sources, report),
+    )
 
 
 def _end_if_peer_rejoined(data: ClusterData, fact: Fact) -> Fact:
@@ -134,6 +145,7 @@ def _is_due_to_absence(data: ClusterData, fact: Fact) -> bool:
 
 
 def _is_peer_report(run: list[Fact], fact: Fact) -> bool:
+    """Say whether `fact` is the other end's report of the same loss as the only one in `run`."""
     first = run[0]
     if len(run) > 1 or first.node == fact.node:
         return False
@@ -146,7 +158,9 @@ def _begin_uncertainty_us(fact: Fact) -> int:
 
 def _merge_link_reports(run: list[Fact]) -> Fact:
     """Return a link that was down from when one node noticed until both had it again."""
-    ends = [fact.end for fact in run if fact.end and fact.end.latest_us] or [fact.end for fact in run if fact.end]
+    all_ends = [fact.end for fact in run if fact.end]
+    dated_ends = [end for end in all_ends if end.latest_us]
+    ends = dated_ends or all_ends
     end = None
     if ends:
         end = Bounds(first_of(*(time.earliest_us for time in ends)), last_of(*(time.latest_us for time in ends)))
@@ -207,7 +221,10 @@ def _split_fact(data: ClusterData, partition: Partition) -> Fact:
 
 def reunion_us(data: ClusterData, partition: Partition) -> int | None:
     """Return by when the sides of a split had met again, by the logs or else by the last status."""
-    return partition.end_us or (_reunion_by_status(data, partition) or Bounds()).latest_us
+    if partition.end_us:
+        return partition.end_us
+    reunion = _reunion_by_status(data, partition)
+    return reunion.latest_us if reunion else None
 
 
 def _reunion_by_status(data: ClusterData, partition: Partition) -> Bounds | None:
@@ -288,18 +305,16 @@ def _quorum_events_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
 
 
 def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) -> Iterator[Fact]:
+    """Yield one node's periods without quorum.  An observation is "on" if quorum is missing."""
     observations = [
         SwitchObservation(event.value in NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
         for event in events
     ]
     status = last_status(data)
-    if (
-        status
-        and status.snapshot.cluster.quorum
-        and node
-        and status.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
-    ):
-        observations.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
+    if node and status and status.snapshot.cluster.quorum:
+        is_member = status.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
+        if is_member:
+            observations.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
     nodes = (node,) if node else ()
     for period in switched_on_periods(observations):
         lost_us, end = period.begin.time_us, period.end
@@ -318,7 +333,8 @@ def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) 
 def _is_starting(data: ClusterData, node: str, time_us: int) -> bool:
     """Say whether a node has just started its cluster, and has not had quorum since."""
     recent = logged_by(data, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
-    return bool(recent) and {event.kind for event in recent if event.value not in NO_QUORUM_VALUES} == {"stack-started"}
+    kinds = {event.kind for event in recent if event.value not in NO_QUORUM_VALUES}
+    return "stack-started" in kinds and "quorum" not in kinds
 
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:

@@ -152,7 +152,7 @@ def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fac
     """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
     for failure, fact in failed_facts(data).items():
         if failure.node and failure.has_result and _on_fail(data, failure) == on_fail:
-            cleaned_us = None
+            cleaned_us = None  # the repeats up to then add nothing, as the failure is still on record
             for run in failure.operations:
                 time_us = microseconds(run.time) if run.time else None
                 if cleaned_us is None or is_same_or_later(time_us, cleaned_us):
@@ -163,14 +163,16 @@ def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fac
 
 def _on_fail(data: ClusterData, failure: Failure) -> str | None:
     """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
-    resource, interval_ms = resource_at(data, failure.resource, failure.time_us), failure.first.interval_ms
+    resource = resource_at(data, failure.resource, failure.time_us)
+    interval_ms = failure.first.interval_ms
     if failure.is_probe:
         return None
     operations = []
     if resource:
         operations = [operation for operation in resource.operations if operation.name == failure.operation]
     settings = {operation.on_fail for operation in operations if interval_ms in (None, operation.interval_ms or 0)}
-    if failure.operation == "stop" and settings <= {None} and was_fencing_off(data, failure.time_us):
+    is_unset = settings <= {None}
+    if failure.operation == "stop" and is_unset and was_fencing_off(data, failure.time_us):
         return "block"
     return settings.pop() if len(settings) == 1 else None
 
@@ -197,10 +199,9 @@ def _erasures(data: ClusterData, resource: str, node: str) -> list[SwitchObserva
     for absence in absences_of(data, node):
         has_restarted = absence.boots or any(period.state == Membership.STARTING for period in absence.periods)
         if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or has_restarted:
-            latest_us = (
-                first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
-                or absence.noticed_us
-            )
+            fenced_us = absence.fenced.end_us if absence.fenced else None
+            back_us = absence.end.latest_us if absence.end else None
+            latest_us = first_of(fenced_us, back_us) or absence.noticed_us
             erasures.append(
                 SwitchObservation(
                     is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
@@ -219,7 +220,8 @@ def _fail_count_events(data: ClusterData) -> dict[_ResourceAndNode, list[Event]]
         if event.kind == "resource-cleaned":
             name, node = _cleaned_resource_and_node(event)
         members = primitives_in(data, name)
-        if members == [name] and event.kind == "banned-by-failures" and not failures_at(data, name, node):
+        has_no_known_members = members == [name]
+        if has_no_known_members and event.kind == "banned-by-failures" and not failures_at(data, name, node):
             members = _failed_primitive_of_clone(data, name, node) or members
         if len(members) > 1:
             members = [primitive for primitive in members if failures_at(data, primitive, node)]
@@ -248,7 +250,8 @@ def bans_by_failures(data: ClusterData) -> Iterator[Fact]:
     counts = grouped(data.fail_counts, lambda count: (base_name(count.resource), count.node))
     for resource, node in dict.fromkeys([*_fail_count_events(data), *counts]):
         for ban in _ban_periods(data, resource, node, counts.get((resource, node), [])):
-            failed_node = node or _node_with_fatal_error(data, resource)
+            is_cluster_wide = node == ANY_NODE
+            failed_node = _node_with_fatal_error(data, resource) if is_cluster_wide else node
             failure = last_failure(data, resource, failed_node, ban.begin.latest_us)
             begin = ban.begin
             if begin.earliest_us is None and failure and failure.occurrences == 1:
@@ -258,7 +261,7 @@ def bans_by_failures(data: ClusterData) -> Iterator[Fact]:
                 begin,
                 ban.end,
                 resource,
-                node or None,
+                None if is_cluster_wide else node,
                 specifics=NodeBan(ban.ban_cause),
                 follows=failure and failure.id,
                 sources=distinct_sources(_scheduler_ban_event(data, (resource, node), ban), *ban.sources),
@@ -282,33 +285,63 @@ def _node_with_fatal_error(data: ClusterData, resource: str) -> str | None:
 
 
 def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
-    events = _fail_count_events(data).get((resource, node), [])
+    """Return when failures banned a resource from a node; with `ANY_NODE`, from the whole cluster.
+
+    A ban is treated as a switch: the signs of a ban turn it on, and the signs of its end turn it off.
+    """
     threshold = 0 if _ignores_failures(data, resource, node) else _migration_threshold(data, resource, counts)
-    observations = list(_bans_from_fail_counts(data, resource, events, threshold))
-    if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
-        observations += _bans_from_scheduler(events)
-    error = BanCause.HARD_ERROR if node else BanCause.FATAL_ERROR
-    observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
-    has_expired = _has_expired(data, resource, node, observations)
-    status, failed_on = last_status(data), node or _node_with_fatal_error(data, resource) or ""
-    if status and any(_reaches_threshold(count, threshold) for count in counts):
-        observations.append(
-            switch_in_status(status.time_us and status.order_us, status.source, is_on=True, ban_cause=BanCause.FAILURES)
-        )
-    if not any(observation.is_on for observation in observations):
+    logged_signs = _ban_signs_in_logs(data, resource, node, threshold)
+    signs = [*logged_signs, *_ban_signs_in_status(data, counts, threshold)]
+    if not signs:
         return []
-    observations += _erasures(data, resource, failed_on)
-    observations += _start_observations(data, resource, node)
-    if failed_on and not node:  # the scheduler may repeat a fatal error just before the start that disproves it
-        starts = _start_observations(data, resource, failed_on)
-        observations += (start._replace(time=start.time._replace(earliest_us=START_OF_TIME)) for start in starts)
+    has_expired = _has_expired(data, resource, node, logged_signs)
+    ends = _signs_of_lifted_ban(data, resource, node, signs, has_expired=has_expired)
+    periods = switched_on_periods([*signs, *ends])
+    return [run[0]._replace(end=run[-1].end) for run in in_runs(periods, _is_renewed_at_once)]
+
+
+def _ban_signs_in_logs(data: ClusterData, resource: str, node: str, threshold: int | None) -> list[SwitchObservation]:
+    """Return the logged signs of a ban: fail counts at the threshold, the scheduler's bans, and hard or fatal errors."""
+    events = _fail_count_events(data).get((resource, node), [])
+    signs = list(_bans_from_fail_counts(data, resource, events, threshold))
+    if not signs or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
+        signs += _bans_from_scheduler(events)
+    error = BanCause.FATAL_ERROR if node == ANY_NODE else BanCause.HARD_ERROR
+    signs += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
+    return signs
+
+
+def _ban_signs_in_status(data: ClusterData, counts: list[FailCount], threshold: int | None) -> list[SwitchObservation]:
+    """Return the last status as a sign of a ban, if one of its fail counts has reached the threshold."""
+    status = last_status(data)
+    if status is None or not any(_reaches_threshold(count, threshold) for count in counts):
+        return []
+    shown_us = status.time_us and status.order_us
+    return [switch_in_status(shown_us, status.source, is_on=True, ban_cause=BanCause.FAILURES)]
+
+
+def _signs_of_lifted_ban(
+    data: ClusterData, resource: str, node: str, ban_signs: list[SwitchObservation], *, has_expired: bool
+) -> Iterator[SwitchObservation]:
+    """Yield what shows that a ban was over: its failures were erased or had expired, or the resource started."""
+    is_cluster_wide = node == ANY_NODE
+    failed_on = node
+    if is_cluster_wide:
+        failed_on = _node_with_fatal_error(data, resource) or ANY_NODE
+    yield from _erasures(data, resource, failed_on)
+    yield from _start_observations(data, resource, node)
+    if is_cluster_wide and failed_on != ANY_NODE:
+        # The scheduler may repeat a fatal error just before the start that disproves it.  With a lower bound, that
+        # start counts as a log line, and is not ignored as a stale status.
+        for start in _start_observations(data, resource, failed_on):
+            yield start._replace(time=start.time._replace(earliest_us=START_OF_TIME))
+    status = last_status(data)
+    if status and has_expired:
+        yield switch_in_status(status.order_us, None, is_on=False)
     node_failures = failures_at(data, resource, failed_on)
     is_cleaned = node_failures and all(is_cleaned_up(data, failure) for failure in node_failures)
-    if status and has_expired:
-        observations.append(switch_in_status(status.order_us, None, is_on=False))
-    if is_cleaned or _is_gone_from_cib(data, resource, failed_on, [each for each in observations if each.is_on]):
-        observations.append(switch_in_status(data.window_us[1], None, is_on=False))
-    return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
+    if is_cleaned or _is_gone_from_cib(data, resource, failed_on, ban_signs):
+        yield switch_in_status(data.window_us[1], None, is_on=False)
 
 
 def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
@@ -342,15 +375,17 @@ def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[S
     """Say whether the collected CIBs are later than all signs of a ban, and have nothing left that it could rest on."""
     cibs = _collected_cibs(data)
     seen_us = max(sign.time.latest_us or END_OF_TIME for sign in signs)
-    if not (node and cibs) or (resource, node) in _failed_in_cibs(data):
+    if node == ANY_NODE or not cibs or (resource, node) in _failed_in_cibs(data):
         return False
     # A probe that finds no agent bans without counting as a failure.
-    may_be_by_probe = any(sign.ban_cause is not BanCause.FAILURES for sign in signs) and any(
-        cib.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
-        and not cib.snapshot.last_actions.get((resource, node))
-        for cib in cibs
-    )
+    is_by_error = any(sign.ban_cause is not BanCause.FAILURES for sign in signs)
+    may_be_by_probe = is_by_error and any(_is_up_without_last_action(cib, resource, node) for cib in cibs)
     return not may_be_by_probe and all(is_later(cib.time_us, seen_us + ONE_COLLECTION) for cib in cibs)
+
+
+def _is_up_without_last_action(cib: ClusterStatus, resource: str, node: str) -> bool:
+    is_up = cib.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
+    return is_up and not cib.snapshot.last_actions.get((resource, node))
 
 
 @per_cluster
@@ -386,9 +421,11 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
     for event in events:
         if event.kind == "fail-count":
             last_count = event
-        elif event.kind == "banned-by-failures" and last_count and last_count.value not in _CLEARED_COUNT_VALUES:
+        if event.kind != "banned-by-failures":
+            continue
+        if last_count and last_count.value not in _CLEARED_COUNT_VALUES:
             yield _ban_observation(event, BanCause.FAILURES)._replace(time=within(last_count.time_us, event.time_us))
-        elif event.kind == "banned-by-failures" and not (last_count and follows_within(last_count, event, ROUNDING)):
+        elif not (last_count and follows_within(last_count, event, ROUNDING)):
             yield _ban_observation(event, BanCause.FAILURES)
 
 
@@ -415,26 +452,27 @@ def _reaches_threshold(count: FailCount, threshold: int | None) -> bool:
     return threshold != 0 and _parse_count(count.value) >= (threshold or INFINITY)
 
 
-def _threshold_at(data: ClusterData, resource: str, time_us: int | None, latest: int | None) -> int | None:
+def _threshold_at(data: ClusterData, resource: str, time_us: int | None, final_threshold: int | None) -> int | None:
     """Return the migration-threshold at a time; None if it was set later, and its earlier value is not known."""
     if not changes_of_setting(data, "meta migration-threshold", "rsc_defaults migration-threshold"):
-        return latest
+        return final_threshold
     then = meta_at(data, resource, "migration-threshold", time_us)
     if then == meta_at(data, resource, "migration-threshold", None):
-        return latest
+        return final_threshold
     return None if then is None else _parse_count(then)
 
 
 def _bans_from_fail_counts(
-    data: ClusterData, resource: str, events: list[Event], latest: int | None
+    data: ClusterData, resource: str, events: list[Event], final_threshold: int | None
 ) -> Iterator[SwitchObservation]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
         if event.kind == "fail-count" and event.value != "value++":
-            counts[event.operation, event.interval_ms] = _parse_count(event.value_text)
-            threshold = _threshold_at(data, resource, event.time_us, latest)
-            if threshold != 0 and _parse_count(event.value_text) and sum(counts.values()) >= (threshold or INFINITY):
+            count = _parse_count(event.value_text)
+            counts[event.operation, event.interval_ms] = count
+            threshold = _threshold_at(data, resource, event.time_us, final_threshold)
+            if threshold != 0 and count > 0 and sum(counts.values()) >= (threshold or INFINITY):
                 yield _ban_observation(event, BanCause.FAILURES)._replace(time=_time_of_count(data, event))
         elif event.kind == "resource-cleaned":
             counts.clear()
@@ -447,7 +485,7 @@ def _time_of_count(data: ClusterData, count: Event) -> Bounds:
 def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator[SwitchObservation]:
     """Yield a "not banned" observation for each successful start."""
     by_node = history_of(data).periods.get(resource, {})
-    if node:
+    if node != ANY_NODE:
         by_node = {node: by_node.get(node, ())}
     for periods in by_node.values():
         starts = (period for period in periods if period.operation == "start" and period.role)

@@ -51,16 +51,21 @@ def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
 @per_cluster
 def _outages_by_kind(data: ClusterData) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
-    facts = ((name, part) for name in names for fact in _outages_of(data, name) for part in split_at_loss(data, fact))
-    parts = [part for name, fact in facts for part in _split_at_killed_starts(data, name, fact)]
+    parts: list[Fact] = []
+    for name in names:
+        for outage in _outages_of(data, name):
+            for part in split_at_loss(data, outage):
+                parts += _split_at_killed_starts(data, name, part)
     return {
         kind: sorted_with_ids(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)
     }
 
 
 def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
-    runs, gaps = _RunIndex(with_run_before_logs(data, FactKind.RAN, name)), gaps_of(data, name)
-    stopped = Bounds()
+    """Yield a resource's outages: the gaps between its runs, those that only statuses show, and the one at the end."""
+    runs = _RunIndex(with_run_before_logs(data, FactKind.RAN, name))
+    gaps = gaps_of(data, name)
+    stopped = Bounds()  # when the resource last stopped; several gaps in a row may follow one stop
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
         fact = _fact_of_gap(data, gap, runs, continues=continues)
@@ -75,8 +80,9 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
             yield from _split_at_first_doubt(data, name, part)
     yield from _outages_ended_by_status(data, name)
     yield from outages_in_session(data, name)
-    is_down = final_resources(data).is_down(name)
-    if is_down is not False and not (gaps and gaps[-1].end_us is None):
+    is_down = final_resources(data).is_down(name)  # None if that is not known
+    has_lasting_gap = gaps and gaps[-1].end_us is None
+    if is_down is not False and not has_lasting_gap:
         fact = _final_outage(data, name, runs, is_down=bool(is_down))
         yield from _split_at_unobserved(data, name, fact, fact.begin.latest_us)
 
@@ -84,52 +90,80 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
 def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
     end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
-    until_us = None
     status = last_status(data)
     is_status_outdated = status is None or is_later(stopped_us, status.order_us) or bool(last_witness_left_us(data))
-    is_unconfirmed = fact.lasts and not fact.is_intended and is_status_outdated
-    if is_unconfirmed:
+    is_unconfirmed = False  # whether nothing shows that the resource is still down at the end of the files
+    if fact.lasts and not fact.is_intended and is_status_outdated:
         end_us = data.window_us[1]
         is_unconfirmed = not are_unlogged_nodes_stopped(data)
-    if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
-        until_us = may_have_run_until(data, name, stopped_us, end_us)
-        if until_us and fact.lasts:
-            until_us = first_of(until_us, stopped_since_us(data).get(name))
-    elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
-        until_us = end_us
-    if until_us is None or (is_same_or_later(fact.begin.latest_us, until_us) and (fact.lasts or until_us != end_us)):
+    doubt_end_us = _end_of_doubt_us(data, name, fact, stopped_us, end_us)
+    if doubt_end_us is None:
         yield fact
-    elif is_unconfirmed or (fact.end and not is_later(end_us, until_us + ROUND_TRIP)):
+        return
+    is_doubt_over_by_begin = is_same_or_later(fact.begin.latest_us, doubt_end_us)
+    does_doubt_end_with_outage = not fact.lasts and doubt_end_us == end_us
+    is_rest_negligible = fact.end and not is_later(end_us, doubt_end_us + ROUND_TRIP)
+    if is_doubt_over_by_begin and not does_doubt_end_with_outage:
+        yield fact
+    elif is_unconfirmed or is_rest_negligible:
         yield fact._replace(kind=FactKind.UNSEEN)
     else:
-        begin = within(fact.begin.earliest_us, until_us)
-        if fact.is_intended:
-            yield fact._replace(begin=begin, node=None)
-        else:
-            unseen = fact._replace(kind=FactKind.UNSEEN, end=at(until_us))
-            follows = None if fact.lasts else trouble_after_doubt(data, unseen)
-            yield unseen
-            yield fact._replace(begin=begin, node=None, specifics=None, follows=follows)
+        yield from _split_at_end_of_doubt(data, fact, doubt_end_us)
+
+
+def _end_of_doubt_us(
+    data: ClusterData, name: str, fact: Fact, stopped_us: int | None, end_us: int | None
+) -> int | None:
+    """Return until when a resource may have run during a DOWN fact; None if there is no such doubt."""
+    if fact.kind is not FactKind.DOWN:
+        return None
+    if stopped_us is None:  # its last run has no known end
+        return end_us if fact.begin.earliest_us else None
+    if not (stopped_us and end_us and stopped_us <= end_us):
+        return None
+    until_us = may_have_run_until(data, name, stopped_us, end_us)
+    if until_us and fact.lasts:
+        return first_of(until_us, stopped_since_us(data).get(name))
+    return until_us
+
+
+def _split_at_end_of_doubt(data: ClusterData, fact: Fact, doubt_end_us: int) -> Iterator[Fact]:
+    """Yield the UNSEEN part of an outage and its certain rest.  An intended outage only gets a less certain begin."""
+    begin = within(fact.begin.earliest_us, doubt_end_us)
+    if fact.is_intended:
+        yield fact._replace(begin=begin, node=None)
+        return
+    unseen = fact._replace(kind=FactKind.UNSEEN, end=at(doubt_end_us))
+    follows = None if fact.lasts else trouble_after_doubt(data, unseen)
+    yield unseen
+    yield fact._replace(begin=begin, node=None, specifics=None, follows=follows)
 
 
 def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
     """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
-    stopped_us = fact.begin.latest_us
-    if (
-        fact.kind is FactKind.UNSEEN
-        and fact.node
-        and stopped_us
-        and not _has_only_minority_as_witness(data, fact, stopped_us)
-    ):
-        end_us = ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
-        doubt_us = unanswered_start_us(data, name, stopped_us, end_us)
-        if fact.end and fact.end.earliest_us:
-            gaps = unlogged_spans(data, stopped_us, end_us)[:1]
-            doubt_us = first_of(doubt_us, *(begin_us for begin_us, _ in gaps if begin_us > stopped_us + ROUND_TRIP))
-        if doubt_us and may_have_run_until(data, name, stopped_us, doubt_us - ROUNDING) is None:
-            yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
-            fact = fact._replace(begin=at(doubt_us))
-    yield fact
+    doubt_us = _first_doubt_us(data, name, fact) if fact.kind is FactKind.UNSEEN else None
+    if doubt_us is None:
+        yield fact
+        return
+    yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
+    yield fact._replace(begin=at(doubt_us))
+
+
+def _first_doubt_us(data: ClusterData, name: str, unseen: Fact) -> int | None:
+    """Return until when a resource was certainly down after the stop that begins an UNSEEN period, if that is known."""
+    stopped_us = unseen.begin.latest_us
+    if not (unseen.node and stopped_us) or _has_only_minority_as_witness(data, unseen, stopped_us):
+        return None
+    ended_us = first_of(*unseen.end) if unseen.end else None
+    end_us = (ended_us or END_OF_TIME) - ROUNDING
+    doubt_us = unanswered_start_us(data, name, stopped_us, end_us)
+    if unseen.end and unseen.end.earliest_us:
+        for gap_begin_us, _ in unlogged_spans(data, stopped_us, end_us)[:1]:
+            if gap_begin_us > stopped_us + ROUND_TRIP:
+                doubt_us = first_of(doubt_us, gap_begin_us)
+    if doubt_us and may_have_run_until(data, name, stopped_us, doubt_us - ROUNDING) is None:
+        return doubt_us
+    return None
 
 
 def _has_only_minority_as_witness(data: ClusterData, outage: Fact, stopped_us: int) -> bool:
@@ -144,7 +178,9 @@ def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
     if name in multi_node_resources(data) or not is_user_service(data, name):
         return
     for before, after in pairwise(with_run_before_logs(data, FactKind.RAN, name)):
-        begin, stop, found_us = before.fact.end, before.after, after.fact.time_us
+        begin = before.fact.end
+        stop = before.after
+        found_us = after.fact.time_us  # when a status found it running again
         if after.first.is_exact or found_us is None:
             continue
         if not (stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us):
@@ -178,6 +214,7 @@ class _RunIndex:
         self._ended = sorted((run for run in runs if run.fact.end), key=run_end_us)
         ends = [run.fact.end or Bounds() for run in self._ended]
         self._by_latest_end = dict(zip((end.latest_us for end in ends), self._ended, strict=True))
+        # For each of `_ended`, the bounds of the time by which it and all before it had ended.
         self._earliest = list(accumulate((end.earliest_us for end in ends), last_of))
         self._latest = list(accumulate((end.latest_us for end in ends), last_of))
 
@@ -224,7 +261,11 @@ def _fact_of_gap(data: ClusterData, gap: RunGap, runs: _RunIndex, *, continues: 
         begin = Bounds(None, _first_stopped_us(data, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
         begin = within(begin.earliest_us, _last_state_us(data))
-    has_stopped = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
+    # The resource may never have stopped if the gap lasts and is unsure, or if its end has no lower bound.
+    if end is None:
+        has_stopped = gap.kind != UNSURE
+    else:
+        has_stopped = end.earliest_us is not None
     is_certainly_down = has_stopped and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
     cause = _stop_cause(gap.cause) if gap.kind in (DOWN, UNSURE) else StopCause(gap.kind)
     kind = FactKind.DOWN if is_certainly_down else FactKind.UNSEEN
@@ -251,7 +292,8 @@ def _first_stopped_us(data: ClusterData, gap: RunGap) -> int | None:
 
 def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
-    node, ended_by = run.first.node, run.ended_by
+    node = run.first.node
+    ended_by = run.ended_by
     fact = fact._replace(node=node or None, sources=distinct_sources(run.after and run.after.source, *fact.sources))
     if ended_by is None or fact.is_intended:
         return fact
@@ -306,15 +348,19 @@ def _final_outage(data: ClusterData, name: str, runs: _RunIndex, *, is_down: boo
     begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(data)))
     if not is_down:
         begin = at(begin.earliest_us)
-    intent, sources = history_of(data).disabled_or_removed(name), final_resources(data).location(name).sources[:1]
+    intent = history_of(data).disabled_or_removed(name)
+    sources = final_resources(data).location(name).sources[:1]
     kind = FactKind.DOWN if is_down else FactKind.UNSEEN
     fact = Fact(kind, begin, None, name, specifics=StopCause(intent) if intent else None, sources=sources)
     return _with_cause(data, fact, last_run) if last_run else fact
 
 
 def _last_state_us(data: ClusterData) -> int | None:
+    """Return the time of the last status, or without one the end of the files; None if the status has no time."""
     status = last_status(data)
-    return (status.time_us and status.order_us) if status else data.window_us[1]
+    if status is None:
+        return data.window_us[1]
+    return status.time_us and status.order_us
 
 
 @per_cluster
@@ -333,7 +379,7 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
     last: BoundedRun | None = None  # the run so far that ends last
     for run in with_run_before_logs(data, FactKind.PROMOTED, name):
         end = last.fact.end if last else None
-        if last and end and _is_gap_before(data, run, end.latest_us):
+        if last and end and _was_unpromoted_before(data, run, end.latest_us):
             gap = Fact(
                 FactKind.NOT_PROMOTED,
                 _since_failure_of_peer(data, last, end),
@@ -343,23 +389,31 @@ def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
             )
             yield _with_cause(data, gap, last)
         elif last and end:
-            yield from _unpromoted_before_gap(data, last, end, run.fact.time_us)
+            yield from _unpromoted_until_logs_end(data, last, end, run.fact.time_us)
         if last is None or run_end_us(run) >= run_end_us(last):
             last = run
+    is_still_promoted = last is not None and last.fact.end is None
+    if _ends_unpromoted(data, name) and not is_still_promoted:
+        yield from _unpromoted_at_end(data, name, last)
+
+
+def _unpromoted_at_end(data: ClusterData, name: str, last: BoundedRun | None) -> Iterator[Fact]:
+    """Yield the time without a promoted instance since the `last` one, in two parts if the logs break off during it."""
     end = last.fact.end if last else None
-    if _ends_unpromoted(data, name) and (last is None or end is not None):
-        begin = _since_failure_of_peer(data, last, end) if last and end else UNKNOWN_TIME
-        shown_us = _last_state_us(data)
-        is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
-        if not is_logged:
-            before = list(_unpromoted_before_gap(data, last, end, shown_us)) if last and end else []
-            yield from before
-            begin = within(last_of(begin.earliest_us, *(fact.end.earliest_us for fact in before if fact.end)), shown_us)
-        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=final_resources(data).location(name).sources[:1])
-        yield _with_cause(data, fact, last) if last else fact
+    begin = _since_failure_of_peer(data, last, end) if last and end else UNKNOWN_TIME
+    shown_us = _last_state_us(data)
+    is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
+    if not is_logged:
+        before = list(_unpromoted_until_logs_end(data, last, end, shown_us)) if last and end else []
+        yield from before
+        begin = within(last_of(begin.earliest_us, *(fact.end.earliest_us for fact in before if fact.end)), shown_us)
+    fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=final_resources(data).location(name).sources[:1])
+    yield _with_cause(data, fact, last) if last else fact
 
 
-def _unpromoted_before_gap(data: ClusterData, last: BoundedRun, end: Bounds, until_us: int | None) -> Iterator[Fact]:
+def _unpromoted_until_logs_end(
+    data: ClusterData, last: BoundedRun, end: Bounds, until_us: int | None
+) -> Iterator[Fact]:
     """Yield the time without a promoted instance that the logs show before they all break off, as at the end of a bundle."""
     name, demoted_us = last.first.resource, end.latest_us
     if not (demoted_us and until_us):
@@ -391,7 +445,7 @@ def _failed_promotions(data: ClusterData, name: str) -> TimeIndex[Bounds]:
     return TimeIndex(ends, lambda end: (end.latest_us or START_OF_TIME, end.latest_us or START_OF_TIME))
 
 
-def _is_gap_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
+def _was_unpromoted_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
     """Say whether the logs show that no instance was promoted from a demotion until a run."""
     promoted_us = run.fact.time_us
     if not demoted_us or promoted_us is None:

@@ -47,6 +47,7 @@ from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
 
 _STARTING_OPERATIONS = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
+_PERIODS_AFTER_RUN = 3  # how many periods after a run are searched for its end
 
 
 class BoundedRun(NamedTuple):
@@ -93,18 +94,23 @@ def _observed_parts(data: ClusterData, run: BoundedRun) -> Iterator[Fact]:
     if not (fact.node and fact.time_us and end_us and coverage_of(data).has_any_log):
         yield fact
         return
-    times = unobserved_times(data, run.first.resource, fact.node, fact.time_us, end_us)
-    shown_us = end_us
+    unobserved = unobserved_times(data, run.first.resource, fact.node, fact.time_us, end_us)
+    shown_us = end_us  # the last time at which something shows the run
     if not (run.ended_by and run.ended_by.operation):
         shown_us = min(run.confirmed_us or fact.time_us, end_us)
-    before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
-    if before:
-        yield fact._replace(end=Bounds(_last_monitored_us(data, run.first, before[0][0]), None))
+    # A gap before that time cuts the run in two.  A gap after it only makes its end less certain.
+    gaps_before = [gap for gap in unobserved if gap[0] < shown_us]
+    gaps_after = [gap for gap in unobserved if gap[0] >= shown_us]
+    if gaps_before:
+        unobserved_from_us, _ = gaps_before[0]
+        _, unobserved_until_us = gaps_before[-1]
+        yield fact._replace(end=Bounds(_last_monitored_us(data, run.first, unobserved_from_us), None))
         fact = fact._replace(
-            begin=Bounds(None, min(before[-1][1], shown_us + ROUNDING)), specifics=Run(was_started=False)
+            begin=Bounds(None, min(unobserved_until_us, shown_us + ROUNDING)), specifics=Run(was_started=False)
         )
-    if after:
-        seen_us = last_of(fact.time_us, _last_monitored_us(data, run.first, after[0][0]))
+    if gaps_after:
+        unobserved_from_us, _ = gaps_after[0]
+        seen_us = last_of(fact.time_us, _last_monitored_us(data, run.first, unobserved_from_us))
         fact = fact._replace(end=Bounds(seen_us, fact.end and fact.end.latest_us))
     yield fact
 
@@ -112,23 +118,27 @@ def _observed_parts(data: ClusterData, run: BoundedRun) -> Iterator[Fact]:
 def _bounded_runs(
     data: ClusterData, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
 ) -> Iterator[BoundedRun]:
+    """Yield a run for each stretch of a node's periods in which the resource has the role."""
     for is_run, group in groupby(range(len(periods)), key=lambda index: has_role(periods[index])):
         indexes = list(group)
         if not is_run:
             continue
-        first, last = (
-            periods[indexes[0]],
-            max((index for index in indexes if periods[index].state in RUNNING_STATES), default=indexes[0]),
-        )
-        following = periods[last + 1 : indexes[-1] + 4]
-        after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
-        before = periods[indexes[0] - 1] if indexes[0] else None
+        first_index = indexes[0]
+        after_index = indexes[-1] + 1
+        # After a failure, a period keeps the role although the resource is no longer known to run.
+        running_indexes = (index for index in indexes if periods[index].state in RUNNING_STATES)
+        last_running_index = max(running_indexes, default=first_index)
+        first = periods[first_index]
+        last_running = periods[last_running_index]
+        following = periods[last_running_index + 1 : after_index + _PERIODS_AFTER_RUN]
+        after = periods[after_index] if after_index < len(periods) else None
+        before = periods[first_index - 1] if first_index else None
         begin = _begin_bounds(data, kind, before, first)
-        end = end_bounds(data, periods[last], following, has_role)
+        end = end_bounds(data, last_running, following, has_role)
         is_unwatched = after is not None and after.source in unwatched_lines(data)
         if end and _lacks_demotion(kind, following[0]) and not is_unwatched:
-            end = within(_last_monitored_us(data, periods[last], periods[last].confirmed_us), end.latest_us)
-        kill = _kill_before_stop(data, periods[last], following[0]) if following else None
+            end = within(_last_monitored_us(data, last_running, last_running.confirmed_us), end.latest_us)
+        kill = _kill_before_stop(data, last_running, following[0]) if following else None
         if kill and end:
             end = within(kill.time_us, end.latest_us)
         if not is_unwatched:
@@ -149,7 +159,7 @@ def _bounded_runs(
             first,
             ended_by=next(iter(following), None),
             after=after,
-            confirmed_us=periods[last].confirmed_us,
+            confirmed_us=last_running.confirmed_us,
             was_killed=kill is not None,
         )
 
@@ -158,9 +168,9 @@ def _begin_bounds(data: ClusterData, kind: FactKind, before: ResourcePeriod | No
     if first.is_exact and first.source in unwatched_lines(data):
         return at(first.begin_us)
     if first.is_exact and first.operation in _STARTING_OPERATIONS[kind]:
-        return _recorded_time(data, first) or within(
-            _requested_us(data, first, before) or first.begin_us, first.begin_us
-        )
+        if recorded := _recorded_time(data, first):
+            return recorded
+        return within(_requested_us(data, first, before) or first.begin_us, first.begin_us)
     if before and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES):
         return within(before.begin_us, first.begin_us)
     if before and kind is FactKind.PROMOTED and before.operation == "promote":  # it failed, but may have taken effect
@@ -183,9 +193,10 @@ def end_bounds(
             halt = absence.halt
             if period is following[0] and halt.earliest_us:
                 gap_us = coverage_of(data).first_long_gap_us(last.confirmed_us or END_OF_TIME, halt.earliest_us)
-                earliest_us = (
-                    _last_monitored_us(data, last, gap_us) if gap_us else last_of(halt.earliest_us, last.begin_us)
-                )
+                if gap_us:
+                    earliest_us = _last_monitored_us(data, last, gap_us)
+                else:
+                    earliest_us = last_of(halt.earliest_us, last.begin_us)
             earliest_us = unanswered_stop_us(data, last, earliest_us) or earliest_us
             return within(earliest_us, halt.latest_us or _found_stopped_us(following))
         if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
@@ -264,8 +275,12 @@ def last_healthy_us(data: ClusterData, failure: Fact) -> int | None:
     index = bisect_left(periods, failure.span[0], key=begin_order)
     if index == len(periods) or periods[index].operation != "monitor":
         return None
-    last = periods[index - 1] if index else periods[index]._replace(begin_us=None, confirmed_us=None)
-    return _last_known_running_us(data, last, periods[index])
+    failed = periods[index]
+    if index:
+        last = periods[index - 1]
+    else:  # no earlier period is known, so one without times stands in
+        last = failed._replace(begin_us=None, confirmed_us=None)
+    return _last_known_running_us(data, last, failed)
 
 
 def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
@@ -292,20 +307,22 @@ def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: Timed
 
 def _may_be_old(data: ClusterData, failed: ResourcePeriod) -> bool:
     """Say whether a period begins with a line that only repeats a failure."""
-    for failure in failures_at(data, failed.resource, failed.node)[:1]:
-        return failed.source in failure.first.sources and is_dated_by_repeat(data, failure.first)
-    return False
+    failures = failures_at(data, failed.resource, failed.node)
+    if not failures:
+        return False
+    first_run = failures[0].first
+    return failed.source in first_run.sources and is_dated_by_repeat(data, first_run)
 
 
-def _interval_us(data: ClusterData, failed: ResourcePeriod, result: Event | None) -> int | None:
+def _interval_us(data: ClusterData, period: ResourcePeriod, result: Event | None) -> int | None:
     """Return a monitor's interval.  If its result line omits it, as in syslog, take the longest that the files name."""
     if result and result.interval_ms is not None:
-        return result.interval_ms * MILLISECOND or None
-    resource = resource_at(data, failed.resource, failed.begin_us)
+        return result.interval_ms * MILLISECOND or None  # a probe has none
+    resource = resource_at(data, period.resource, period.begin_us)
     configured = []
     if resource:
         configured = [row.interval_ms for row in resource.operations if row.name == "monitor" and row.interval_ms]
-    return max(configured, default=0) * MILLISECOND or longest_logged_interval_us(data, failed.resource)
+    return max(configured, default=0) * MILLISECOND or longest_logged_interval_us(data, period.resource)
 
 
 def _requested_us(data: ClusterData, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
@@ -330,12 +347,16 @@ def stop_finished_us(data: ClusterData, period: ResourcePeriod) -> int | None:
         return None
     requests = _requests_by_action(data, period.resource).get((period.node, period.operation), [])
     index = bisect_left(requests, period.begin_us, key=time_or_end)
-    if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
+    nearby_requests = requests[index : index + 3]
+    begins_with_request = any(Source(request.file, request.line) == period.source for request in nearby_requests)
+    if not begins_with_request:
         return period.begin_us
-    after_us = period.begin_us + 1
-    steps = (events_about(data, [period.resource], "action-requested"), events_of(data, "transition-ended"))
-    later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
-    return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
+    next_step_us = None
+    for steps in (events_about(data, [period.resource], "action-requested"), events_of(data, "transition-ended")):
+        next_index = bisect_left(steps, period.begin_us + 1, key=time_or_end)
+        if next_index < len(steps):
+            next_step_us = first_of(next_step_us, steps[next_index].time_us)
+    return next_step_us or period.begin_us
 
 
 class KilledStart(NamedTuple):

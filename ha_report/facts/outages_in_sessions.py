@@ -38,7 +38,10 @@ def _outages_by_resource(data: ClusterData) -> dict[str, list[Fact]]:
 
 
 def _outages(data: ClusterData, name: str, shown: list[tuple[ClusterStatus, list[ResourceState]]]) -> Iterator[Fact]:
-    ran_us, outage, stopped_us = None, None, None
+    """Yield an outage for each series of statuses that show a service stopped, between two that show it running."""
+    ran_us = None  # the last status that showed it running
+    stopped_us = None  # the last status that showed it stopped
+    outage = None  # the one that has begun, and not yet ended
     for status, rows in shown:
         if any(row.runs for row in rows):
             if outage:
@@ -65,16 +68,18 @@ def _cause_of_stop(data: ClusterData, status: ClusterStatus, rows: list[Resource
 
 @per_cluster
 def stopped_since_us(data: ClusterData) -> dict[str, int]:
-    """Return for each resource that is stopped at the end of a session the time of the first status in a row that shows it so.
+    """Return since when the statuses of a session have shown each resource stopped, up to the last one.
 
-    It may have run between two that are far apart, or between which somebody did what may stop a service.
+    The search goes back from there.  It ends at two statuses that are far apart, or at a command that may stop a
+    service, as the resource may have run in between.
     """
     last = last_status(data)
     transcript = transcripts_of(data).get(last.snapshot.file) if last else None
     if last is None or last.time_us is None or transcript is None:
         return {}
     since_us: dict[str, int] = {}
-    stopped, later_us = _stopped_resources(last.snapshot), last.time_us
+    stopped = _stopped_resources(last.snapshot)
+    later_us = last.time_us
     for step in reversed([step for step in transcript.steps if step.source < last.source]):
         if isinstance(step, TypedCommand) and step.interrupts:
             break

@@ -89,7 +89,9 @@ class ItemRecord:
         """Whether it is the journal, a log file, or the search for these."""
         if self.name == WAIT_FILE or "/" in self.name:
             return False
-        return self.name in (LOGS, "journal.log") or (self.command or "/").startswith("/")
+        if self.name in (LOGS, "journal.log"):
+            return True
+        return not self.command or self.command.startswith("/")  # the command of a log file is its path
 
     @property
     def is_essential(self) -> bool:
@@ -209,7 +211,7 @@ class Manifest:
         return [*(sentence for node in self.nodes for sentence in _missing_messages(node)), *self._logs_not_found()]
 
     def missing_without_limit_hints(self) -> list[str]:
-        """Return the same for a command that lacks the options with which `collect` raises its limits."""
+        """Return the sentences of `missing`, for a command that lacks the options with which `collect` raises its limits."""
         return [re.sub(r" \(see --(?:item-timeout|node-limit)\)", "", sentence) for sentence in self.missing()]
 
     def stopped_nodes(self) -> list[str]:
@@ -226,13 +228,14 @@ class Manifest:
         ]
 
     def gap_messages(self, *, essential: bool) -> list[str]:
-        """Return the messages on the gaps in the logs, CIB and status, which `missing` has too, or on the other gaps."""
+        """Return the messages on the gaps in the essential items, or else in the others.  `missing` includes the former."""
         return [message for node in self.nodes for message in _gap_messages(node, essential=essential)]
 
     def absent(self, present: Collection[str]) -> list[str]:
         """Return the collected paths that are missing from `present`; a compressed copy counts as present."""
         present_paths = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
-        present_paths |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
+        folders = {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
+        present_paths |= folders
         collected = (
             f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.sha256 and item.bytes
         )
@@ -242,12 +245,17 @@ class Manifest:
         """Compare the `present` files with the manifest; return the much shorter ones, and the otherwise changed ones."""
         shorter: list[str] = []
         edited: list[str] = []
-        for name, item in ((f"{node.name}/{item.name}", item) for node in self.nodes for item in node.items):
-            with suppress(OSError, TypeError):
-                if item.sha256 and name in present and (path := folder / name).is_file():
-                    size = path.stat().st_size
-                    if size != item.bytes or (size <= _MAX_HASHED_BYTES and sha256_of([path]) != item.sha256):
-                        (shorter if size < item.bytes * _MIN_EDITED_RATIO else edited).append(name)
+        for node in self.nodes:
+            for item in node.items:
+                name = f"{node.name}/{item.name}"
+                with suppress(OSError, TypeError):
+                    size = _size_if_changed(folder / name, item) if item.sha256 and name in present else None
+                    if size is None:
+                        continue
+                    if size < item.bytes * _MIN_EDITED_RATIO:
+                        shorter.append(name)
+                    else:
+                        edited.append(name)
         return shorter, edited
 
     def cut_files(self) -> list[str]:
@@ -288,6 +296,15 @@ class Manifest:
             items = [item for node in self.nodes for item in node.items if item.command == path]
             if items and all(item.status == MISSING for item in items):
                 yield f"{path} is on no node"
+
+
+def _size_if_changed(path: Path, item: ItemRecord) -> int | None:
+    """Return the size of a file that differs from its record; None if it is unchanged, or is no file."""
+    if not path.is_file():
+        return None
+    size = path.stat().st_size
+    is_changed = size != item.bytes or (size <= _MAX_HASHED_BYTES and sha256_of([path]) != item.sha256)
+    return size if is_changed else None
 
 
 def _statuses_of(node: NodeRecord, path: str) -> list[str]:

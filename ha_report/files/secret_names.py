@@ -12,7 +12,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
 from ha_report.files.sudo_arguments import looks_generated
 
-# Letters of a name, without separators and in lower case.
+# Matches the letters of a secret's name, without separators and in lower case.
 SECRET = lazy_compile(
     rb"passw(?!ordless)|passphrase|passcode|secret(?!ar)|token(?!iz)|credential|authtok"
     rb"|(?:kennwort|wachtwoord|contraseny?a|motdepasse|senha|parola|haslo|[hg]eslo|lozinka|losenord|salasana|adgangskode|jelszo|sifre)$"
@@ -23,7 +23,7 @@ SECRET = lazy_compile(
     rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
 NEAR_PASSWORD = frozenset(near for name in ("password", "passwd", "passphrase") for near in deletion_variants(name))
-# monpw, REPLPW; in mixed case, it is more likely the end of base64.
+# Names such as monpw and REPLPW.  In mixed case, such a word is more likely the end of a base64 text.
 ABBREVIATED = lazy_compile(rb"(?:\w{1,40}_)?(?!getpw|vipw|targetpw|runaspw)(?:[a-z]{2,12}pw|[A-Z]{2,12}PW)")
 # Directives of nginx and Apache that pass a request on.
 PROXY_DIRECTIVE = lazy_compile(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
@@ -80,7 +80,9 @@ def is_secret_name(name: bytes) -> bool:
         return False
     if PROXY_DIRECTIVE.fullmatch(b"".join(words)) and not name.isupper():
         return False
-    return words[-1] not in HARMLESS_LAST_WORDS or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
+    if words[-2:] in ([b"community", b"name"], [b"secret", b"id"]):
+        return True  # these hold the secret, despite their last word
+    return words[-1] not in HARMLESS_LAST_WORDS
 
 
 def _is_misspelt_password(word: str) -> bool:
@@ -104,7 +106,8 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
         return bool(PIN.fullmatch(value))
     if _is_path(value) or (NUMBER.fullmatch(value) and not _is_long_number(lower, value)):
         return False
-    return not (b"key" in lower and (OPERATION_KEY.fullmatch(value) or FINGERPRINT.match(value)))
+    is_harmless_key = b"key" in lower and (OPERATION_KEY.fullmatch(value) or FINGERPRINT.match(value))
+    return not is_harmless_key
 
 
 def is_secret_parameter(name: bytes, value: bytes) -> bool:
@@ -118,9 +121,10 @@ def _is_path(value: bytes) -> bool:
     """Return whether a value is a path, and not a base64 key that happens to start with a slash."""
     if not PATH.fullmatch(value):
         return False
-    return bool(CERTAIN_PATH.search(value)) or not (
-        MIXED_CASE_AND_DIGIT.search(value) or looks_generated(value.decode("latin-1"))
-    )
+    if CERTAIN_PATH.search(value):
+        return True
+    may_be_base64 = MIXED_CASE_AND_DIGIT.search(value) or looks_generated(value.decode("latin-1"))
+    return not may_be_base64
 
 
 def _is_long_number(name: bytes, value: bytes) -> bool:

@@ -93,12 +93,14 @@ def without_private_arguments(command: str, names: Container[str] = ()) -> str:
 
 
 def length_of_names(before: str, arguments: str, names: Container[str]) -> int:
-    """Return how many characters at the start of private arguments are `names`, which are in lower case, and can stay.
+    """Return how many characters at the start of private `arguments` can stay, because those words are among `names`.
 
-    A password may equal a name, so none stays as the value of an unknown option or after a private word.
+    `names` are in lower case, and `before` is the text that precedes the arguments.  A password may equal a name, so
+    none stays as the value of an unknown option or after a private word.
     """
     previous = before[:-1].rpartition(" ")[2]
-    if previous not in _OPTIONS_FOR_NAMES and (previous.startswith("-") or not before.endswith(" ")):
+    may_be_value_of_option = previous.startswith("-") or not before.endswith(" ")
+    if may_be_value_of_option and previous not in _OPTIONS_FOR_NAMES:
         return 0
     return next((word.start() for word in _WORD.finditer(arguments) if word[0].lower() not in names), len(arguments))
 
@@ -106,14 +108,13 @@ def length_of_names(before: str, arguments: str, names: Container[str]) -> int:
 @lru_cache(maxsize=256)  # a monitor runs the same command all day
 def private_arguments(command: str) -> tuple[Span, ...]:
     """Return the spans of possibly private arguments; adjacent arguments form one span."""
-    begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
-    shell = SHELL_CALL.match(command, begin)
+    shell = SHELL_CALL.match(command, _end_of_wrapper(command))
     if shell is None:
         return _spans_of_program(command)
     spans: list[Span] = []
     for begin, end in _spans_of_script(command, shell.end()):
         if spans and _END_OF_COMMAND.fullmatch(command[spans[-1][1] : begin].lstrip()):
-            spans[-1] = spans[-1][0], end
+            spans[-1] = spans[-1][0], end  # only a separator lies between the two
         else:
             spans.append((begin, end))
     return tuple(spans)
@@ -138,16 +139,26 @@ def _spans_of_script(line: str, first: int) -> Iterator[Span]:
         yield from ((begin + start, begin + stop) for start, stop in spans)
 
 
+def _end_of_wrapper(command: str) -> int:
+    """Return the offset of the program that a wrapper such as `timeout 5` runs; 0 if there is no wrapper."""
+    wrapper = _WRAPPER.match(command)
+    return wrapper.end() if wrapper else 0
+
+
 def _spans_of_program(command: str, *, keeps_targets: bool = True) -> tuple[Span, ...]:
-    begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
-    path, _, arguments = command[begin:].partition(" ")
-    program, first = path.rpartition("/")[2], begin + len(path) + 1
+    """Return the private spans of one program's arguments.  A target is the name after an action, as in "stop web"."""
+    path_begin = _end_of_wrapper(command)
+    path, _, arguments = command[path_begin:].partition(" ")
+    program = path.rpartition("/")[2]
+    path_end = path_begin + len(path)
+    arguments_begin = path_end + 1
     if key_command := _TAKES_KEYS.match(f"{program} {arguments}"):
-        return tuple(_private_spans(command, first - 1 - len(program) + key_command.end(), keeps_targets=keeps_targets))
+        program_begin = path_end - len(program)
+        return tuple(_private_spans(command, program_begin + key_command.end(), keeps_targets=keeps_targets))
     if _is_safe_program(program):
-        values = _VALUE.finditer(command, first)
+        values = _VALUE.finditer(command, arguments_begin)
         return tuple(match.span(match.lastindex or 0) for match in values if _is_private_value(match["any"]))
-    return tuple(_private_spans(command, first, keeps_targets=keeps_targets))
+    return tuple(_private_spans(command, arguments_begin, keeps_targets=keeps_targets))
 
 
 def has_safe_arguments(command: str) -> bool:
@@ -157,6 +168,7 @@ def has_safe_arguments(command: str) -> bool:
 
 
 def _is_private_value(value: str | None) -> bool:
+    """Judge the group "any" of `_VALUE`.  It is None for the query of a URL or a value in XML, which are always private."""
     return value is None or looks_generated(value)
 
 
@@ -171,15 +183,16 @@ def _private_spans(command: str, first: int, *, keeps_targets: bool) -> Iterator
     """Yield the spans from offset `first` on, except subcommands, paths, option names, and actions with their targets."""
     words = list(_WORD.finditer(command, first))
     kept = _kept_lengths([word[0] for word in words], keeps_targets=keeps_targets)
-    begin = end = 0
-    for word, length in zip(words, kept, strict=True):
-        if length and end:
-            yield begin, end
-            end = 0
-        if length < len(word[0]):
-            begin, end = begin if end else word.start() + length, word.end()
-    if end:
-        yield begin, end
+    span: Span | None = None  # it grows until a word is kept, wholly or in part
+    for word, kept_length in zip(words, kept, strict=True):
+        if kept_length and span:
+            yield span
+            span = None
+        if kept_length < len(word[0]):
+            begin = span[0] if span else word.start() + kept_length
+            span = begin, word.end()
+    if span:
+        yield span
 
 
 def _kept_lengths(words: Sequence[str], *, keeps_targets: bool) -> Iterator[int]:

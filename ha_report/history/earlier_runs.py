@@ -101,7 +101,7 @@ def _observation_of_failed_check(count: Event) -> Observation:
 
 
 def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
-    """Yield where the scheduler left a resource running of which the logs otherwise have only probes on other nodes.
+    """Yield where the scheduler left a resource running, if the logs otherwise show only its probes on other nodes.
 
     Source: `rsc_action_default()` of lib/pacemaker/pcmk_output.c.  An unmanaged resource has "unmanaged" for its node.
     """
@@ -117,11 +117,13 @@ def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Itera
         if left is None:
             continue
         role, _, node = left.value_text.partition(" ")
-        if (plans[-1].kind, plans[-1].writer, plans[-1].value) == (left.kind, node, left.value):
+        last = plans[-1]
+        is_confirmed_by_own_node = last.kind == left.kind and last.value == left.value and last.writer == node
+        if is_confirmed_by_own_node:
             # Its own node still has it, so nothing came of what the other side of a split had planned.
             plans = [plan for plan in plans if plan.writer == node]
-        if any(map(origin_of, plans)):
-            continue
+        if any(origin_of(plan) for plan in plans):
+            continue  # the scheduler also planned to take it off a node
         if role == "Started" and node not in ("", "unmanaged") and (name, node) not in probed:
             yield Observation(left.time_us, name, node, State.RUNNING, Source(left.file, left.line), is_exact=False)
 

@@ -38,7 +38,7 @@ class _Task(NamedTuple):
 
 _TASKS = (
     _Task(
-        lazy_compile(""),
+        lazy_compile(""),  # a completed start ends any error
         lazy_compile(r"(?i)\bready (?:to accept|for) (?:read.only )?connections"),
         takes_us=SERVICE_STARTUP,
     ),
@@ -81,7 +81,7 @@ _LINES_AFTER_REPORT = 400
 
 
 def valid_for(data: ClusterData, trouble: Trouble, messages: list[LogMessage]) -> list[LogMessage]:
-    """Drop those of a service's messages that had expired by a trouble.  They are of one node, and in order."""
+    """Drop the messages that had expired by the time of a trouble.  They are of one service and node, and in order."""
     if trouble.kind is TroubleKind.REPLICATION and trouble.lasts:
         return valid_at(data, trouble.resource, messages)
     if trouble.operation != "monitor" or trouble.time_us is None:
@@ -105,17 +105,26 @@ def valid_at(
 
 
 def _ended_shapes(data: ClusterData, resource: str, messages: Sequence[LogMessage], time_us: int) -> set[Shape]:
-    positions = grouped(range(len(messages)), lambda position: messages[position].shape)
+    """Return the shapes of the errors that a later success, or a copy that has caught up, had ended by a time."""
+    positions_by_shape = grouped(range(len(messages)), lambda position: messages[position].shape)
     ended = set()
     for task in _TASKS:
-        successes = [at for at, each in enumerate(messages) if each.time_us <= time_us and _has(task.success, each)]
-        for shape, repeats in positions.items():
-            last = messages[repeats[-1]]
+        successes = [
+            position
+            for position, message in enumerate(messages)
+            if message.time_us <= time_us and _has(task.success, message)
+        ]
+        for shape, positions in positions_by_shape.items():
+            last = messages[positions[-1]]
             if not _has(task.error, last) or _has(task.success, last):
                 continue
-            recent = [at for at in repeats[-2:] if last.time_us - messages[at].time_us <= RESTART_LOOP]
-            if _success_ends(recent, successes) and messages[successes[-1]].time_us - last.time_us >= task.takes_us:
-                ended.add(shape)
+            last_repeats = [
+                position for position in positions[-2:] if last.time_us - messages[position].time_us <= RESTART_LOOP
+            ]
+            if _success_ends(last_repeats, successes):
+                last_success = messages[successes[-1]]
+                if last_success.time_us - last.time_us >= task.takes_us:
+                    ended.add(shape)
             if task.is_replication and _has_resynced(data, resource, last, time_us):
                 ended.add(shape)
     return ended
@@ -126,10 +135,14 @@ def _has(pattern: re.Pattern[str], message: LogMessage) -> bool:
 
 
 def _success_ends(repeats: Sequence[int], successes: Sequence[int]) -> bool:
-    """Say whether a success follows the last repeat.  That proves nothing if the two take turns, as in a crash loop."""
-    before_last = bisect_right(successes, repeats[-1])
-    take_turns = len(repeats) > 1 and bisect_right(successes, repeats[-2]) < before_last
-    return before_last < len(successes) and not take_turns
+    """Say whether a success follows the last repeat of an error; both are given as positions among the messages.
+
+    That proves nothing if the two take turns, as in a crash loop.
+    """
+    successes_before_last = bisect_right(successes, repeats[-1])
+    has_success_after = successes_before_last < len(successes)
+    has_success_between = len(repeats) > 1 and bisect_right(successes, repeats[-2]) < successes_before_last
+    return has_success_after and not has_success_between
 
 
 def _has_resynced(data: ClusterData, resource: str, error: LogMessage, time_us: int) -> bool:
@@ -150,7 +163,7 @@ def is_of_earlier_run(data: ClusterData, trouble: Trouble, message: LogMessage, 
 
 
 def survived_shapes(data: ClusterData, trouble: Trouble, messages: Sequence[LogMessage]) -> set[Shape]:
-    """Return the messages after which a service that vanished had still passed a monitor, so that they did not end it."""
+    """Return the shapes of the messages that cannot have ended a service, as it still passed a monitor after them."""
     if _announce_end(messages):  # a shutdown or a core dump can outlast a monitor's interval
         return set()
     alive_us = _last_alive_us(data, trouble)
@@ -177,7 +190,9 @@ def _last_alive_us(data: ClusterData, trouble: Trouble) -> int:
 
 def retraction_of(data: ClusterData, report: Event) -> Evidence | None:
     """Return the later line of the same node in which a daemon succeeds in what it had reported as failing."""
-    for task in (task for task in _DAEMON_TASKS if task.error.search(report.text)):
+    for task in _DAEMON_TASKS:
+        if not task.error.search(report.text):
+            continue
         first, *later = lines_from(data, Source(report.file, report.line), _LINES_AFTER_REPORT)
         node = data.fields_of(first.text).node
         for line in later:

@@ -32,9 +32,8 @@ from ha_report.history.run_intervals import all_run_intervals
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())
 _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split())
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
-_ATTRIBUTE_TOOLS = frozenset(
-    "chown chgrp chmod chattr chcon setfacl restorecon".split()
-)  # they leave the content alone
+# These leave the content of a file alone.
+_ATTRIBUTE_TOOLS = frozenset("chown chgrp chmod chattr chcon setfacl restorecon".split())
 _EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
 _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
@@ -44,6 +43,7 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
     """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
     cib_changes, first_resources_us = configuration_changes(data)
     constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
+    # A date in a rule counts only if it passed after the last edit of its constraint.
     dates = [
         change
         for change in rule_date_changes(data)
@@ -53,7 +53,8 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
     changes = [*named, *unlogged_edits(data, cib_changes), *ticket_changes(data), *dates, *node_changes(data)]
     if not changes:
         return ()
-    begin_us, set_up_us = _input_begin_us(data), _end_of_set_up_us(data, first_resources_us)
+    begin_us = _input_begin_us(data)
+    set_up_us = _end_of_set_up_us(data, first_resources_us)
     relevant = (
         change
         for change in changes
@@ -100,6 +101,7 @@ def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
         if not causes:
             merged.append(change)
             continue
+        # The newest command that is not after the change; if all seem to be after it, the oldest.
         command = next((command for command in causes if command.time_us <= _latest_time_us(change)), causes[-1])
         linked_commands.add(command)
         sources = (*change.sources, *command.sources)
@@ -124,7 +126,8 @@ def _commands_before_effects(change: Change) -> int:
 
 def _could_have_made(command: Change, change: Change) -> bool:
     """Say whether an earlier command on the same node could have made the change."""
-    delay_us, words = change.time_us - command.time_us, command.command_text.split()
+    delay_us = change.time_us - command.time_us
+    words = command.command_text.split()
     if change.since_us is not None or change.kind == RULE or delay_us > CAUSE_TO_EFFECT:
         return False
     if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:

@@ -19,7 +19,7 @@ _MAX_STATUSES = 20  # the latest; each takes a look into its file
 
 @per_cluster
 def edits_in_statuses(data: ClusterData) -> list[Change]:
-    """Return those edits, in order of time.  What they changed is not known."""
+    """Return the edits that the statuses date, in order of time.  What they changed is not known."""
     edits: dict[int, Change] = {}
     for status in [each for each in data.snapshots if each.last_edit][-_MAX_STATUSES:]:
         edit = status.last_edit
@@ -34,7 +34,7 @@ def edits_in_statuses(data: ClusterData) -> list[Change]:
 
 
 def unlogged_edits(data: ClusterData, logged: Sequence[Change]) -> Iterator[Change]:
-    """Yield those that no `logged` change stands for, and upon which the scheduler at once stopped or moved something."""
+    """Yield the edits that match no `logged` change, and right after which the scheduler stopped or moved something."""
     logged_times = sorted(change.time_us for change in logged)
     for edit in edits_in_statuses(data):
         if any_between(logged_times, edit.time_us - SLOW_COMMAND, edit.time_us + SLOW_COMMAND):

@@ -34,8 +34,9 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
     listed = _listed_by_ip(data, network.node, network.collection)
     # ifconfig shows a second IPv4 address of an interface only if that has a label.
     has_label = agent_type(resource.agent) == "IPaddr" or bool(resource.parameters.get("iflabel"))
-    if not (network.is_whole and network.addresses and (listed or has_label)):
-        return Check(Question.HELD)
+    would_show_address = network.is_whole and network.addresses and (listed or has_label)
+    if not would_show_address:
+        return Check(Question.HELD)  # without a verdict, the answer is "unknown"
     others = [row.source for row in listed or network.addresses if row.scope in ("global", None)]
     if not others:  # a member has some address, so an output without any was cut short
         return Check(Question.HELD)
@@ -44,8 +45,8 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
     elsewhere = tuple(other.node for other, _ in holders_of(data, address) if other.node != network.node)
     has_all_interfaces = any(row.interface == "lo" for row in network.addresses)
     status = sampled_status(data)
-    if not has_all_interfaces and (status is None or status.format == "cib"):  # two excerpts, of any two times
-        return Check(Question.HELD)
+    if not has_all_interfaces and (status is None or status.format == "cib"):
+        return Check(Question.HELD)  # these are two excerpts, which may be from different times
     verdict = Verdict.BROKEN if has_all_interfaces else Verdict.DIFFERS
     return Check(Question.HELD, verdict, tuple(others[:_MAX_LINES]), nodes=elsewhere)
 

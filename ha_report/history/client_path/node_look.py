@@ -21,7 +21,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
 
 _FIRST_EPHEMERAL_PORT = 32768
-_CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's own
+_CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's unit
 
 
 @per_cluster
@@ -29,7 +29,10 @@ def sampled_status(data: ClusterData) -> Snapshot | None:
     """Return the last output of crm_mon that lists resources, or else the CIB of a running cluster."""
     outputs = (each for each in reversed(data.snapshots) if each.resources and each.format != "cib")
     status = last_status(data)
-    return next(outputs, status.snapshot if status and status.snapshot.input_name is None else None)
+    fallback = None
+    if status and status.snapshot.input_name is None:  # not a saved input of the scheduler
+        fallback = status.snapshot
+    return next(outputs, fallback)
 
 
 @per_cluster
@@ -37,7 +40,8 @@ def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
     """Return the network of a node, if it was collected together with the status."""
     if (status := sampled_status(data)) is None:
         return None
-    collection = status.file.rpartition("/")[0].rpartition("/")[0]
+    node_folder = status.file.rpartition("/")[0]
+    collection = node_folder.rpartition("/")[0]
     status_us = None if status.format == "cib" else status.time_us  # a CIB has the time of its last change
     together = (each for each in networks_of(data, node) if each.collection == collection)
     return next((each for each in together if are_collected_together([status_us, each.time_us])), None)
@@ -53,11 +57,12 @@ def was_started_after(data: ClusterData, resource: str, node: str, network: Node
 
 @per_cluster
 def _started_during_collection(data: ClusterData) -> set[tuple[str, str | None]]:
-    """Return each resource and node that the last status shows as started, unlike one that its node took moments before."""
+    """Return each resource and node that the last status shows as started, and one taken there moments earlier did not."""
     last = sampled_status(data)
     if last is None or last.format == "cib" or last.time_us is None:
         return set()
-    started, arrived = _started_in(last), set()
+    started = _started_in(last)
+    arrived = set()
     for earlier in data.snapshots:
         if earlier.format == "cib" or earlier.time_us is None or earlier.time_us >= last.time_us:
             continue
@@ -135,22 +140,26 @@ class _Owners:
         needs = needs_by_resource(data, node)
         self._by_pid = {pid: name for name in running if name in needs for pid in needs[name].pids}
         with_processes = set(self._by_pid.values())
-        unseen = [resource for name, resource in running.items() if name not in with_processes]
-        self._by_program = grouped(((name, each) for each in unseen for name in usual_programs(each)), lambda p: p[0])
+        without_processes = [resource for name, resource in running.items() if name not in with_processes]
+        self._by_program: dict[str, list[ConfiguredResource]] = {}
+        for resource in without_processes:
+            for program in usual_programs(resource):
+                self._by_program.setdefault(program, []).append(resource)
 
     def of(self, socket: Listener) -> str | None:
         """Return the resource whose unit, environment or recorded processes show that it owns the socket."""
         if socket.unit and socket.unit in self._by_unit:
             return self._by_unit[socket.unit]
         if socket.resource:
-            return name if (name := base_name(socket.resource)) in self._running else None
+            name = base_name(socket.resource)
+            return name if name in self._running else None
         return self._by_pid.get(socket.pid or 0) or self._by_name(socket)
 
     def _by_name(self, socket: Listener) -> str | None:
         """Go by the name of the program, for a server that has overwritten its environment with a title."""
         if socket.unit and not socket.unit.startswith(_CLUSTER_UNITS):
             return None
-        alike = [resource for _, resource in self._by_program.get(socket.program or "", ())]
+        alike = self._by_program.get(socket.program or "", [])
         if len(alike) > 1:
             alike = [resource for resource in alike if str(socket.port) in configured_ports(resource)]
         return alike[0].id if len(alike) == 1 else None

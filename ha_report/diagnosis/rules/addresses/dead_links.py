@@ -1,6 +1,7 @@
-"""Monitors of IPaddr2 that fail without a word, as the link below the address is dead.
+"""Monitors of IPaddr2 that fail with no message, because the interface of the address has no link.
 
-Source: `ip_monitor()` in heartbeat/IPaddr2 of resource-agents 4.17 and 4.18.  It gives a reason for any other 5.
+Source: `ip_monitor()` in heartbeat/IPaddr2 of resource-agents 4.17 and 4.18.  Whenever it returns 5 for another
+reason, it says why.
 """
 
 from collections.abc import Iterator

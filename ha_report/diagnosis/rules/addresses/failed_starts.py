@@ -69,19 +69,16 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
     return code is 1 (unknown error, error) up to resource-agents 4.16, and 5 (not installed) from 4.17 on.  Both set the
     fail count to INFINITY, as a failed start is fatal on its node by default.
     """
-    for group in related_failures(data, may_be_findif):
-        attempts = [attempt_of(data, failure) for failure in group]
-        groups: dict[tuple[object, ...], list[Failure]] = {}
+    for related in related_failures(data, may_be_findif):
+        attempts = [attempt_of(data, failure) for failure in related]
+        failures_by_cause: dict[tuple[object, ...], list[Failure]] = {}
         for attempt in attempts:
-            is_confirmed = _no_route_confidence(attempt) or (
-                attempt.misread_route and missing_route_cause(data, attempt)
-            )
-            if is_confirmed:
-                groups.setdefault(_kind_of_cause(data, attempt), []).append(attempt.failure)
-        for part in groups.values():
-            yield from findings_on(data, part, partial(_no_route_offer, data))
-        has_other_cause = any(attempt.missing_nic for attempt in attempts)  # so nic is set
-        if groups or has_other_cause:
+            if _lacks_route(data, attempt):
+                failures_by_cause.setdefault(_kind_of_cause(data, attempt), []).append(attempt.failure)
+        for failures in failures_by_cause.values():
+            yield from findings_on(data, failures, partial(_no_route_offer, data))
+        has_other_cause = any(attempt.missing_nic for attempt in attempts)  # nic is set, but names no interface
+        if failures_by_cause or has_other_cause:
             continue
         unclear = [attempt for attempt in attempts if _has_only_result(attempt)]
         if unclear:
@@ -89,14 +86,19 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
     yield from _predicted_failure_findings(data)
 
 
+def _lacks_route(data: ClusterData, attempt: Attempt) -> bool:
+    """Say whether there is evidence that an attempt failed for lack of a connected route."""
+    if _no_route_confidence(attempt):
+        return True
+    return bool(attempt.misread_route and missing_route_cause(data, attempt))
+
+
 def _no_route_confidence(attempt: Attempt) -> str | None:
     """Return the confidence that the node has no route to the address; None if the failure has another reason."""
     if attempt.is_misconfigured or attempt.missing_nic or attempt.kind == "no-interface":
         return None
-    has_route_fault, depends_on_route = (
-        attempt.kind in ROUTE_FAULT_KINDS,
-        attempt.parameters is not None and needs_route(attempt.parameters),
-    )
+    has_route_fault = attempt.kind in ROUTE_FAULT_KINDS
+    depends_on_route = attempt.parameters is not None and needs_route(attempt.parameters)
     if NO_ROUTE.search(attempt.messages):
         return CERTAIN if has_route_fault or depends_on_route else LIKELY
     if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
@@ -118,31 +120,39 @@ def _specific_cause(data: ClusterData, attempt: Attempt) -> Cause | None:
 
 def _kind_of_cause(data: ClusterData, attempt: Attempt) -> tuple[object, ...]:
     """Return what is equal for the attempts that one finding can explain."""
-    specific, suspect = _specific_cause(data, attempt), suspect_of(data, attempt)
-    own_repair = suspect and suspect.flaw and (attempt.node, suspect.flaw)
-    return attempt.kind == "interface-down", specific and specific.clause, own_repair or None
+    specific = _specific_cause(data, attempt)
+    suspect = suspect_of(data, attempt)
+    specific_clause = specific.clause if specific else None
+    flaw_on_node = (attempt.node, suspect.flaw) if suspect and suspect.flaw else None  # each needs its own repair
+    return attempt.kind == "interface-down", specific_clause, flaw_on_node
 
 
 def _no_route_offer(data: ClusterData, failures: list[Failure]) -> Cause:
-    attempts = sorted((attempt_of(data, failure) for failure in failures), key=lambda each: each.fault is None)
+    attempts = [attempt_of(data, failure) for failure in failures]
+    attempts.sort(key=lambda attempt: attempt.fault is None)  # those with a known fault come first
     first = attempts[0]
     message = line_with_cause(data, first, NO_ROUTE)
-    if causes := {each.node: cause for each in attempts if (cause := _specific_cause(data, each))}:
-        fix = merged_steps({node: cause.fix for node, cause in causes.items()})
-        return next(iter(causes.values()))._replace(message=message, fix=fix)
+    causes_by_node = {}
+    for attempt in attempts:
+        if cause := _specific_cause(data, attempt):
+            causes_by_node[attempt.node] = cause
+    if causes_by_node:
+        first_cause = next(iter(causes_by_node.values()))
+        fix = merged_steps({node: cause.fix for node, cause in causes_by_node.items()})
+        return first_cause._replace(message=message, fix=fix)
     faulty = [attempt for attempt in attempts if attempt.fault]
     suspect = suspect_of(data, first)
     parts, sources = evidence_of(data, attempts, "ip")
     is_proved = any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts)
-    fits_others = runs_elsewhere(data, first) or interfaces_in_segment(data, first.address or "")
-    is_fault_of_node = first.kind == "interface-down" or fits_others
+    suits_other_nodes = runs_elsewhere(data, first) or interfaces_in_segment(data, first.address or "")
+    is_fault_of_node = first.kind == "interface-down" or suits_other_nodes
     checks = _no_route_verify_steps([failure.node for failure in failures], first.searched_route)
     return Cause(
         kind=CauseKind.RULE,
         basis=Basis.CONFIRMED if is_proved and faulty else Basis.STATED,
         confidence=CERTAIN if is_proved else LIKELY,
         clause=_no_route_clause(data, attempts, suspect),
-        details=Phrase.joined(_no_route_cause(data, attempts)),
+        details=Phrase.joined(_no_route_sentences(data, attempts)),
         message=message,
         parts=parts,
         evidence=quotes(data, (suspect.source if suspect else None, *sources)),
@@ -178,10 +188,13 @@ def _no_route_clause(data: ClusterData, attempts: list[Attempt], suspect: Suspec
             return Phrase("{nodes} found no connected route that covers all of {segment}", **words)
         lack = Phrase("{nodes} found no interface with a route to {segment}", **words)
     else:
-        known = dict.fromkeys(attempt.node for attempt in attempts if attempt.fault)
-        count, words["nodes"] = len(known), listed(known)
+        faulty_nodes = dict.fromkeys(attempt.node for attempt in attempts if attempt.fault)
+        words["nodes"] = listed(faulty_nodes)
         lack = Phrase.counted(
-            "{nodes} has no interface in {segment}", "{nodes} have no interface in {segment}", count, **words
+            "{nodes} has no interface in {segment}",
+            "{nodes} have no interface in {segment}",
+            len(faulty_nodes),
+            **words,
         )
         if meant := meant_address(data, first):
             return Phrase("{lack}; {address} may be a typo for {meant}", lack=lack, address=first.address, meant=meant)
@@ -200,7 +213,8 @@ def _no_route_steps(data: ClusterData, attempts: list[Attempt], suspect: Suspect
         return *steps_without_segment(data, attempts, suspect, fixes[0]), *fixes[1:]
     network = network_at(data, first.failure.node, first.failure.time_us)
     if network and first.address and first.had_segment and not runs_elsewhere(data, first):
-        nic = base_interface_name(network.in_segment(first.address)[0][0])
+        interface, _ = network.in_segment(first.address)[0]
+        nic = base_interface_name(interface)
         sentence = Phrase(
             "Set both nic and cidr_netmask of {resource}, so that it need not wait for a route:",
             resource=first.failure.resource,
@@ -232,7 +246,7 @@ def _unset_parameter_clause(parameters: Mapping[str, str] | None) -> str:
     return Phrase(", and nic is not set")
 
 
-def _no_route_cause(data: ClusterData, attempts: list[Attempt]) -> Iterator[str]:
+def _no_route_sentences(data: ClusterData, attempts: list[Attempt]) -> Iterator[str]:
     first = attempts[0]
     if first.nic is None:
         yield Phrase(
@@ -295,19 +309,27 @@ def _may_take_over(data: ClusterData, resource: str, node: str) -> bool:
     return not is_excluded and node not in voting_only_nodes(data)
 
 
+def _predicted_faults(
+    data: ClusterData, resource: str, address: str, tried: set[tuple[str, str | None]]
+) -> dict[str, dict[str, Fault]]:
+    """Return the route faults of the untried nodes, by title and node, if another node is in the address's segment."""
+    faults: dict[str, dict[str, Fault]] = {}
+    for node in known_nodes(data):
+        if (resource, node) in tried or not _may_take_over(data, resource, node):
+            continue
+        for fault in start_faults(data, resource, node):
+            if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(data, address).keys() - {node}:
+                faults.setdefault(fault.title, {})[node] = fault
+    return faults
+
+
 def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
     tried = {(failure.resource, failure.node) for failure in all_failures(data)}
     for resource, address in address_resources(data):
-        groups: dict[str, dict[str, Fault]] = {}  # by title and node
-        if needs_route(resource.parameters):
-            for node in known_nodes(data):
-                if (resource.id, node) in tried or not _may_take_over(data, resource.id, node):
-                    continue
-                for fault in start_faults(data, resource.id, node):
-                    if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(data, address).keys() - {node}:
-                        groups.setdefault(fault.title, {})[node] = fault
-        for problem, by_node in groups.items():
+        if not needs_route(resource.parameters):
+            continue
+        for problem, by_node in _predicted_faults(data, resource.id, address, tried).items():
             nodes, faults = listed(by_node), list(by_node.values())
             proof = (line for fault in faults for line in fault.parts[0].proof)
             trouble = trouble_of_state(resource=resource.id, node=next(iter(by_node)))

@@ -1,10 +1,11 @@
 """Cluster addresses that are alone on their interface, or were not announced.
 
-Sources: heartbeat/IPaddr2 of resource-agents; sysctl net.ipv4.conf.*.promote_secondaries.
-Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-agents 1.0 to 4.18.
+Sources: heartbeat/IPaddr2 of resource-agents 1.0 to 4.18 (`run_send_arp()`, `run_send_ua()`);
+sysctl net.ipv4.conf.*.promote_secondaries.
 """
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
@@ -44,6 +45,14 @@ _NOT_ANNOUNCED = lazy_compile(
 )
 
 
+class _Location(NamedTuple):
+    """Where an address is up, and the line that shows it."""
+
+    node: str
+    device: str
+    source: Source
+
+
 @rule("ipaddr2-no-static-address")
 def no_static_address(data: ClusterData) -> Iterator[Finding]:
     """Say that an address of the cluster is the only one on its interface.
@@ -55,38 +64,36 @@ def no_static_address(data: ClusterData) -> Iterator[Finding]:
     networks = [network for last in last_networks(data) for network in networks_of(data, last.node)]
     cluster_addresses = {ip_of(other) for _, other in configured}
     for resource, address in configured:
-        locations = [
-            location
-            for network in networks
-            if (location := _location_if_only_address(network, address, cluster_addresses)) is not None
-            and not maker_of_interface(data, resource.id, *location[:2])
-        ]
+        locations = []
+        for network in networks:
+            location = _location_if_only_address(network, address, cluster_addresses)
+            if location and not maker_of_interface(data, resource.id, location.node, location.device):
+                locations.append(location)
         if locations:
             yield _only_address_finding(data, resource, address, locations)
 
 
 def _location_if_only_address(
     network: NodeNetwork, address: str, cluster_addresses: set[Ip | None]
-) -> tuple[str, str, Source] | None:
-    """Return node, interface and source if `address` is the only address on its interface besides other cluster addresses."""
+) -> _Location | None:
+    """Return where `address` is up, if its interface has no addresses but those of the cluster."""
     assigned = network.find_address(address)
     if assigned is None:
         return None
     device = assigned.interface.partition(":")[0]
-    others = [
-        other
-        for other in network.addresses
-        if other.interface.partition(":")[0] == device and other.family == assigned.family and other.scope in ("global", None)
-        and ip_of(other.address) not in cluster_addresses
-    ]  # fmt: skip
-    return None if others else (network.node, device, assigned.source)
+    for other in network.addresses:
+        is_on_device = other.interface.partition(":")[0] == device
+        is_comparable = other.family == assigned.family and other.scope in ("global", None)
+        if is_on_device and is_comparable and ip_of(other.address) not in cluster_addresses:
+            return None
+    return _Location(network.node, device, assigned.source)
 
 
 def _only_address_finding(
-    data: ClusterData, resource: ConfiguredResource, address: str, locations: list[tuple[str, str, Source]]
+    data: ClusterData, resource: ConfiguredResource, address: str, locations: list[_Location]
 ) -> Finding:
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in locations)
-    trouble = trouble_of_state(resource=resource.id, node=locations[0][0])
+    trouble = trouble_of_state(resource=resource.id, node=locations[0].node)
     offer = state_cause(
         Phrase(
             "{address} of {resource} is the only address on {places}",
@@ -106,7 +113,9 @@ def _only_address_finding(
         severity="warning",
         evidence=quotes(data, [*(source for _, _, source in locations), resource.parameter_sources["ip"]]),
         steps=(
-            Step(Phrase("Give {nic} a static address in the same segment on each node.", nic=locations[0][1])).or_else(
+            Step(
+                Phrase("Give {nic} a static address in the same segment on each node.", nic=locations[0].device)
+            ).or_else(
                 Step.run(
                     Phrase("Make the kernel keep secondary addresses:"), networking.KEEP_SECONDARIES.on(Place.EACH_NODE)
                 )
@@ -115,7 +124,7 @@ def _only_address_finding(
         checks=(
             Step.run(
                 Phrase("On each node, the interface must have another address besides the cluster's:"),
-                networking.ADDRESSES_OF_INTERFACE.fill(nic=locations[0][1]).on(Place.EACH_NODE),
+                networking.ADDRESSES_OF_INTERFACE.fill(nic=locations[0].device).on(Place.EACH_NODE),
             ),
         ),
         references=(

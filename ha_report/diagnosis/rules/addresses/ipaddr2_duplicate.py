@@ -55,14 +55,12 @@ def duplicate_address(data: ClusterData) -> Iterator[Finding]:
 
     Addresses that were up on both sides of a partition belong to the finding on the partition.
     """
-    shared = {
-        resource.id: address for address, resources in duplicate_addresses(data).items() for resource in resources
-    }
+    sharing = {resource.id for resources in duplicate_addresses(data).values() for resource in resources}
     for address, resources in duplicate_addresses(data).items():
         yield from _shared_address_findings(data, address, resources)
     for failures in related_failures(data, lambda failure: is_address(failure) and failure.operation == "start"):
         collided = [
-            failure for failure in failures if _reports_collision(data, failure) and failure.resource not in shared
+            failure for failure in failures if _reports_collision(data, failure) and failure.resource not in sharing
         ]
         if collided:
             yield _collision_finding(data, collided)

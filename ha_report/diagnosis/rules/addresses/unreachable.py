@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from string import digits
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
@@ -34,11 +35,13 @@ def ping_outage(data: ClusterData) -> Iterator[Finding]:
     for file in data.facts:
         if isinstance(file.facts, NetworkFacts):
             # In a paste, the file's node is the one that wrote its log lines.
-            owner = file.node if file.file in data.collected else None
+            pinging_node = file.node if file.file in data.collected else None
             gateways = {route.gateway for route in file.facts.routes}
             for ping in file.facts.pings:
                 if ping.lost_sequence:
-                    yield _ping_outage_finding(data, ping.host or owner, ping, is_gateway=ping.target in gateways)
+                    yield _ping_outage_finding(
+                        data, ping.host or pinging_node, ping, is_gateway=ping.target in gateways
+                    )
 
 
 def _ping_outage_finding(data: ClusterData, node: str | None, ping: Ping, *, is_gateway: bool) -> Finding:
@@ -199,12 +202,12 @@ def _typo_candidates(address: str) -> list[str]:
     """Return the addresses that differ from an IPv4 address by one missing, added or changed digit."""
     if ":" in address:
         return []
-    offsets = range(len(address) + 1)
-    variants = [address[:offset] + digit + address[offset:] for offset in offsets for digit in "0123456789"]
-    variants += [
-        address[:offset] + digit + address[offset + 1 :]
-        for offset in offsets[:-1]
-        if address[offset] != "."
-        for digit in ("", *"0123456789")
-    ]
+    variants = []
+    for offset in range(len(address) + 1):
+        for digit in digits:
+            variants.append(address[:offset] + digit + address[offset:])
+    for offset, character in enumerate(address):
+        if character != ".":
+            for replacement in ("", *digits):  # "" removes the digit
+                variants.append(address[:offset] + replacement + address[offset + 1 :])
     return [text for text in dict.fromkeys(variants) if ip_of(text) is not None]

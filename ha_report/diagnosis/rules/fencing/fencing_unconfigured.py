@@ -78,34 +78,44 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
 
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
-    proof = no_device_evidence(data)
+    proof = no_device_evidence(data)  # None if there may be a device; an empty tuple still means that there is none
     yield from lock_manager_findings(data, proof)
     lost = [departure for departure in departures(data) if departure.kind == "lost"]
     if unfenced := [departure for departure in lost if was_fencing_off(data, departure.time_us)]:
         yield _fencing_off_finding(data, unfenced)
     if fencing_is_off(data):
         return
-    latest = {fencing.node: fencing for fencing in fencings(data) if fencing.no_device and not fencing.succeeded}
-    refused = {node: fencing for node, fencing in latest.items() if fencing_wait_end_us(data, fencing) is None}
-    yield from (_past_failure_finding(data, fencing, proof) for node, fencing in latest.items() if node not in refused)
-    unclean = [node.name for node in unclean_nodes(data)]
-    waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
+    last_refusals = {fencing.node: fencing for fencing in fencings(data) if fencing.no_device and not fencing.succeeded}
+    pending_refusals = {}
+    for node, fencing in last_refusals.items():
+        if fencing_wait_end_us(data, fencing) is None:
+            pending_refusals[node] = fencing
+        else:
+            yield _past_failure_finding(data, fencing, proof)
+    waiting = list(pending_refusals)  # the nodes whose fencing the cluster waits for
+    if proof is not None:
+        waiting += [node.name for node in unclean_nodes(data) if node.name not in pending_refusals]
     if proof is not None and _has_yet_to_form(data, waiting):
         offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
         yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), _no_device_draft(data, proof), offer)
         return
     for node in waiting:
-        yield _cannot_fence_finding(data, node, refused.get(node), proof)
+        yield _cannot_fence_finding(data, node, pending_refusals.get(node), proof)
     if not waiting and proof is not None and not _has_started_any(data):
-        tried = {failure.resource for failure in failures(data) if not failure.is_probe}
-        stopped = [name for name in present_state(data).stopped if name not in tried]
-        are_all_stopped = set(stopped) == {base_name(instance.id) for instance in data.resources}
-        if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(data, name) for name in stopped):
-            yield _nothing_starts_finding(data, stopped, proof)
-        elif failures(data) and (warning := pcs_no_device_warning(data)):
-            offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
-            draft = _no_device_draft(data, warning)._replace(severity="warning")
-            yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), draft, offer)
+        yield from _findings_before_first_start(data, proof)
+
+
+def _findings_before_first_start(data: ClusterData, proof: tuple[Evidence, ...]) -> Iterator[Finding]:
+    """Report the lack of a fence device in a cluster that has tried to start nothing, and has no node to fence."""
+    tried = {failure.resource for failure in failures(data) if not failure.is_probe}
+    stopped = [name for name in present_state(data).stopped if name not in tried]
+    are_all_stopped = set(stopped) == {base_name(instance.id) for instance in data.resources}
+    if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(data, name) for name in stopped):
+        yield _nothing_starts_finding(data, stopped, proof)
+    elif failures(data) and (warning := pcs_no_device_warning(data)):
+        offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
+        draft = _no_device_draft(data, warning)._replace(severity="warning")
+        yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), draft, offer)
 
 
 def _has_yet_to_form(data: ClusterData, unclean: list[str]) -> bool:
@@ -124,7 +134,8 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
 
     It is a warning only if the next would fail too.
     """
-    failed, unusable = fact_of_fencing(data, fencing), unusable_devices(data, fencing.node)[:_MAX_DEVICES]
+    failed = fact_of_fencing(data, fencing)
+    unusable = unusable_devices(data, fencing.node)[:_MAX_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
     if would_fail and not corrections:
@@ -150,8 +161,10 @@ def _past_failure_finding(data: ClusterData, fencing: Fencing, proof: tuple[Evid
 def _cannot_fence_finding(
     data: ClusterData, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
+    """Return the finding on a node that still has to be fenced.  `refused` is the attempt that found no device."""
     has_no_devices = proof is not None
-    failed, blocked = refused and fact_of_fencing(data, refused), resources_awaiting_fencing(data, node)
+    failed = fact_of_fencing(data, refused) if refused else None
+    blocked = resources_awaiting_fencing(data, node)
     ineligible = [event for event in distinct_events(events_of(data, "fence-ineligible")) if event.node == node]
     departure = next((departure for departure in reversed(departures(data)) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(data))
@@ -236,9 +249,9 @@ def _possible_causes(node: str) -> Part:
 
 
 def _with_fencing(data: ClusterData, node: str, repairs: list[Step]) -> list[Step]:
-    """Add the fencing that the cluster is waiting for, unless a repair sets it off, and the confirmation as its alternative."""
-    sets_it_off = any(command.effect == "powers off" for command in commands_in(repairs))
-    if not sets_it_off and (fence := next(fence_again(data, node), None)):
+    """Add a step to fence the node, unless a repair triggers that anyway.  The alternative is to confirm that it is off."""
+    triggers_fencing = any(command.effect == "powers off" for command in commands_in(repairs))
+    if not triggers_fencing and (fence := next(fence_again(data, node), None)):
         return [*repairs, fence.or_else(*confirm_off(data, node))]
     first, *further = repairs
     return [first.or_else(*confirm_off(data, node)), *further]

@@ -79,7 +79,8 @@ def no_allowed_node_findings(data: ClusterData, stopped: list[str], explained: s
 
     For resources that are already `explained`, only bans and bad node health are reported.
     """
-    obstacles_by_name, failed = obstacles(data), {failure.resource for failure in failures(data)}
+    obstacles_by_name = obstacles(data)
+    failed = {failure.resource for failure in failures(data)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
     for first, waiting in blocking_roots(data, stopped).items():
         for name in (first, *(edge.dependent for edge in waiting)):
@@ -89,12 +90,19 @@ def no_allowed_node_findings(data: ClusterData, stopped: list[str], explained: s
             links = (link for root in blocking.roots for link in links_of(root))
             if any(is_after_failure(link) and link.resource in failed for link in links):
                 continue  # the finding for that failure covers it
-            is_cause = is_user_service(data, name) and not (blocking.is_after_failure and failed)
-            if (is_cause and name not in explained) or (are_reasons_explicit(blocking) and not blocking.links):
-                key = tuple((root.kind, root.line, root.node) for root in blocking.roots)
-                groups.setdefault(key, (blocking, []))[1].append(name)
+            may_follow_failure = blocking.is_after_failure and failed
+            needs_explanation = is_user_service(data, name) and not may_follow_failure and name not in explained
+            if needs_explanation or _is_banned_directly(blocking):
+                reasons = tuple((root.kind, root.line, root.node) for root in blocking.roots)
+                _, names = groups.setdefault(reasons, (blocking, []))
+                names.append(name)
     for blocking, names in groups.values():
         yield finding_on_obstacles(data, names, blocking)
+
+
+def _is_banned_directly(blocking: Obstacles) -> bool:
+    """Say whether the reasons are explicit, and concern the resource itself rather than one that it depends on."""
+    return are_reasons_explicit(blocking) and not blocking.links
 
 
 def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacles) -> Finding:
@@ -249,7 +257,9 @@ def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
         return
     for ban in present_state(data).facts(FactKind.BANNED):
         name = ban.resource
-        if name is None or ban.ban_cause is not BanCause.FAILURES or name in explained or states_of(data, name):
+        if name is None or ban.ban_cause is not BanCause.FAILURES:
+            continue
+        if name in explained or states_of(data, name):
             continue
         trouble = trouble_of_refusal(data, [name], node=ban.node, time_us=ban.time_us, context=ids_of(ban))
         offer = state_cause(

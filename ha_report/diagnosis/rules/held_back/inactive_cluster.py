@@ -1,7 +1,7 @@
 """Finds out why a whole cluster runs nothing: it is stopped on all nodes, has no quorum, or all nodes are in standby.
 
-Sources: votequorum(5) of corosync, on wait_for_all and two_node; Pacemaker Explained, on standby.
-Source: votequorum(5) of corosync: wait_for_all, which two_node turns on; `are_we_quorate()` of exec/votequorum.c.
+Sources: votequorum(5) of corosync, on wait_for_all, which two_node turns on; `are_we_quorate()` of exec/votequorum.c;
+Pacemaker Explained, on standby.
 """
 
 from collections.abc import Iterator, Sequence
@@ -58,17 +58,19 @@ _WAIT_END_KINDS = ("quorum", "stack-started", "stack-stopped", "operation-result
 def cluster_stopped_findings(data: ClusterData) -> Iterator[Finding]:
     """Report that the cluster is stopped on all nodes, if the files of each node prove it."""
     nodes = known_nodes(data)
-    ends = {
-        node: absence[0]
-        for node in nodes
-        if (absence := current_away_periods(data, node)) and _has_stopped(data, absence)
-    }
-    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.shows_itself_as_member for view in last_views(data)):  # noqa: PLR2004 - one node is not a cluster
+    stops: dict[str, NodePeriod] = {}
+    for node in nodes:
+        absence = current_away_periods(data, node)
+        if absence and _has_stopped(data, absence):
+            stops[node] = absence[0]
+    is_cluster = len(nodes) > 1
+    have_all_stopped = len(stops) == len(nodes)
+    if not (is_cluster and have_all_stopped) or any(view.shows_itself_as_member for view in last_views(data)):
         return
     has_node_list = data.snapshots or any(configurations(data)) or corosync_node_list(data)
     if not has_node_list and not all(written_by(data, node, ("stack-stopped",)) for node in nodes):
         return  # one node's log need not name all its peers
-    times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
+    times = [stop.begin_us for stop in stops.values() if stop.is_exact and stop.begin_us is not None]
     down = [name for name in present_state(data).stopped if is_user_service(data, name)]
     trouble = trouble_of_refusal(
         data,
@@ -83,7 +85,7 @@ def cluster_stopped_findings(data: ClusterData) -> Iterator[Finding]:
     )
     draft = Finding(
         claim=Claim(resources=tuple(down)),
-        evidence=quotes(data, (end.source for end in ends.values())),
+        evidence=quotes(data, (stop.source for stop in stops.values())),
         steps=(Step.run(Phrase("Start the cluster on each node:"), start_cluster(data).on(nodes)),),
     )
     yield decided_finding(data, trouble, draft, offer)
@@ -127,15 +129,16 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
         others = listed(missing) or Phrase("the other nodes")
         why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=others)
     else:
-        votes, offline = _inquorate_status(data), [node for node in missing if is_node_up(data, node) is False]
-        cause, remedy = (
-            Phrase.joined(_missing_vote_sentences(offline, votes)),
-            tuple(steps_to_regain_quorum(data, missing, votes)),
-        )
-        why, device = _missing_votes_clause(data), _quorum_device_reasons(data)
-        cause = Phrase.joined([cause, *(link.text + "." for link in device)])
-        remedy += next((link.steps for link in reversed(device) if link.steps), ())
-        lines += quotes(data, [Source(link.file, link.line) for link in device if link.file and link.line])
+        votes = _inquorate_status(data)
+        offline = [node for node in missing if is_node_up(data, node) is False]
+        cause = Phrase.joined(_missing_vote_sentences(offline, votes))
+        remedy = tuple(steps_to_regain_quorum(data, missing, votes))
+        why = _missing_votes_clause(data)
+        device_chain = _quorum_device_reasons(data)
+        cause = Phrase.joined([cause, *(link.text + "." for link in device_chain)])
+        steps_of_deepest_link = next((link.steps for link in reversed(device_chain) if link.steps), ())
+        remedy += steps_of_deepest_link
+        lines += quotes(data, [Source(link.file, link.line) for link in device_chain if link.file and link.line])
         if votes:
             lines += quotes(data, [votes.sources.get("total_votes")])
         lines += quotes(data, [*_quorum_loss_events(data), property_source(data, "no-quorum-policy")])
@@ -172,7 +175,8 @@ def _may_ignore_quorum(data: ClusterData, down: Sequence[str]) -> bool:
     for name in down:
         banned = {ban.node for ban in present_state(data).facts_of_resource(name, FactKind.BANNED)}
         banned |= {failure.node for failure in failures_of_resource(data, name) if failure.operation == "start"}
-        if online and (online <= banned or None in banned):
+        is_banned_everywhere = None in banned  # a ban without a node
+        if online and (online <= banned or is_banned_everywhere):
             return True
     return False
 
@@ -193,9 +197,9 @@ def _needs_both_nodes(data: ClusterData) -> bool:
     """Say whether corosync has one of two votes, and its configuration has nothing that lets one node go on."""
     votes = _inquorate_status(data)
     has_half = votes is not None and (votes.expected_votes, votes.total_votes) == (2, 1)
-    has_help = any(stack.two_node or stack.device_votes is not None for stack in stack_facts(data))
+    has_two_node_or_device_votes = any(stack.two_node or stack.device_votes is not None for stack in stack_facts(data))
     has_device = any(row.name.startswith("quorum.device.") for stack in stack_facts(data) for row in stack.settings)
-    return has_half and len(corosync_node_list(data)) == 2 and not (has_help or has_device)  # noqa: PLR2004 - as its name says
+    return has_half and len(corosync_node_list(data)) == 2 and not (has_two_node_or_device_votes or has_device)  # noqa: PLR2004 - as its name says
 
 
 def _quorum_device_reasons(data: ClusterData) -> list[Reason]:

@@ -75,7 +75,10 @@ def counted_as_disabled(data: ClusterData) -> dict[str, Source]:
 
 
 def counted_as_disabled_findings(data: ClusterData) -> Iterator[Finding]:
-    """Report those resources: an error if no service runs.  The status does not say which group or clone has the setting."""
+    """Report the resources of `counted_as_disabled`, as an error if no service runs.
+
+    The status does not say which group or clone has the setting.
+    """
     sources = counted_as_disabled(data)
     if not sources:
         return
@@ -131,7 +134,7 @@ def missing_replica_findings(data: ClusterData) -> Iterator[Finding]:
         )
         draft = Finding(
             severity="warning",
-            evidence=status_line_of(data, stopped[0], "topped"),
+            evidence=status_line_of(data, stopped[0], "topped"),  # "Stopped" or "stopped"
             checks=(status_check(data),),
         )
         trouble = trouble_of_refusal(data, [name], node=stopped[0])
@@ -139,7 +142,7 @@ def missing_replica_findings(data: ClusterData) -> Iterator[Finding]:
 
 
 def _missing_replica_causes(data: ClusterData, name: str, nodes: Sequence[str], clause: str) -> Iterator[Cause]:
-    """Offer the constraints that keep a replica from its nodes, and that the reason is not known."""
+    """Offer two causes: the constraints that keep a replica from its nodes, and as a fallback an unknown reason."""
     if roots := tuple(ban for node in nodes for ban in bans_on(data, name, node)):
         bans = Obstacles("", roots, is_after_failure=False)
         yield state_cause(clause, CERTAIN)._replace(

@@ -104,49 +104,75 @@ def start_refused(data: ClusterData) -> Iterator[Finding]:
     yield from not_running_findings(data)
     yield from unwatched_stop_findings(data)
     yield from counted_as_disabled_findings(data)
-    told = {*counted_as_disabled(data), *(stop.resource for stop in lasting_unwatched_stops(data))}
+    reported = {*counted_as_disabled(data), *(stop.resource for stop in lasting_unwatched_stops(data))}
     stopped = [
-        name for name in _stopped_without_failure(data) if name not in told and not _fences_last_node(data, name)
+        name for name in _stopped_without_failure(data) if name not in reported and not _fences_last_node(data, name)
     ]
+    yield from _held_back_findings(data, stopped)
+
+
+def _held_back_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
+    """Look for what holds resources back, from the widest reason to the narrowest.
+
+    The later searches mostly skip the resources that the earlier ones have explained.
+    """
+    # Reasons that concern the whole cluster.
     is_split = lacks_quorum_by_split(data)  # another rule reports this, with these resources
-    findings = [] if is_split else [*no_quorum_findings(data, stopped, failed_resources_without_quorum(data))]
-    findings += [*all_standby_findings(data, stopped), *stop_all_findings(data, stopped)]
+    findings: list[Finding] = []
+    if not is_split:
+        findings += no_quorum_findings(data, stopped, failed_resources_without_quorum(data))
+    findings += all_standby_findings(data, stopped)
+    findings += stop_all_findings(data, stopped)
     findings += rollback_findings(data, stopped)
+
+    # Standby, maintenance, and resources that were stopped by hand.
     manually_stopped = [name for name in stopped if manual_setting_of(data, name) is not None]
-    has_other_cause = is_split or any(finding.severity == "error" for finding in findings)
-    unexplained = manually_stopped if has_other_cause else stopped
-    findings += [
-        *standby_findings(data),
-        *maintenance_findings(data, [name for name in unexplained if name not in manually_stopped]),
-    ]
-    others = hidden_banned_resources(data)
+    has_cluster_wide_cause = is_split or any(finding.severity == "error" for finding in findings)
+    unexplained = manually_stopped if has_cluster_wide_cause else stopped
+    findings += standby_findings(data)
+    findings += maintenance_findings(data, [name for name in unexplained if name not in manually_stopped])
+    possibly_banned = hidden_banned_resources(data)
     disabled = []
     for root, dependents in blocking_roots(data, unexplained).items():
         setting = manual_setting_of(data, root)
         if setting is not None:
             disabled.append(_disabled_finding(data, root, setting, dependents))
         else:
-            others += [root, *(edge.dependent for edge in dependents)]
+            possibly_banned += [root, *(edge.dependent for edge in dependents)]
     findings += _merge_notices(data, disabled)
+
+    yield from _independent_findings(data)
+
+    # Tickets, promotions and bans.
+    explained = {finding.resource for finding in (*findings, *disabled)}
+    findings += ticket_and_promotion_findings(data, [name for name in unexplained if name not in explained])
+    errors = [finding for finding in findings if finding.severity == "error"]
+    findings += no_allowed_node_findings(data, possibly_banned, _resources_of(errors))
+    explained = {finding.resource for finding in (*findings, *disabled)}
+    findings += leftover_constraint_findings(data, explained)
+    findings += failure_ban_findings(data)
+    yield from (*findings, *drbd_constraint_findings(data, findings))
+
+    if not is_split:
+        yield from _fallback_findings(data, stopped, findings)
+
+
+def _independent_findings(data: ClusterData) -> Iterator[Finding]:
+    """Yield the findings that neither depend on the others of this rule, nor rule any of them out."""
     yield from _intended_stop_findings(data)
     yield from unmanaged_running_findings(data)
     yield from missing_replica_findings(data)
     yield from unpromotable_replica_findings(data)
     yield from unhealthy_node_findings(data)
     yield from hidden_resource_findings(data)
-    explained = {finding.resource for finding in (*findings, *disabled)}
-    findings += ticket_and_promotion_findings(data, [name for name in unexplained if name not in explained])
-    errors = [finding for finding in findings if finding.severity == "error"]
-    reported = _resources_of(errors)
-    findings += no_allowed_node_findings(data, others, reported)
-    findings += [
-        *leftover_constraint_findings(data, {finding.resource for finding in (*findings, *disabled)}),
-        *failure_ban_findings(data),
-    ]
-    yield from (*findings, *drbd_constraint_findings(data, findings))
-    if not is_split and not any(finding.resource for finding in findings):
+
+
+def _fallback_findings(data: ClusterData, stopped: list[str], findings: list[Finding]) -> Iterator[Finding]:
+    """Report the stopped resources if `findings` are about no resource, or are only notices."""
+    about_resources = [finding for finding in findings if finding.resource]
+    if not about_resources:
         yield from _notification_findings(data, stopped) or _unexplained_stop_findings(data, stopped)
-    elif not is_split and all(finding.severity == "notice" for finding in findings if finding.resource):
+    elif all(finding.severity == "notice" for finding in about_resources):
         # A notice on another resource, such as a disabled one, does not say what these wait for.
         noticed = {finding.resource for finding in findings} | _resources_of(findings)
         yield from _notification_findings(data, [name for name in stopped if name not in noticed])
@@ -161,15 +187,19 @@ def _resources_of(findings: list[Finding]) -> set[str]:
 
 def _fences_last_node(data: ClusterData, name: str) -> bool:
     """Say whether a fence device is banned from the only node that is left, as the one that fences it usually is."""
-    online, present = [node.name for node in data.nodes if not node.is_offline], present_state(data)
-    if not (len(online) == 1 < len(data.nodes) and name in present.fence_devices_down and len(fence_devices(data)) > 1):
+    online = [node.name for node in data.nodes if not node.is_offline]
+    present = present_state(data)
+    is_one_node_left = len(online) == 1 and len(data.nodes) > 1
+    if not is_one_node_left or name not in present.fence_devices_down or len(fence_devices(data)) <= 1:
         return False
-    return [ban.node for ban in present.facts_of_resource(name, FactKind.BANNED) if ban.constraint] == online
+    banned_from = [ban.node for ban in present.facts_of_resource(name, FactKind.BANNED) if ban.constraint]
+    return banned_from == online
 
 
 def _stopped_without_failure(data: ClusterData) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
     failed = {failure.resource for failure in failures(data) if not failure.is_probe}
+    # A failure is not the reason if a setting would keep the resource down anyway.
     failed = {name for name in failed if is_blocked_by_lost_quorum(data) or not is_held_by_setting(data, name)}
     failed.update(name for name, _ in unnoticed_failed_starts(data))
     present = present_state(data)
@@ -230,7 +260,7 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
     """Return the finding about a disabled resource: an error if others wait for it, or if nothing else runs."""
     dependents = [edge for edge in edges if manual_setting_of(data, edge.dependent) is None]
     names = [name, *(edge.dependent for edge in edges)]
-    evidence = setting.evidence + status_line_of(data, name, "topped")
+    evidence = setting.evidence + status_line_of(data, name, "topped")  # "Stopped" or "stopped"
     if dependents:
         constraints = [(edge.constraint, edge.dependent) for edge in dependents if edge.constraint]
         sentences = [Phrase("{name} is disabled: {why}.", name=name, why=setting.why)]
@@ -245,10 +275,10 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
     service_names = {
         base_name(instance.id) for instance in data.resources if is_user_service(data, base_name(instance.id))
     }
-    is_all_in_maintenance = {node.state for node in data.nodes} == {
-        "maintenance"
-    }  # the maintenance finding matters more
-    if not setting.is_disabled or (service_names <= set(present_state(data).stopped) and not is_all_in_maintenance):
+    node_states = {node.state for node in data.nodes}
+    is_all_in_maintenance = node_states == {"maintenance"}  # then the finding on the maintenance matters more
+    are_all_services_stopped = service_names <= set(present_state(data).stopped)
+    if not setting.is_disabled or (are_all_services_stopped and not is_all_in_maintenance):
         return not_started_finding(data, names, setting.why, "", evidence, setting.remedy)
     trouble = trouble_of_refusal(data, names)
     offer = state_cause(
@@ -268,7 +298,8 @@ def _disabled_finding(data: ClusterData, name: str, setting: ManualSetting, edge
 def _notification_findings(data: ClusterData, stopped: list[str]) -> list[Finding]:
     if not (stopped and replicated_resources(data)):
         return []
-    return list(filter(None, [stalled_notification(data, stopped)]))
+    finding = stalled_notification(data, stopped)
+    return [finding] if finding else []
 
 
 def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
@@ -281,9 +312,9 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
         return
     # Any failure may be the reason, unless the status gives another.
     may_follow_failure = failures(data) and not (stopped and status_line_of(data, stopped[0], "LOCKED"))
+    if refused and not failures(data):
+        yield from refused
     if refused or may_follow_failure or pcs_no_device_warning(data) or any(nodes_without_ping(data)):
-        if not failures(data):
-            yield from refused
         return
     stopped = [name for name in stopped if not (history_of(data).disabled_or_removed(name) or stop_by_edit(data, name))]
     if not stopped or not any(is_node_up(data, node.name) for node in data.nodes):
@@ -291,13 +322,18 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     unclean = [node.name for node in unclean_nodes(data)]
     if unclean:
         yield _waiting_for_fencing_finding(data, stopped, unclean)
-        return
+    else:
+        yield _bare_stop_finding(data, stopped)
+
+
+def _bare_stop_finding(data: ClusterData, stopped: list[str]) -> Finding:
+    """Return the finding that resources are stopped, with whatever hints the status has."""
     are_all_stopped = {base_name(instance.id) for instance in data.resources} == set(stopped)
     summary = stopped_clause(data, stopped)
     if are_all_stopped and len(stopped) > 1:
         summary = Phrase("Nothing is running: {state}", state=summary)
     clause = summary if failures(data) else Phrase("{what}, though no operation is listed as failed", what=summary)
-    shown = status_line_of(data, stopped[0], "topped")
+    shown = status_line_of(data, stopped[0], "topped")  # "Stopped" or "stopped"
     offers = (
         state_cause(clause, LIKELY, hint, basis=Basis.NONE)._replace(evidence=(*shown, *lines))
         for hint, lines in _status_hints(data, stopped[0])
@@ -312,7 +348,7 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
             ),
         ),
     )
-    yield decided_finding(data, trouble, draft, *offers)
+    return decided_finding(data, trouble, draft, *offers)
 
 
 def _status_hints(data: ClusterData, resource: str) -> Iterator[tuple[Phrase, tuple[Evidence, ...]]]:

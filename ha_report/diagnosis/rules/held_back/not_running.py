@@ -41,8 +41,8 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
     node = nodes[0] if len(nodes) == 1 else None
     where = listed(nodes) if nodes else Phrase("the node that was queried")
     units = _units_on(data, node) if len(nodes) <= 1 else []
-    is_idle = bool(units) and all(unit.state == "inactive" for unit in units)
-    disabled = [unit for unit in units if is_idle and unit.at_boot == "disabled"]
+    are_units_inactive = bool(units) and all(unit.state == "inactive" for unit in units)
+    disabled = [unit for unit in units if are_units_inactive and unit.at_boot == "disabled"]
     details = Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown.")
     command = lost[0].command if len(lost) == 1 else None
     sources = [status.source for status in unanswered] + [unit.source for unit in disabled]
@@ -68,7 +68,10 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
             Phrase("Check on another node whether the cluster is running there:"), watch(data).on(Place.ANOTHER_NODE)
         )
     ]
-    steps += _steps_to_start(data, where, nodes, disabled) if is_idle else [_step_to_find_reason(where, nodes)]
+    if are_units_inactive:
+        steps += _steps_to_start(data, where, nodes, disabled)
+    else:
+        steps.append(_step_to_find_reason(where, nodes))
     draft = Finding(
         evidence=quotes(data, sources),
         steps=tuple(steps),
@@ -80,7 +83,10 @@ def not_running_findings(data: ClusterData) -> Iterator[Finding]:
 
 
 def _unanswered_statuses(data: ClusterData) -> list[UnansweredStatus]:
-    """Return those in pastes, and those in a bundle without logs.  With logs, the history has a collector's."""
+    """Return the status commands that got no answer, in a paste or in a bundle without logs.
+
+    In a bundle with logs, the history already records that the collector got none.
+    """
     unanswered = []
     for node, facts in machine_facts(data):
         unanswered += [status._replace(host=status.host or node) for status in facts.unanswered_statuses]

@@ -18,7 +18,7 @@ from ha_report.results.step import Step
 
 
 def offline_dc_findings(data: ClusterData, stopped: Sequence[str]) -> Iterator[Finding]:
-    """Report an offline DC as the reason for resources that are `stopped` for no other."""
+    """Report an offline DC as the reason why resources are `stopped`, when no other reason is known."""
     status = last_status(data)
     if status is None or status.is_cib or not stopped:
         return

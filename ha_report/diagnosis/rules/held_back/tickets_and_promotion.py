@@ -83,17 +83,18 @@ def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iter
     """Yield findings for clones that have running instances, none of which the CIB allows to be promoted."""
     for name, instances in _unpromoted_clones(data).items():
         blocking = promotion_obstacles(data, name)
-        if blocking is None or (
-            blocking.roots[0].kind == "no-promotion-score" and _has_other_cause(data, name, blocking)
-        ):
+        if blocking is None:
             continue
-        dependents = [
-            other for other in stopped if _is_colocated_with_promoted(data, other, instances[0].parent or name)
-        ]
-        why = next(iter(root_clauses(blocking.roots[:1]) and root_clauses(blocking.roots)), blocking.roots[0].text)
+        first_root = blocking.roots[0]
+        if first_root.kind == "no-promotion-score" and _has_other_cause(data, name, blocking):
+            continue
+        clone = instances[0].parent or name
+        dependents = [other for other in stopped if _is_colocated_with_promoted(data, other, clone)]
+        first_root_has_clause = bool(root_clauses([first_root]))
+        why = root_clauses(blocking.roots)[0] if first_root_has_clause else first_root.text
         title = with_reason(unpromoted_clause(data, name), why)
         full_title = title + _dependents_suffix(dependents)
-        is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
+        is_intended = first_root.kind == "not-to-be-promoted" and not dependents
         offer = state_cause(confidence=LIKELY, headline=full_title if len(full_title) <= LONGEST_HEADLINE else title)
         trouble = trouble_of_refusal(data, (name, *dependents))
         draft = Finding(
@@ -148,9 +149,8 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
     Nothing is reported while quorum is missing, or a node is unclean or joining: other rules cover that.
     """
     states = {node.name: (node.state or "online").lower() for node in data.nodes}
-    if is_blocked_by_lost_quorum(data) or not all(
-        state.startswith(("online", "standby", "offline")) for state in states.values()
-    ):
+    are_nodes_settled = all(state.startswith(("online", "standby", "offline")) for state in states.values())
+    if is_blocked_by_lost_quorum(data) or not are_nodes_settled:
         return
     offline = [name for name, state in states.items() if state.startswith("offline")]
     failed = {failure.resource for failure in failures(data)}
@@ -163,7 +163,9 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         if _is_colocated_with_stopped(data, {clone_id, name}, failed):
             continue
         dependents = [other for other in stopped if _is_colocated_with_promoted(data, other, clone_id)]
-        unrelated = stopped if not dependents and next(configurations(data), None) is None else []
+        also_stopped = []
+        if not dependents and next(configurations(data), None) is None:
+            also_stopped = stopped  # without a configuration, it is not known whether they wait for the promotion
         locations = constraints_on(data, name, "location")
         bans = [
             constraint
@@ -172,11 +174,11 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
         ]
         colocations = [constraint for constraint in constraints(data, "colocation") if clone_id in constraint.resources]
         title = despite_running(data, unpromoted_clause(data, name, _clone_label(clone_id, name)), name)
-        stopped_suffix = Phrase("; {state}", state=stopped_clause(data, unrelated, listed(unrelated)))
+        stopped_suffix = Phrase("; {state}", state=stopped_clause(data, also_stopped, listed(also_stopped)))
         is_promoting = any(instance.role == "Promoting" for instance in instances)
         cause, remedy = _cause_and_remedy(data, name, instances)
         title += _dependents_suffix(dependents)
-        if unrelated:
+        if also_stopped:
             title += stopped_suffix
         offer = state_cause(
             confidence=LIKELY,
@@ -272,9 +274,10 @@ def _unpromoted_clones(data: ClusterData) -> dict[str, list[ResourceState]]:
         return {}
     instances_by_name: dict[str, list[ResourceState]] = {}
     for instance in data.resources:
-        if instance.node and (
-            instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(data, instance.id))
-        ):
+        if not instance.node:
+            continue
+        has_promotable_role = instance.role in (*UNPROMOTED, *PROMOTED)
+        if has_promotable_role or (instance.runs and is_promotable(data, instance.id)):
             instances_by_name.setdefault(_shared_name(instance), []).append(instance)
     unpromoted = {}
     for name, instances in instances_by_name.items():
@@ -314,7 +317,7 @@ def _is_colocated_with_promoted(data: ClusterData, name: str, clone: str) -> boo
     follows = any(edge.needed == clone and edge.dependent in names and edge.kind != "anti-colocation" for edge in edges)
     for edge in edges:
         pair = {edge.dependent, edge.needed}
-        is_in_set = edge.constraint is not None and bool(edge.constraint.resources[2:])
+        is_in_set = edge.constraint is not None and bool(edge.constraint.resources[2:])  # more than two resources
         binds_both = edge.kind == "colocation" and edge.is_role_specific and clone in pair and bool(pair & names)
         if binds_both and (follows or is_in_set):
             return True

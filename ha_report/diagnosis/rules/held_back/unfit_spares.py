@@ -47,12 +47,12 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
     """Yield findings for promoted resources whose replicas all have negative promotion scores."""
     for name in sorted({base_name(row.id) for row in data.resources if row.role in PROMOTED}):
         replicas = [answer for answer in latest_answers(data, name) if answer.role == "Unpromoted"]
-        scores = [
-            reason
-            for answer in replicas
-            for reason in answer.reasons
-            if reason.kind == "no-promotion-score" and reason.value and not competes_after_loss(data, name, answer.node)
-        ]
+        scores = []
+        for replica in replicas:
+            for reason in replica.reasons:
+                is_negative_score = reason.kind == "no-promotion-score" and reason.value
+                if is_negative_score and not competes_after_loss(data, name, replica.node):
+                    scores.append(reason)
         if replicas and len(scores) == len(replicas) and not _is_out_of_sync(data, name):
             finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores, [name])
             steps = (
@@ -76,7 +76,8 @@ def _is_out_of_sync(data: ClusterData, resource: str) -> bool:
 
 
 def _finding(data: ClusterData, subject: Phrase, reasons: list[Reason], names: Sequence[str] = ()) -> Finding:
-    state, chains = latest_evaluation(data), tuple(with_origins(data, reason) for reason in reasons)
+    state = latest_evaluation(data)
+    chains = tuple(with_origins(data, reason) for reason in reasons)
     blocking = Obstacles(state.file if state else "", chains, is_after_failure=False)
     why = root_clauses(chains)[0]
     trouble = trouble_of_refusal(data, names, node=reasons[0].node)

@@ -48,15 +48,8 @@ from ha_report.results.step import Step
 from ha_report.wording.fencing_reasons import reason_for_fencing
 
 _MAX_QUOTED = 4
-_PLACEHOLDER_FIELDS = (
-    "writer",
-    "node",
-    "resource",
-    "operation",
-    "value",
-    "reason",
-    "status",
-)  # event fields used as placeholders
+# The fields of an event that a symptom's texts may use as placeholders.
+_PLACEHOLDER_FIELDS = ("writer", "node", "resource", "operation", "value", "reason", "status")
 _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `crm_resource --move` and `--ban` give
 
 
@@ -84,15 +77,18 @@ def lone_report(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Find
 
 
 def _most_serious_message(data: ClusterData, findings: Sequence[Finding]) -> Finding | None:
-    is_alone = has_only_notices(data, findings)
-    if not (is_alone or any(finding.claim.outages and finding.claim.is_cause_unknown for finding in findings)):
+    """Return the finding on the most serious message, if the others are only notices or leave an outage unexplained."""
+    only_notices = has_only_notices(data, findings)
+    has_unexplained_outage = any(finding.claim.outages and finding.claim.is_cause_unknown for finding in findings)
+    if not (only_notices or has_unexplained_outage):
         return None
+    has_other_evidence = data.snapshots or not only_notices
     quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
     for symptom in event_symptoms():
-        if (data.snapshots or not is_alone) and not symptom.beside_status:
+        if has_other_evidence and not symptom.beside_status:
             continue
         events = _relevant_events(data, symptom, findings)
-        if events and (is_alone or quoted.isdisjoint((event.file, event.line) for event in events)):
+        if events and (only_notices or quoted.isdisjoint((event.file, event.line) for event in events)):
             return _finding_with_reason(data, symptom, events)
     return None
 
@@ -102,9 +98,10 @@ def _relevant_events(data: ClusterData, symptom: Symptom, findings: Sequence[Fin
         return []
     events = events_of(data, symptom.event)
     events = [event for event in events if _matches_symptom(symptom, event) and _is_still_relevant(data, event)]
-    if events and symptom.severity != "error":  # an existing notice about the node is more specific
-        notices = (finding for finding in findings if finding.severity == "notice" or not pasted_text(data))
-        reported_nodes = {finding.node for finding in notices if finding.node and finding.time}
+    if events and symptom.severity != "error":  # an existing finding about the node is more specific
+        # In a paste, only a notice counts as such a finding.
+        counted = (finding for finding in findings if finding.severity == "notice" or not pasted_text(data))
+        reported_nodes = {finding.node for finding in counted if finding.node and finding.time}
         events = [event for event in events if event.node not in reported_nodes]
     return events
 
@@ -122,8 +119,9 @@ def _is_outdated_by_status(data: ClusterData, event: Event) -> bool:
 def _finding_with_reason(data: ClusterData, symptom: Symptom, events: list[Event]) -> Finding:
     """Return the finding on a message.  If the log gives the reason for a fencing, that replaces the possible ones."""
     event = events[0]
-    is_plain = event.kind == "fencing-scheduled" or (fencing_succeeded(event) and event.node != event.writer)
-    if not is_plain or (stated := reason_for_fencing(data, event)) is None:
+    may_have_reason = event.kind == "fencing-scheduled" or (fencing_succeeded(event) and event.node != event.writer)
+    stated = reason_for_fencing(data, event) if may_have_reason else None
+    if stated is None:
         return _finding(data, symptom, events, FindingFrame())
     reason, line = stated
     frame = FindingFrame(lambda clause: with_reason(clause, reason.clause))

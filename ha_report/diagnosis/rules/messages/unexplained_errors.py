@@ -72,11 +72,13 @@ _ERROR_LEVELS = ("error", "crit")
 _WARNING = lazy_compile(r"(?<!\S)(?i:warn(?:ing)?):\s")
 _SUBSYSTEM = lazy_compile(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
 _LOST_CONNECTION = lazy_compile(r"(?i)connect")
-_MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
+_MAX_EVIDENCE = 6  # errors in the evidence
+_MAX_QUOTED = 3  # errors in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
 _GIVE_FULL_LOG = Phrase("Give ha-report the full cluster log for that time.")
-_MISSING_NAMES = ({"resource": Blank("RESOURCE")}, {"resource": Blank("RESOURCE"), "node": Blank("NODE")})
+_BLANK_RESOURCE = {"resource": Blank("RESOURCE")}
+_BLANK_RESOURCE_AND_NODE = {"resource": Blank("RESOURCE"), "node": Blank("NODE")}
 _ERROR_PREFIXES = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
@@ -103,7 +105,7 @@ def unexplained_errors(data: ClusterData, findings: Sequence[Finding]) -> Iterat
 
 
 def _findings_on_other_parts(data: ClusterData, told: ToldParts) -> Iterator[Finding]:
-    """Yield the known symptoms in the parts of a paste that are not told, or else their errors or warnings.
+    """Yield the known symptoms in the parts of a paste that no finding is about, or else their errors or warnings.
 
     The known messages of daemons are left to their own rule.
     """
@@ -155,17 +157,21 @@ def _cluster_errors(data: ClusterData, covered: set[str]) -> list[_ErrorGroup]:
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(data)
     for event, normalized_text in _errors(data).items():
-        if is_harmless_in_session(data, event):
+        if is_harmless_in_session(data, event) or normalized_text in covered:
             continue
-        if normalized_text not in covered and not (
-            is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text) or is_cured_by_change(data, event)
-        ):
-            writer = event.base_resource or event.program or crashed_script(event.text)
-            groups[writer, event.writer, normalized_text].append(event)
-    ranked = sorted(
-        groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
-    )
-    return [_ErrorGroup(_line_of(events[0], key[0]), len(events)) for key, events in ranked]
+        if is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text) or is_cured_by_change(data, event):
+            continue
+        writer = event.base_resource or event.program or crashed_script(event.text)
+        groups[writer, event.writer, normalized_text].append(event)
+    error_groups = []
+    for (writer, _, _), events in sorted(groups.items(), key=lambda group: _rank_of_errors(group[1])):
+        error_groups.append(_ErrorGroup(_line_of(events[0], writer), len(events)))
+    return error_groups
+
+
+def _rank_of_errors(events: list[Event]) -> tuple[bool, int, int]:
+    first = events[0]
+    return first.level != "crit", -clarity(first.text), -len(events)
 
 
 def _line_of(event: Event, writer: str | None) -> PastedLine:
@@ -190,12 +196,14 @@ def _unresolved_lines(data: ClusterData, error_groups: Sequence[_ErrorGroup]) ->
         line for line in collected if not cluster_recovered_after(data, line.source, line.event and line.event.time_us)
     )
     with_results = {base_name(event.resource) for event in controller_operation_events(data) if event.resource}
-    # Fence plugins do not name the resource that they belong to.
-    return [
-        line
-        for line in without_bystanders(data, [*unresolved_lines(data), *lines])
-        if line.writer not in with_results and not (with_results and line.writer and "/" in line.writer)
-    ]
+    unresolved = []
+    for line in without_bystanders(data, [*unresolved_lines(data), *lines]):
+        # A fence plugin does not name the resource that it belongs to, so any result may be its own.
+        is_of_fence_plugin = line.writer and "/" in line.writer
+        may_have_result = line.writer in with_results or (with_results and is_of_fence_plugin)
+        if not may_have_result:
+            unresolved.append(line)
+    return unresolved
 
 
 def _with_pasted_errors(
@@ -207,10 +215,12 @@ def _with_pasted_errors(
         line for line in without_sequels(without_bystanders(data, unexpected)) if line.source not in explained
     ]
     lines = [line for line in unexpected if line.is_sure]
-    others = [line for line in lines if not (line.event and _is_error(line.event))]
-    if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
-        return error_groups
-    if not (lines or data.snapshots):  # beside a status, only those of another part count
+    if error_groups:
+        other_errors = [line for line in lines if not (line.event and _is_error(line.event))]
+        best_clarity = max(group.first.clarity for group in error_groups)
+        if not other_errors or other_errors[0].clarity <= best_clarity:
+            return error_groups
+    if not (lines or data.snapshots):  # beside a status, warnings count only in `_findings_on_other_parts`
         lines = _warnings_among(data, unexpected)
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
@@ -232,8 +242,10 @@ def _selected_harmless_errors(data: ClusterData) -> list[Event]:
     if not errors or len(errors) < len(cluster_events(data)) or data.snapshots or data.collected:
         return []
     lines = (line for text in pasted_text(data).values() for line in text)
-    logged = sum(data.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
-    return [event for event in errors if logged <= len(errors) and is_harmless(event.text)]
+    daemon_line_count = sum(data.fields_of(line.text).program in CLUSTER_DAEMONS for line in lines)
+    if daemon_line_count > len(errors):
+        return []
+    return [event for event in errors if is_harmless(event.text)]
 
 
 def _harmless_finding(data: ClusterData, events: list[Event]) -> Finding:
@@ -331,9 +343,9 @@ def _errors(data: ClusterData) -> dict[Event, str]:
 
 def _is_error(event: Event) -> bool:
     """Say whether a line is an error; a line that was copied without its header can begin with the level."""
-    return event.level in _ERROR_LEVELS or (
-        event.level is None and event.text.lstrip()[:7].lower().startswith(_ERROR_PREFIXES)
-    )
+    if event.level is not None:
+        return event.level in _ERROR_LEVELS
+    return event.text.lstrip()[:7].lower().startswith(_ERROR_PREFIXES)
 
 
 def _message_of(event: Event) -> str:
@@ -439,10 +451,13 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
         draft = draft._replace(severity="warning", parts=(Part(Aspect.MEANING, doubt),))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
-    time_us, match = line.event.time_us if line.event else None, symptom_match._replace(agent_known=False)
+    time_us = line.event.time_us if line.event else None
+    match = symptom_match._replace(agent_known=False)
     trouble = Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node, time_us=time_us, facts=facts)
     finding = decided_finding(data, trouble, draft, offer, frame=frame, match=match)
-    for blanks in _MISSING_NAMES[: 1 if line.node else 2]:  # a step may need a name that only the reader knows
+    # A step may need a name that only the reader knows.  Leave blanks for such names if that gives more steps.
+    blanks_to_try = [_BLANK_RESOURCE] if line.node else [_BLANK_RESOURCE, _BLANK_RESOURCE_AND_NODE]
+    for blanks in blanks_to_try:
         steps = decided_finding(data, replace(trouble, named=blanks), draft, offer, frame=frame, match=match).steps
         if len(steps) > len(finding.steps):
             finding = finding._replace(steps=steps)

@@ -1,8 +1,8 @@
 """Finds links between nodes that went down, as corosync, Heartbeat and ethmonitor report them.
 
 Sources: libknet/threads_heartbeat.c and host.c of kronosnet; exec/totemrrp.c of corosync; heartbeat.c.
-Source: heartbeat/ethmonitor of resource-agents 3.9 to 4.18: after its last retry it sets its node attribute to 0, and location rules
-then keep resources away from the node.
+Also heartbeat/ethmonitor of resource-agents 3.9 to 4.18: after its last retry it sets its node attribute to 0, and
+location rules then keep resources away from the node.
 """
 
 from collections.abc import Collection, Iterator
@@ -76,7 +76,8 @@ def link_findings(data: ClusterData, explained_facts: Collection[str]) -> Iterat
     yield from isolated
     unexplained = []
     for link in facts_of(data, FactKind.LINK_DOWN):
-        is_reported = link.id in explained_facts or (isolated and not link.others)
+        is_ring = not link.others  # a ring has no other end
+        is_reported = link.id in explained_facts or (isolated and is_ring)
         if not is_reported and not _is_explained_by_departure(data, link):
             unexplained.append(link)
     down = grouped(unexplained, lambda link: link.specifics_as(BrokenLink).number)
@@ -101,17 +102,24 @@ def _is_logged(data: ClusterData, status: LinksToPeer) -> bool:
     """Say whether the logs report each link that a status shows as down."""
     reports = (fact for fact in facts_of(data, FactKind.LINK_DOWN) if _may_have_same_ends(fact, status))
     logged = {fact.specifics_as(BrokenLink).number for fact in reports}
-    return None in logged or all(link.name in logged for link in status.down)
+    is_number_unknown = None in logged  # such a report may be about any link
+    return is_number_unknown or all(link.name in logged for link in status.down)
 
 
 def _may_have_same_ends(report: Fact, status: LinksToPeer) -> bool:
-    """A ring has no other end.  A link has one, which the two sources may call by its name and by its number."""
+    """Say whether a logged link and one in a status may connect the same nodes.
+
+    A ring has no other end.  A link has one, which one source may call by its name and the other by its number.
+    """
     if bool(report.others) != bool(status.peer):
         return status.node is not None and status.node == report.node
     ends = [status.node, status.peer] if status.peer else [status.node]
     named_ends = {end for end in ends if end and name_if_known(end)}
     reported_ends = {report.node, *report.others}
-    return named_ends <= reported_ends or not all(end and name_if_known(end) for end in reported_ends)
+    if named_ends <= reported_ends:
+        return True
+    are_reported_ends_named = all(end and name_if_known(end) for end in reported_ends)
+    return not are_reported_ends_named
 
 
 def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
@@ -290,10 +298,10 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
 
 def _reunited_us(data: ClusterData, node: str | None, peer: str, lost_us: int) -> int | None:
     """Return when a status shows both ends of a lost link as members, after the cluster must have noticed the loss."""
-    away = (period.begin_us for period in history_of(data).nodes.get(peer, ()) if period.state in AWAY_STATES)
-    noticed_us = min(
-        [lost_us + longest_detection_us(data), *(begin_us for begin_us in away if begin_us and begin_us > lost_us)]
-    )
+    noticed_us = lost_us + longest_detection_us(data)
+    for period in history_of(data).nodes.get(peer, ()):
+        if period.state in AWAY_STATES and period.begin_us and period.begin_us > lost_us:
+            noticed_us = min(noticed_us, period.begin_us)
     later = [view for view in last_views(data) if view.is_after(noticed_us)]
     if later and all(node in view.members and peer in view.members for view in later):
         return later[0].snapshot.time_us
@@ -307,23 +315,24 @@ def _peer(data: ClusterData, node_id: str) -> str:
 def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
     """Return the finding for one link or ring, which several nodes may have lost.
 
-    `no_link_reports` say that none is left.
+    `no_link_reports` are the lines in which corosync says that it has no link left to a node.
     """
     link = next((fact for fact in losses if fact.lasts), losses[-1])
-    shared = set.intersection(*({fact.node, *fact.others} for fact in losses))
+    # If all losses have just one end in common, the finding is about that node.
+    common_ends = set.intersection(*({fact.node, *fact.others} for fact in losses))
     node = link.node
-    if len(shared) == 1 and (common := shared.pop()):
-        node = name_if_known(common) or node
-    last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
+    if len(common_ends) == 1 and (common_end := common_ends.pop()):
+        node = name_if_known(common_end) or node
+    no_link_left = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     trouble = trouble_of_state(TroubleKind.LINK, node=node, time_us=link.time_us, facts=ids_of(link, *losses))
     offer = inferred_cause(headline(link), CERTAIN)
     draft = Finding(
         severity="warning",
         parts=(
             *_ring_address_parts(data, [link]),
-            Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),
+            Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if no_link_left else ""),
         ),
-        evidence=quotes(data, [*(fact.sources[0] for fact in (link, *losses[:3])), *last]),
+        evidence=quotes(data, [*(fact.sources[0] for fact in (link, *losses[:3])), *no_link_left]),
         checks=(links_check(data),),
         claim=Claim(over_us=link.end.latest_us if link.end else None),
     )

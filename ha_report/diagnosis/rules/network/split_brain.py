@@ -114,7 +114,8 @@ def _split_title(split: Fact, names: list[str]) -> Phrase:
 
 
 def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
-    names, split = _multiply_active_resources(data, partition), fact_of_partition(data, partition)
+    names = _multiply_active_resources(data, partition)
+    split = fact_of_partition(data, partition)
     is_still_split = reunion_us(data, partition) is None
     remedy: list[Step] = []
     if is_still_split:
@@ -298,7 +299,8 @@ def _separation_sentences(data: ClusterData, separated: SeparatedNodes) -> Itera
             "corosync cannot decrypt the packets from the other node. The key"
             " /etc/corosync/authkey or the crypto settings in corosync.conf differ.",
         )
-    if len(quorate := [view.node for view in last_views(data) if view.snapshot.cluster.quorum]) == 1:
+    quorate = [view.node for view in last_views(data) if view.snapshot.cluster.quorum]
+    if len(quorate) == 1:
         yield Phrase("By their statuses, only the side of {node} has quorum.", node=quorate[0])
     if separated.by_members:
         yield Phrase(
@@ -329,7 +331,8 @@ def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> It
         yield from (step for finding in setup_findings(data)[:1] for step in finding.steps)
         yield from correct_names(data, separated.nodes)
     elif separated.refused:
-        if not (only_key := _keys_differ(data, separated)):
+        keys_differ = _keys_differ(data, separated)
+        if not keys_differ:
             yield Step.run(
                 Phrase("Compare the keys and the settings; they must be the same on all nodes:"),
                 COROSYNC_FILES.on(Place.EACH_NODE),
@@ -341,8 +344,9 @@ def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> It
             for state in view.snapshot.resources
             if state.runs and is_user_service(data, base_name(state.id))
         }
+        # Keep the files of the node that runs a service, or else of the one that has quorum.
         kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
-        yield from copy_corosync_files(data, kept, other, only_key=only_key)
+        yield from copy_corosync_files(data, kept, other, only_key=keys_differ)
     elif not setup_findings(data):
         yield Step.run(
             Phrase(

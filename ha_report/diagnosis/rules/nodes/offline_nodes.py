@@ -65,6 +65,28 @@ _MEMBERSHIP_DAEMONS = frozenset(("corosync", "heartbeat"))
 
 def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
+    explained = _explained_nodes(data)
+    if _has_no_member(data):
+        if not any(_may_prevent_joining(data, problem) for problem in daemon_problems(data)):
+            yield _no_cluster_finding(data)
+        return
+    if pcs_no_device_warning(data):
+        explained |= {node.name for node in unclean_nodes(data)}
+    for node in data.nodes:
+        state = node.lowercase_state
+        is_shown_offline = "offline" in state or "unclean" in state
+        if status := _status_unclean_anew(data, node):
+            yield _unclean_finding(data, node, status)
+        elif node.name in explained:
+            continue
+        elif state == "pending":
+            yield _pending_finding(data, node)
+        elif is_shown_offline and "guest" not in node.roles and not is_node_up(data, node.name):
+            yield _offline_finding(data, node)
+
+
+def _explained_nodes(data: ClusterData) -> set[str | None]:
+    """Return the nodes whose absence needs no finding from this module."""
     explained: set[str | None] = {departure.node for departure in departures(data)}
     explained |= {fencing.node for fencing in fencings(data) if not present_departure(data, fencing.node)}
     explained |= {death.writer for death in daemon_deaths(data) if death.value == COROSYNC and not data.snapshots}
@@ -73,21 +95,7 @@ def offline_node_findings(data: ClusterData) -> Iterator[Finding]:
     explained |= {node.name for node in data.nodes if outside_cluster(data, node.name)}
     explained.update(data.stray_nodes)
     explained |= {name for name in unjoined_nodes(data) if is_idle_outsider(data, name)}
-    if _has_no_member(data):
-        if not any(_may_prevent_joining(data, problem) for problem in daemon_problems(data)):
-            yield _no_cluster_finding(data)
-        return
-    if pcs_no_device_warning(data):
-        explained |= {node.name for node in unclean_nodes(data)}
-    for node in data.nodes:
-        state = "" if node.name in explained else node.lowercase_state
-        is_shown_offline = "offline" in state or "unclean" in state
-        if status := _status_unclean_anew(data, node):
-            yield _unclean_finding(data, node, status)
-        elif state == "pending":
-            yield _pending_finding(data, node)
-        elif is_shown_offline and "guest" not in node.roles and not is_node_up(data, node.name):
-            yield _offline_finding(data, node)
+    return explained
 
 
 def _may_prevent_joining(data: ClusterData, problem: DaemonProblem) -> bool:
@@ -106,7 +114,8 @@ def _status_unclean_anew(data: ClusterData, node: NodeState) -> Snapshot | None:
     statuses = [snapshot for snapshot in data.snapshots if node in snapshot.nodes]
     if not (own and own[-1].succeeded and statuses):
         return None
-    clean_us, status = own[-1].end_us + RECURRENCE_PAUSE, statuses[-1]
+    clean_us = own[-1].end_us + RECURRENCE_PAUSE
+    status = statuses[-1]
     has_left_since = any(each.node == node.name and each.time_us > clean_us for each in departures(data))
     if has_left_since or status.time_us is None or status.time_us <= clean_us:
         return None
@@ -199,12 +208,7 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         time_us = snapshots[-1].time_us
     else:
         time_us = None
-    if stopped:
-        depth, severity = Depth.CAUSE, "error" if unclean_leaves else "notice"
-    elif unclean_leaves:
-        depth, severity = Depth.FAILURE, "error"
-    else:
-        depth, severity = Depth.STATE, "warning"
+    depth, severity = _depth_and_severity(was_stopped=bool(stopped), left_uncleanly=bool(unclean_leaves))
     loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, specifics=NodeExit(Onset.LOST))  # its lines have no times
     trouble = trouble_of_state(
         TroubleKind.LOST_NODE,
@@ -232,6 +236,16 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         offers.append(state_cause(headline(loss), LIKELY, basis=Basis.NONE))
     offers.append(inferred_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE))
     return decided_finding(data, trouble, draft, *offers)
+
+
+def _depth_and_severity(*, was_stopped: bool, left_uncleanly: bool) -> tuple[Depth, str]:
+    if was_stopped and left_uncleanly:
+        return Depth.CAUSE, "error"
+    if was_stopped:
+        return Depth.CAUSE, "notice"
+    if left_uncleanly:
+        return Depth.FAILURE, "error"
+    return Depth.STATE, "warning"
 
 
 def _finding_from_status(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding | None:
@@ -263,7 +277,8 @@ def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, stat
         )
     else:
         title = Phrase("{name} went offline after {change}", name=name, change=change_by(command).what)
-    is_orderly, absence = command.effect in SHUTDOWNS, ids_of(lasting_absence(data, name))
+    is_orderly = command.effect in SHUTDOWNS
+    absence = ids_of(lasting_absence(data, name))
     trouble = trouble_of_state(TroubleKind.LOST_NODE, node=name, time_us=status.time_us, facts=absence, context=absence)
     draft = Finding(
         severity="notice" if is_orderly else "warning",
@@ -277,9 +292,9 @@ def _commanded_finding(data: ClusterData, name: str, command: TypedCommand, stat
 
 def _has_fenced(data: ClusterData, command: TypedCommand, name: str) -> bool:
     """Say whether a typed fencing succeeded, by its own output or by a result between the statuses around it."""
-    if command.effect is not Effect.FENCE or command.has_fenced:
-        return command.has_fenced
-    if command.earliest_us is None or command.latest_us is None:
+    if command.has_fenced:
+        return True
+    if command.effect is not Effect.FENCE or command.earliest_us is None or command.latest_us is None:
         return False
     successes = (fencing for fencing in fencings(data) if fencing.node == name and fencing.succeeded)
     return any(command.earliest_us <= fencing.begin_us <= command.latest_us for fencing in successes)
@@ -341,9 +356,14 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
     ]
     if not is_member:
         remedy += confirm_off(data, node.name)
-    confidence = LIKELY if command else CAUSE_UNKNOWN
+    if devices and not is_member:
+        confidence = CERTAIN
+    elif command:
+        confidence = LIKELY
+    else:
+        confidence = CAUSE_UNKNOWN
     offer = state_cause(
-        confidence=CERTAIN if devices and not is_member else confidence,
+        confidence=confidence,
         headline=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
         details=cause,
     )

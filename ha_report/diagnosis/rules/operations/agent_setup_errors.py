@@ -6,11 +6,12 @@ Sources: OCF resource agent API; agents of resource-agents; `unpack_rsc_op()` of
 import re
 from collections.abc import Iterator, Mapping
 from functools import partial
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
@@ -48,7 +49,7 @@ from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, re
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.results.command import Blank
 from ha_report.results.finding import Aspect, Basis, Finding, Part
-from ha_report.results.step import Step
+from ha_report.results.step import Step, Steps
 
 _MISSING_PROGRAM = lazy_compile(
     r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"
@@ -62,7 +63,7 @@ _MENTIONS_ABSENCE = lazy_compile(
 _FATAL_REFERENCE = "OCF resource agent API: 6, OCF_ERR_CONFIGURED, is fatal for the whole cluster"
 _NO_SUCH_FILE = "No such file or directory"  # all that the executor says of a missing agent
 _MAX_AMBIGUOUS_LENGTH = 4  # names and values up to this length can appear in a message by chance
-# Messages of agents that name the wrong parameter.
+# Messages of agents about a wrong parameter, each with that parameter; None if the message has its name.
 _PARAMETER_ERRORS = (
     (lazy_compile(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
     (lazy_compile(r"inet6? prefix is expected rather than \"(?P<value>[^\"/]*)"), "ip"),
@@ -76,6 +77,24 @@ _PARAMETER_ERRORS = (
     (lazy_compile(r"Configuration file (?P<value>\S+) (?:not found|doesn't exist|does not exist)"), "configfile"),
     (lazy_compile(r"(?P<name>[a-z_]+) can't be empty"), None),
 )
+
+
+class _Explanation(NamedTuple):
+    """What an answer of "not installed" means, and what to do about it."""
+
+    clause: str
+    details: str
+    steps: Steps
+    basis: Basis
+    confidence: str
+    parts: tuple[Part, ...] = ()
+
+
+class _WrongParameter(NamedTuple):
+    """A parameter that an agent rejects."""
+
+    name: str
+    value: str | None  # None: it is not set, or the message does not give it
 
 
 @rule("agent-missing")
@@ -96,9 +115,10 @@ def agent_missing(data: ClusterData) -> Iterator[Finding]:
             yield from findings_on(data, not_executable, partial(_not_executable_cause, data))
         missing = [failure for failure in failures if failure not in not_executable]
         harmless = [failure for failure in missing if is_harmless_probe_failure(data, failure)]
-        for part in (harmless, [failure for failure in missing if failure not in harmless]):
-            if part:
-                yield from findings_on(data, part, partial(_not_installed_cause, data))
+        harmful = [failure for failure in missing if failure not in harmless]
+        for group in (harmless, harmful):
+            if group:
+                yield from findings_on(data, group, partial(_not_installed_cause, data))
 
 
 def _is_not_installed(failure: Failure) -> bool:
@@ -168,72 +188,88 @@ def _agent_path(agent: str | None) -> str:
 
 
 def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
-    first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
+    first = failures[0]
+    nodes = listed(failure.node or Phrase("the node") for failure in failures)
     lines = [event for failure in failures for event in lines_of_agent(data, failure)]
-    absence = next(
-        (match for event in lines if (match := _MISSING_PROGRAM.search(agent_message(event) or event.text))), None
-    )
-    absent = absence["program"] if absence else reported_reason(data, first)
-    no_agent = _is_agent_absent(first)
-    absent = None if no_agent and absent == _NO_SUCH_FILE else absent
-    agent = first.agent or Phrase("of this resource")
-    only_probe = Phrase(
-        "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
-        resource=first.resource,
-        nodes=nodes,
-    )
-    parts = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(data, first) else []
-    has_other_reason = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
-    no_such_agent = absent is None and is_unknown_agent(first.agent)
-    programs = required_programs_text(first.agent)
-    may_be_ocf = not first.agent or first.agent.startswith("ocf:")
-    is_unspecified = may_be_ocf and not (absent or no_agent or no_such_agent or programs)
-    if no_such_agent:
-        clause = Phrase("resource-agents has no agent {agent}", agent=agent)
-        cause = _unknown_agent_sentence(agent)
-    elif no_agent:
-        clause = Phrase("the agent {agent} is not installed", agent=agent)
-        cause = Phrase.joined([])
-    elif has_other_reason:
-        clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
-        cause = Phrase(
-            "The agent returned 5 (not installed) on {nodes}. Agents also use this code for other problems with"
-            " a node's setup.",
+    parts = []
+    if is_harmless_probe_failure(data, first):
+        only_probe = Phrase(
+            "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
+            resource=first.resource,
             nodes=nodes,
         )
-    elif programs and absent is None:
-        clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
-        cause = Phrase(
-            "{agent} needs {programs}. Agents also use this code for other problems with a node's setup.",
-            agent=agent,
-            programs=programs,
-        )
-    else:
-        clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
-        cause = Phrase.joined([])
-    if is_unspecified:
-        parts += not_installed_parts(data, first)
-    remedy: list[Step] = []
-    if no_such_agent:
-        remedy += steps_to_replace_agent(data, first)
-    if is_unspecified or has_other_reason:
-        remedy += diagnostic_steps(data, first.resource, first.node, first.time_us)
-    elif programs and not (absent or no_agent):
-        remedy.append(step_to_check_programs(programs, nodes))
-    elif not no_such_agent:
-        remedy += install_steps(first, nodes, first.agent if no_agent else None)
+        parts.append(Part(Aspect.MEANING, only_probe))
+    explanation = _explain_not_installed(data, first, nodes, lines)
     return Cause(
         kind=CauseKind.RULE,
-        basis=Basis.STATED if absent or no_agent or no_such_agent else Basis.NONE,  # an exit code alone shows no cause
-        confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
-        clause=absent or clause,
-        details=cause,
-        parts=tuple(parts),
+        basis=explanation.basis,
+        confidence=explanation.confidence,
+        clause=explanation.clause,
+        details=explanation.details,
+        parts=(*parts, *explanation.parts),
         evidence=quotes(data, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
-        fix=tuple(remedy),
+        fix=explanation.steps,
         verify=(validation_check(data, first.resource), status_check(data)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )
+
+
+def _explain_not_installed(data: ClusterData, failure: Failure, nodes: str, lines: list[Event]) -> _Explanation:
+    """Explain an answer of "not installed" by a missing agent, else by the reason given, else by the code alone."""
+    program_message = _missing_program_message(lines)
+    reason = program_message or reported_reason(data, failure)
+    is_agent_absent = _is_agent_absent(failure)
+    if is_agent_absent and reason == _NO_SUCH_FILE:
+        reason = None
+    agent = failure.agent or Phrase("of this resource")
+
+    if reason is None and is_unknown_agent(failure.agent):
+        clause = Phrase("resource-agents has no agent {agent}", agent=agent)
+        steps = tuple(steps_to_replace_agent(data, failure))
+        confidence = CERTAIN if is_agent_absent else LIKELY
+        return _Explanation(clause, _unknown_agent_sentence(agent), steps, Basis.STATED, confidence)
+    if is_agent_absent:
+        clause = Phrase("the agent {agent} is not installed", agent=agent)
+        steps = tuple(install_steps(failure, nodes, failure.agent))
+        return _Explanation(reason or clause, Phrase.joined([]), steps, Basis.STATED, CERTAIN)
+    if reason is None:
+        return _explain_bare_code(data, failure, nodes)
+    if program_message or _names_what_is_absent(reason):
+        steps = tuple(install_steps(failure, nodes, None))
+        return _Explanation(reason, Phrase.joined([]), steps, Basis.STATED, CERTAIN)
+    details = Phrase(
+        "The agent returned 5 (not installed) on {nodes}. Agents also use this code for other problems with"
+        " a node's setup.",
+        nodes=nodes,
+    )
+    steps = tuple(diagnostic_steps(data, failure.resource, failure.node, failure.time_us))
+    return _Explanation(reason, details, steps, Basis.STATED, LIKELY)
+
+
+def _explain_bare_code(data: ClusterData, failure: Failure, nodes: str) -> _Explanation:
+    """Say what to try if an agent returned 5 and gave no reason.  An exit code alone shows no cause."""
+    clause = Phrase("its agent returned {answer}", answer=return_code_text(failure))
+    if programs := required_programs_text(failure.agent):
+        details = Phrase(
+            "{agent} needs {programs}. Agents also use this code for other problems with a node's setup.",
+            agent=failure.agent or Phrase("of this resource"),
+            programs=programs,
+        )
+        return _Explanation(clause, details, (step_to_check_programs(programs, nodes),), Basis.NONE, LIKELY)
+    may_be_ocf = not failure.agent or failure.agent.startswith("ocf:")
+    if may_be_ocf:
+        parts = tuple(not_installed_parts(data, failure))
+        steps = tuple(diagnostic_steps(data, failure.resource, failure.node, failure.time_us))
+        return _Explanation(clause, Phrase.joined([]), steps, Basis.NONE, LIKELY, parts)
+    return _Explanation(clause, Phrase.joined([]), tuple(install_steps(failure, nodes, None)), Basis.NONE, LIKELY)
+
+
+def _missing_program_message(lines: list[Event]) -> str | None:
+    """Return the first words in an agent's lines that say that a program is missing."""
+    for event in lines:
+        if match := _MISSING_PROGRAM.search(agent_message(event) or event.text):
+            return match["program"]
+    return None
 
 
 def _names_what_is_absent(reason: str) -> bool:
@@ -278,7 +314,7 @@ def _is_misconfigured(data: ClusterData, failure: Failure) -> bool:
     return _wrong_parameter(data, failure) is not None or attempt.kind != "no-interface"
 
 
-def _wrong_parameter(data: ClusterData, failure: Failure) -> tuple[str, str | None] | None:
+def _wrong_parameter(data: ClusterData, failure: Failure) -> _WrongParameter | None:
     """Return the wrong parameter and its value, by the agent's message or the configuration."""
     parameters = parameters_at(data, failure.resource, failure.time_us)
     for event in lines_of_agent(data, failure):
@@ -286,25 +322,25 @@ def _wrong_parameter(data: ClusterData, failure: Failure) -> tuple[str, str | No
             match = pattern.search(agent_message(event)) or pattern.search(event.text)
             if match:
                 groups = match.groupdict()
-                return name or groups["name"], groups.get("value")
+                return _WrongParameter(name or groups["name"], groups.get("value"))
         if (mentioned := _mentioned_parameter(agent_message(event), parameters)) is not None:
             return mentioned
     address = (parameters or {}).get("ip")
     if is_address(failure) and parameters is not None:
         if address is None:
-            return "ip", None
+            return _WrongParameter("ip", None)
         if ip_of(address) is None:
-            return "ip", address
+            return _WrongParameter("ip", address)
     return _mentioned_parameter(failure.reason, parameters)
 
 
-def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> tuple[str, str | None] | None:
+def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> _WrongParameter | None:
     """Return the parameter whose name or value appears in the agent's message."""
     for name, value in (parameters or {}).items():
-        if (len(name) > _MAX_AMBIGUOUS_LENGTH and re.search(rf"\b{re.escape(name)}\b", text)) or (
-            len(value) > _MAX_AMBIGUOUS_LENGTH and value in text
-        ):
-            return name, value
+        is_name_mentioned = len(name) > _MAX_AMBIGUOUS_LENGTH and re.search(rf"\b{re.escape(name)}\b", text)
+        is_value_mentioned = len(value) > _MAX_AMBIGUOUS_LENGTH and value in text
+        if is_name_mentioned or is_value_mentioned:
+            return _WrongParameter(name, value)
     return None
 
 
@@ -338,15 +374,15 @@ def _misconfigured_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         fault = Phrase("nic names an interface that does not exist, or ip, cidr_netmask or broadcast is not valid")
     elif parameter is None:
         fault = reason or ""
-    elif parameter[1] is None:
+    elif parameter.value is None:
         if not reason or "mandatory" in reason:
-            fault = Phrase("its parameter {name} is not set", name=parameter[0])
+            fault = Phrase("its parameter {name} is not set", name=parameter.name)
         else:
-            fault = Phrase("its parameter {name} is wrong", name=parameter[0])
+            fault = Phrase("its parameter {name} is wrong", name=parameter.name)
     else:
-        fault = Phrase("{name}={value} is not valid", name=parameter[0], value=parameter[1])
+        fault = Phrase("{name}={value} is not valid", name=parameter.name, value=parameter.value)
     resource = resource_of(data, first.resource)
-    name = parameter[0] if parameter else None
+    name = parameter.name if parameter else None
     source = resource.source if resource else None
     if resource and name:
         source = resource.parameter_sources.get(name, source)

@@ -63,6 +63,16 @@ _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|qui
 _ADDRESS_REMOVAL = lazy_compile(r"ip (?:-\w+ )*a\w* d\w* (?:dev \S+ )?(?:local )?(?P<address>[^\s/]+)")
 _ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
+# How a service ended, and the question that this leaves open.
+_STOPPED_BY_SYSTEMD = Phrase("stopped by systemd")
+_STOPPED_EXTERNALLY = Phrase("stopped from outside the cluster")
+_CRASHED = Phrase("it crashed")
+_OPEN_QUESTIONS: dict[str | None, str] = {
+    _CRASHED: WHY_IT_CRASHED,
+    _STOPPED_BY_SYSTEMD: WHO_STOPPED_IT,
+    _STOPPED_EXTERNALLY: WHO_STOPPED_IT,
+}
+
 
 @rule("address-removed-outside", general=True)
 def address_removed(data: ClusterData) -> Iterator[Finding]:
@@ -123,7 +133,8 @@ def _last_good_result(data: ClusterData, failure: Failure) -> LastSuccess | None
 def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
-    last, lines = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_NETWORK)[:3]
+    last = _last_good_result(data, first)
+    lines = evidence_on_failure(data, first).lines_near(_NETWORK)[:3]
     is_address_shared = False
     for resources in duplicate_addresses(data).values():
         if any(resource.id == first.resource for resource in resources):
@@ -223,7 +234,8 @@ def _alternative_explanations(data: ClusterData, failure: Failure, address: str 
 def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(data, first)
-    last, nearby = _last_good_result(data, first), evidence_on_failure(data, first).lines_near(_KILLED)
+    last = _last_good_result(data, first)
+    nearby = evidence_on_failure(data, first).lines_near(_KILLED)
     service_lines = _lines_naming(trouble.speakers, nearby)
     lines = service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)]
     lines = lines[:3]
@@ -281,7 +293,10 @@ def _lines_naming(programs: Collection[str], lines: Iterable[Evidence]) -> list[
 
 
 def _after_typed_command(data: ClusterData, failures: list[Failure], conclusion: Cause, effect: Effect) -> Cause:
-    """Name the command of a pasted session that caused a failure.  The search ends only if it names the resource."""
+    """Name the command of a pasted session that caused a failure.
+
+    The steps to search for a cause are dropped only if that command names the resource.
+    """
     failure = failures[0]
     interference = typed_interference(data, failure.first, effect) if len(failures) == 1 else None
     if interference is None:
@@ -305,7 +320,7 @@ def _stop_commands(data: ClusterData, trouble: Trouble) -> list[Change]:
 
 
 def _stop_command(data: ClusterData, trouble: Trouble) -> Change | None:
-    """Return the one of them that names the service."""
+    """Return the first stop command that names the service."""
     commands = _stop_commands(data, trouble)
     return next((each for each in commands if trouble.speakers & names_in_command(each.command_text)), None)
 
@@ -371,16 +386,6 @@ def _find_requester_steps(data: ClusterData, failures: list[Failure]) -> Iterato
         ),
         journal(data, first.time_us, words=("sudo", "session", "systemctl", "reloading", "starting", "stopping")),
     )
-
-
-_STOPPED_BY_SYSTEMD = Phrase("stopped by systemd")
-_STOPPED_EXTERNALLY = Phrase("stopped from outside the cluster")
-_CRASHED = Phrase("it crashed")
-_OPEN_QUESTIONS: dict[str | None, str] = {
-    _CRASHED: WHY_IT_CRASHED,
-    _STOPPED_BY_SYSTEMD: WHO_STOPPED_IT,
-    _STOPPED_EXTERNALLY: WHO_STOPPED_IT,
-}
 
 
 def _termination_clause(lines: list[Evidence]) -> str | None:

@@ -117,20 +117,21 @@ def _may_status_be_outdated(data: ClusterData, statuses: list[DrbdStatus]) -> bo
 
 
 def _parts(data: ClusterData, device: str, *, reported_not_installed: bool) -> Iterator[Part]:
-    statuses, apart = drbd_statuses(data)[device], copy_to_discard(data, device)
-    if apart and state_of_copy(data, apart) is CopyState.STALE:
+    statuses = drbd_statuses(data)[device]
+    to_discard = copy_to_discard(data, device)
+    if to_discard and state_of_copy(data, to_discard) is CopyState.STALE:
         sentence = Phrase(
             "The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.",
             current=listed(node_of(status) for status in statuses if status.own.disk == UP_TO_DATE),
-            behind=node_of(apart),
-            disk=apart.own.disk,
+            behind=node_of(to_discard),
+            disk=to_discard.own.disk,
         )
         yield Part(Aspect.DIFFERS, sentence)
-    elif apart:
+    elif to_discard:
         sentence = Phrase(
             "The data on {primary} is in use (Primary). What was written only on {secondary} is missing there.",
             primary=listed(node_of(status) for status in statuses if status.own.role == "Primary"),
-            secondary=node_of(apart),
+            secondary=node_of(to_discard),
         )
         yield Part(Aspect.DIFFERS, sentence)
     if reported_not_installed:

@@ -77,11 +77,12 @@ def _stale_finding(data: ClusterData, copy: DrbdCopy) -> Finding:
 
 def _stale_causes(data: ClusterData, copy: DrbdCopy) -> Iterator[Cause]:
     """Offer the bare state of a copy, and what its connection shows about the reason."""
-    words, row = {"device": copy.device, "node": copy.node or Phrase("one node"), "disk": copy.disk}, copy.connection
+    words = {"device": copy.device, "node": copy.node or Phrase("one node"), "disk": copy.disk}
+    row = copy.connection
     state = Phrase("DRBD's copy of {device} on {node} is {disk}", **words)
     parts = (Part(Aspect.MEANING, Phrase("That node cannot take over if the up-to-date copy is lost.")),)
     step = Phrase("Keep the up-to-date node running, and do not force a promotion. Check the connections:")
-    if _has_unknown_peer(data, copy):
+    if _shows_no_current_copy(data, copy):
         parts = (Part(Aspect.MEANING, Phrase("No copy is known to be up to date.")),)
         step = Phrase("Do not force a promotion while another node may have newer data. Check the connections:")
     check = (Step.run(step, storage.DRBD_CONNECTIONS),)
@@ -111,7 +112,7 @@ def _stale_causes(data: ClusterData, copy: DrbdCopy) -> Iterator[Cause]:
         yield state_cause(state, CERTAIN, details)._replace(parts=parts, fix=(Step.caution(step),))
 
 
-def _has_unknown_peer(data: ClusterData, copy: DrbdCopy) -> bool:
+def _shows_no_current_copy(data: ClusterData, copy: DrbdCopy) -> bool:
     """Say whether statuses show the device, and none of them has a disk that is up to date."""
     rows = [row for _, row in drbd_connections(data) if row.device == copy.device]
     return bool(rows) and not any("UpToDate" in (row.disk, row.peer_disk) for row in rows)
