@@ -268,9 +268,9 @@ def _ending(
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
     repairs = [fact for fact in actions if _may_release(data, fact, outage.service)]
     if repairs:
-        if (
-            lifted
-        ):  # a ban for failures: a clean-up is likelier to have lifted it than a change to a node or the cluster
+        if lifted:
+            # What is left is a ban for failures.  An action on a resource, such as a clean-up, is likelier to have
+            # lifted it than a change to a node or the cluster, so it is sorted last and chosen.
             repairs.sort(key=lambda fact: bool(fact.resource) or fact.change_kind == COMMAND)
         return describe_start(repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None

@@ -144,7 +144,9 @@ def _typed_lines(texts: Sequence[str]) -> list[Step]:
             parts.append(texts[number])
             number += 1
         command = " ".join(part.removesuffix("\\").strip() for part in parts)
+        # Only the start of the output is known yet; `steps_in` adds its end.
         steps.append(step._replace(command=command, output=range(number + 1, number + 1)))
+        # In crm's level "configure", a step takes effect only with a later commit.
         is_commit = command == "crm configure commit"
         if is_commit:
             for position in uncommitted:

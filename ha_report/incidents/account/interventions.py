@@ -128,9 +128,10 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
         if len(nodes) > 1 and request in shutdowns:
             text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
             return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
-    has_ended = request.end != request.begin and request not in incident.facts
+    is_period = request.end != request.begin  # such as a standby, unlike a single command
+    is_outside_period = is_period and request not in incident.facts
     # A node came back from standby, and the service stopped elsewhere in order to move back to it.
-    is_return = has_ended and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
+    is_return = is_outside_period and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return:
         link = end_link(LinkRole.TRIGGER, [request])
         if link:
