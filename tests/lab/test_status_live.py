@@ -71,10 +71,11 @@ def test_a_fault_that_was_repaired_does_not_lead(pair):
     finally:
         pair("reset")
     assert "cidr_netmask=16" in broken
-    headline, _, earlier = screen.partition("Earlier:")
-    assert f"The address {ADDRESS} was gone" in headline
-    assert "cidr_netmask=16" not in headline
-    assert "cidr_netmask=16" in earlier
+    told, _, earlier = screen.partition("Another incident")
+    assert f"The address {ADDRESS} was gone" in told
+    assert "could not start" not in told
+    assert "cidr_netmask=16 is wider" not in told
+    assert "cidr_netmask=16 is wider" in earlier
     assert "the same repair" not in screen
 
 

@@ -84,8 +84,8 @@ from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set
 from ha_report.diagnosis.advice.packages_and_files import (
     install_package,
     install_program,
-    make_room_for_link,
     move_aside,
+    move_aside_for_link,
 )
 from ha_report.diagnosis.advice.repair_by_hand import (
     force_drbd_primary,

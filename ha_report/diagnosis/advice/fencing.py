@@ -203,7 +203,8 @@ def fence_again(data: ClusterData, node: str) -> Iterator[Step]:
         if _is_fenced_by_disks(data, node):
             sentence = Phrase(
                 "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now."
-                " This cuts {node} off from the shared disks. It keeps running, unless a watchdog resets it:",
+                " This cuts {node} off from the shared disks, and interrupts any service on it."
+                " It keeps running, unless a watchdog resets it:",
                 node=node,
             )
         elif _fencing_action(data) == "off":  # the site wants a fenced node to stay off

@@ -72,15 +72,15 @@ def move_aside(data: ClusterData, path: str) -> tuple[Command, ...]:
     return (command_to_move_aside(path),) if path.startswith("/") and may_clear_place(data, path) else ()
 
 
-def make_room_for_link(data: ClusterData, path: str, wanted: str = "") -> tuple[Command, ...]:
+def move_aside_for_link(data: ClusterData, path: str, wanted: str = "") -> tuple[Command, ...]:
     """Return the command that frees the place of a resource's link, if what is there is the service's alone."""
     path = posixpath.normpath(path)
     if path.startswith("/") and may_clear_place(data, path):
-        return (command_to_make_room_for_link(path, wanted),)
+        return (command_to_move_aside_for_link(path, wanted),)
     return ()
 
 
-def command_to_make_room_for_link(path: str, wanted: str) -> Command:
+def command_to_move_aside_for_link(path: str, wanted: str) -> Command:
     """Return the command that frees a path, unless it is a link to `wanted` by then, or any link if that is empty."""
     if not wanted:
         return repairs.MOVE_ASIDE_UNLESS_LINK.fill(path=path, target=_place_aside(path))

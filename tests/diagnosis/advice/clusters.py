@@ -86,7 +86,7 @@ CALLS = {
     "grant_ticket": [("siteA",)],
     "installed_fence_agents": [()],
     "install_program": [("nginx", "node01")],
-    "make_room_for_link": [("/etc/cron.d/night jobs",), ("/etc/shop.conf", "/srv/shop.conf")],
+    "move_aside_for_link": [("/etc/cron.d/night jobs",), ("/etc/shop.conf", "/srv/shop.conf")],
     "move_aside": [("/etc/cron.d/night jobs",), ("/var/lib/shop",)],
     "install_package": [("nginx",)],
     "journal": [(TIME_US,), (None,)],

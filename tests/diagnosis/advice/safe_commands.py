@@ -30,6 +30,7 @@ RUNS_AGAIN = re.compile(r"crm resource start |pcs resource enable |crm_resource 
 POWERS_OFF = re.compile(
     r"stonith_admin .*--(?:reboot|fence)\b|\bcrm node fence|pcs stonith fence|--action=(?:off|reboot)|\bsbd\b.* message \S+ (?!clear\b)"
 )
+SAYS_HOW_IT_FENCES = re.compile(r"powers|off from the shared disks")
 UNSAFE_SETTING = re.compile(r"(?:stonith|fencing)-enabled[= ](?:false|off|no|0)\b|no-quorum-policy[= ]ignore")
 CONFIRMS_OFF = re.compile(r"stonith_admin .*--confirm|--replace .*<node_state|pcs stonith confirm")
 CONDITION = re.compile(r"(?i)\b(?:if|only (?:once|while|then))\b")
@@ -78,7 +79,7 @@ def harms_in(steps, online=()):
             yield Harm(line, "the cluster may run the resource")
         if UNSAFE_SETTING.search(line):
             yield Harm(line, "it weakens the cluster's safety")
-        if POWERS_OFF.search(line) and "powers" not in before:
+        if POWERS_OFF.search(line) and not SAYS_HOW_IT_FENCES.search(before):
             yield Harm(line, "nothing says that it powers a node off")
         if (POWERS_OFF.search(line) or CONFIRMS_OFF.search(line)) and set(line.split()) & set(online):
             yield Harm(line, "the node is online")

@@ -17,13 +17,20 @@ from tests.diagnosis.advice.clusters import CALLS, HERE, RESOURCES, data_with
 MARK = "Z&Z"
 VALUES = st.text("'\"`$;&|<>(){}[]*?!#~\\ \t\na-", max_size=8).map(lambda text: f"{MARK}{text}{MARK}")
 WORST = f"{MARK}'\"$(a)`a`;\\\n{MARK}"
-QUOTED = re.compile(r"""'[^']*'|("[^"]*")""")
+QUOTED = re.compile(r"""'[^']*'|"\$\((?P<substitution>(?:'[^']*'|"'"|[^'"()])*)\)"|(?P<double>"[^"]*")""")
 VERBS = ("node_command",)  # their first argument is a word of our own
 
 
 def is_exposed(command):
     """Say whether a part of a value stands outside single quotes, where the shell would act on it."""
-    return MARK in QUOTED.sub(lambda found: found[1] or "", command)
+    return MARK in QUOTED.sub(left_to_the_shell, command)
+
+
+def left_to_the_shell(quoted):
+    """Within "$(...)", quoting starts afresh."""
+    if quoted["substitution"]:
+        return QUOTED.sub(left_to_the_shell, quoted["substitution"])
+    return quoted["double"] or ""
 
 
 def exposed(data, steps):
@@ -53,6 +60,11 @@ def cluster_with(value, pacemaker):
 def test_the_check_finds_a_value_that_is_not_quoted_or_stands_in_other_quotes():
     commands = [f"ls {MARK}", f"sh -c 'ls '{MARK}''", f"echo \"'{MARK}'\"", f"ls '{MARK}'\"'\"'{MARK}'"]
     assert [is_exposed(command) for command in commands] == [True, True, True, False]
+
+
+def test_the_check_reads_the_quotes_within_a_command_substitution():
+    commands = [f'test "$(ls {MARK})"', f"test \"$(ls) '{MARK}'\"", f"test \"$(ls '{MARK}')\""]
+    assert [is_exposed(command) for command in commands] == [True, True, False]
 
 
 @pytest.mark.parametrize("pacemaker", ["1.1.18-3.el6", "3.0.2"])

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.absent_nodes import corosync_stop_steps, previous_boot_steps, stall_steps
-from ha_report.diagnosis.advice.packages_and_files import command_to_make_room_for_link, command_to_move_aside
+from ha_report.diagnosis.advice.packages_and_files import command_to_move_aside, command_to_move_aside_for_link
 from ha_report.history.operations.folded_failures import failures
 from ha_report.results.step import commands_in
 from tests.diagnosis.advice.clusters import data_with
@@ -67,7 +67,7 @@ def test_a_file_in_the_way_is_also_moved_where_no_start_was_tried(case):
 def test_a_link_that_the_resource_has_made_since_is_not_moved_aside(tmp_path, knows_target):
     place, wanted = tmp_path / "night jobs", tmp_path / "not mounted"
     place.write_text("in the way")
-    command = command_to_make_room_for_link(str(place), str(wanted) if knows_target else "")
+    command = command_to_move_aside_for_link(str(place), str(wanted) if knows_target else "")
     subprocess.run(["sh", "-c", command.text], check=True)
     assert not place.exists()
     place.symlink_to(wanted)

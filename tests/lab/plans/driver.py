@@ -7,6 +7,7 @@ the driver skips its fencing, as the step says.
 
 import json
 import re
+import shlex
 import subprocess
 import sys
 import time
@@ -74,10 +75,13 @@ class Driver:
         with (self.folder / "transcript.txt").open("a") as out:
             print(time.strftime("%T"), text.rstrip(), file=out)
 
+    def options_to_reach(self, node: str) -> list[str]:
+        ssh_config = str(self.cluster.folder / "ssh_config")
+        return ["--from-node", node, "--ssh-timeout", str(SSH_TIMEOUT_S), "--ssh-config", ssh_config]
+
     def ask(self) -> list[Entry]:
-        options = ["--from-node", self.cluster.member(), "--ssh-timeout", str(SSH_TIMEOUT_S)]
-        options += ["--ssh-config", str(self.cluster.folder / "ssh_config"), "--format", "json"]
-        options += ["--scripts", str(self.folder / "scripts")]
+        options = self.options_to_reach(self.cluster.member())
+        options += ["--format", "json", "--scripts", str(self.folder / "scripts")]
         self.note("$ ha-report status")
         done = subprocess.run(
             [sys.executable, "-m", "tests.lab.plans.ask", self.folder / "bundle", *options],
@@ -146,6 +150,15 @@ class Driver:
                 return self.cluster.having("true")
         return command["nodes"]
 
+    def run_from_outside(self, text: str, node: str) -> Result:
+        """Run a `status` of the plan over ssh, as the nodes do not have ha-report."""
+        done = subprocess.run(
+            [sys.executable, "-m", "ha_report", *shlex.split(text)[1:], *self.options_to_reach(node)],
+            cwd=ROOT, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=900, check=False,
+        )  # fmt: skip
+        assert done.returncode in ANSWERED, done.stderr
+        return Result(0, done.stdout)
+
     def run(self, step: Entry, command: Entry) -> Iterator[str]:
         script, machines = command.get("script"), self.machines_of(command)
         text = f"sh /root/{script}" if script else command["command"]
@@ -157,7 +170,10 @@ class Driver:
                 continue
             if script:
                 self.cluster.on(node, f"cat >/root/{script}", stdin=(self.folder / "scripts" / script).read_text())
-            result = self.cluster.attempt("exec", node, "bash", "-c", text, stdin="y\n")  # crm and pcs may ask
+            if text.startswith("ha-report status"):
+                result = self.run_from_outside(text, node)
+            else:
+                result = self.cluster.attempt("exec", node, "bash", "-c", text, stdin="y\n")  # crm and pcs may ask
             self.done.append(result.output if script else text)
             self.note(f"{node}$ {text}  [{command['effect']}; status {result.status}]\n{result.output[-1000:]}")
             if has_failed(step, command, result):
