@@ -14,6 +14,7 @@ from ha_report.knowledge.toml_files import parse_toml
 from ha_report.knowledge.tried_cures import tried_cures
 from tests.cures.sandbox import HERE
 from tests.cures.trial import TABLES, trials_in
+from tests.support.exceptions import failed_cases
 from tests.support.paths import ROOT
 from tests.support.sample import Turn, Turns
 
@@ -32,6 +33,14 @@ def run_bench(*arguments):
 @pytest.mark.cluster
 def test_the_cure_of_each_row_and_rule_of_ipaddr2_works():
     run_bench(HERE / "trials/ipaddr2.toml", "--tries")
+
+
+@pytest.mark.cluster
+@pytest.mark.sweeps
+def test_the_trials_that_have_ever_failed_pass():
+    failed = failed_cases("cure")
+    assert failed <= {trial.name for trial in TRIALS}
+    run_bench("--only", f"^(?:{'|'.join(sorted(failed))})$")
 
 
 def tables():

@@ -140,7 +140,7 @@ def differences(views, whole):
 
 def whole_series(name):
     has_failed = name.split()[0] in failed_cases("together")
-    return pytest.param(name, marks=in_some_releases(name, one_in=1 if has_failed else 4))
+    return pytest.param(name, marks=in_some_releases(name, "together", one_in=1 if has_failed else 4))
 
 
 @pytest.mark.parametrize("name", [*PARTS, *map(whole_series, WHOLE)])

@@ -69,11 +69,12 @@ def contents_of(folder):
 
 
 def samples():
+    """A release check has each tenth of the agents once, and each tool for some of them."""
     tools = (written.by_pcs, written.by_crm, written.by_cibadmin)
     for tenth in range(ONE_IN):
         for number in range(len(tools)):
             place = tenth + ONE_IN * number
-            turns = Turns(Turn(place, ONE_IN * len(tools)), release=Turn(place, len(tools)))
+            turns = Turns(Turn(place, ONE_IN * len(tools)), release=Turn(number, len(tools)))
             yield pytest.param(tools[(tenth + number) % len(tools)], tenth, marks=turns.mark)
 
 

@@ -50,6 +50,13 @@ def pytest_report_header(config):
     return f"resumed: {len(passed)} tests have passed before" if passed else None
 
 
+def pytest_terminal_summary(terminalreporter, config):
+    if passed := config.stash[PASSED]:
+        terminalreporter.write_line(
+            f"{len(passed)} tests were not run again. If the code has changed, only a run without RESUME checks it."
+        )
+
+
 def pytest_collection_modifyitems(config, items):
     if passed := config.stash[PASSED]:
         config.hook.pytest_deselected(items=[item for item in items if item.nodeid in passed])

@@ -59,6 +59,7 @@ def test_a_resumed_run_has_only_the_tests_that_have_not_passed(run, tmp_path):
     resumed = run("--resume", "--numprocesses=1")
     assert (resumed.returncode, passed(resumed)) == (0, {"test_fails", "test_fails_afterwards"})
     assert re.search(r"heaviest files.*\n +\d+ s  quick +test_it.py", resumed.stdout)
+    assert "2 tests were not run again" in resumed.stdout
     finished = run("--resume", "--numprocesses=1")
     assert (finished.returncode, passed(finished)) == (0, set())
     assert "3 passed, 1 xfailed" in run().stdout

@@ -38,14 +38,16 @@ def status(folder, seconds, state="FAILED red", result="monitor_10000 on red 'er
 @pytest.mark.long
 @pytest.mark.parametrize(
     "failure",
-    in_turns(
-        [
-            ("FAILED red", "monitor_10000 on red 'error' (1)"),
-            ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
-            ("Stopped", "start_0 on red 'not installed' (5)"),
-            ("Started blue", "monitor_10000 on red 'not running' (7)"),
-        ]
-    ),
+    [
+        ("FAILED red", "monitor_10000 on red 'error' (1)"),
+        *in_turns(
+            [
+                ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
+                ("Stopped", "start_0 on red 'not installed' (5)"),
+                ("Started blue", "monitor_10000 on red 'not running' (7)"),
+            ]
+        ),
+    ],
 )
 def test_failed_resources_are_not_compared_each_with_all(failure, tmp_path):
     def work(count):

@@ -10,6 +10,7 @@ from typing import NamedTuple
 import pytest
 
 from tests.contracts.releases import RELEASES
+from tests.support.exceptions import failed_cases
 
 LAST_RELEASE = len(RELEASES)  # its serial number
 ONE_IN = 10  # parameters of a costly test
@@ -93,6 +94,8 @@ def in_turns(values):
     return [pytest.param(value, marks=Turns(Turn(place, period)).mark) for place, value in enumerate(values)]
 
 
-def in_some_releases(name, one_in):
-    """Return the mark of a test that is too slow for CI, and for most release checks."""
+def in_some_releases(name, check, one_in):
+    """Return the mark of a test that is too slow for CI, and for most release checks, unless it has ever failed."""
+    if name in failed_cases(check):
+        return Turns(None).mark
     return Turns(None, Turn(checksum(name), one_in)).mark

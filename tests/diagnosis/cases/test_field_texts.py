@@ -10,7 +10,7 @@ from ha_report.cluster.requested_window import AskedWindow
 from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support.all_cases import FIELD, case_parameter, each_case, size_of, zone_of
-from tests.support.exceptions import failed_cases, hold_verdict_to_list
+from tests.support.exceptions import hold_verdict_to_list
 from tests.support.outside import in_current_words
 from tests.support.sample import in_some_releases
 
@@ -23,9 +23,8 @@ NO_WINDOW = AskedWindow()
 
 def parameters():
     """CI reads each large case once, in the test below.  Here, every command reads it again."""
-    failed = failed_cases("text")
     for name in LABELLED:
-        marks = [in_some_releases(name, one_in=1 if name in failed else 4)] if name in SLOW_TO_READ else []
+        marks = [in_some_releases(name, "text", one_in=4)] if name in SLOW_TO_READ else []
         yield case_parameter(name, marks=marks)
 
 

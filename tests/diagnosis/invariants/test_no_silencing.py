@@ -6,14 +6,14 @@ Each paste gets four others, seeded by their names.  A status is not added where
 import pytest
 
 from tests.diagnosis.invariants.silencing import PARTS, added_parts, news_of, silenced
-from tests.support.all_cases import each_case
+from tests.support.all_cases import each_case, sampled_cases
 from tests.support.exceptions import hold_to_list
 
 PAIRS_PER_PASTE = 4
 
 
 @pytest.mark.long
-@each_case(PARTS)
+@sampled_cases(PARTS, "silencing")
 def test_what_a_paste_tells_alone_is_still_told_beside_another(case):
     added = added_parts(case, PAIRS_PER_PASTE) if news_of(case) else []
     hold_to_list("silencing", case.name, [line for name in added for line in silenced(case, name)])

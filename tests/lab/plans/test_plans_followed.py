@@ -38,7 +38,7 @@ def marks_of(name):
         return ()
     is_of_a_lab = name.startswith(("halab", "unitlab"))
     group = "other clusters" if is_of_a_lab else "cluster of two"
-    return in_some_releases(name, one_in=6), pytest.mark.xdist_group(group)
+    return in_some_releases(name, "plan", one_in=6), pytest.mark.xdist_group(group)
 
 
 def plan_of(*commands):

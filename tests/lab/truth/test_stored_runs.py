@@ -18,7 +18,7 @@ from tests.lab.truth.trial import (
     verdicts_on_status,
 )
 from tests.support.long_cases import first_is_quick
-from tests.support.sample import turns_of
+from tests.support.sample import in_turns, turns_of
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
@@ -52,7 +52,7 @@ def test_no_fact_is_false_or_missing(run, form):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
+@pytest.mark.parametrize("run", in_turns(HISTORIES), ids=lambda run: run.name)
 def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
     folders = sorted(unpack(run, Form.WHOLE, tmp_path).glob("node*"))
     verdicts = [
@@ -63,7 +63,7 @@ def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
+@pytest.mark.parametrize("run", in_turns(HISTORIES), ids=lambda run: run.name)
 def test_the_accounts_match_what_was_done_in_every_form(run):
     verdicts = list(verdicts_on_accounts(run))
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}

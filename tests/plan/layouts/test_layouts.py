@@ -49,7 +49,7 @@ def cases(*, refused, first_server_only=False, in_ci=IN_CI, one_in=3):
             for name, layout in recipe.layouts.items():
                 if bool(layout.refusal) == refused:
                     is_in_ci = server == "postgresql" and (script, name) in in_ci
-                    marks = () if is_in_ci else in_some_releases(f"{script} {server} {name}", one_in)
+                    marks = () if is_in_ci else in_some_releases(f"{script} {server} {name}", "layout", one_in)
                     yield pytest.param(script, server, name, marks=marks)
 
 
