@@ -145,7 +145,7 @@ def _is_about_resource(event: Event) -> bool:
 
 
 def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
-    return event.base_resource, event.writer or event.node or ""
+    return event.base_resource, event.value or event.writer or event.node or ""
 
 
 def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:

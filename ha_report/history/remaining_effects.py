@@ -90,7 +90,7 @@ def _last_clean_ups(data: ClusterData, resource: str) -> dict[tuple[str | None, 
     cleared: dict[tuple[str | None, str | None], int] = {}
     for event in filter(has_time, events_about(data, [resource], "resource-cleaned", "fail-count")):
         if event.kind == "resource-cleaned":
-            cleared[event.writer, None] = event.time_us
+            cleared[event.value or event.writer, None] = event.time_us
         elif event.value in _CLEARED_COUNT_VALUES:
             cleared[event.node, event.operation] = event.time_us
     return cleared
