@@ -7,7 +7,7 @@ from itertools import accumulate, pairwise
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
@@ -27,6 +27,7 @@ from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
+from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import (
     UNKNOWN_TIME,
     Bounds,
@@ -458,6 +459,9 @@ def _was_unpromoted_before(data: ClusterData, run: BoundedRun, demoted_us: int |
 def _ends_unpromoted(data: ClusterData, name: str) -> bool:
     """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
     final = final_resources(data)
+    ends_undated = any(status.time_us is None for status in statuses(data)[-1:])
+    if ends_undated and any(base_name(each.id) == name and each.role in PROMOTED for each in data.resources):
+        return False  # a status without a time comes last in the history, but may be the older one
     location = final.location(name)
     is_location_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(data).last(name).values())
