@@ -43,7 +43,7 @@ def disagreements(report):
                 yield f"row {entry.number} may be longer than the total of {name}, {texts[name].downtime}"
 
 
-@sampled_cases(STORED)
+@sampled_cases(STORED, "totals")
 def test_totals_agree_with_rows_and_rows_name_their_service(case):
     if not case.data:
         return

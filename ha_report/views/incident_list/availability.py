@@ -39,7 +39,7 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
     unmeasured: Counter[str] = Counter()
     outages: dict[str, list[ServiceOutage]] = {}
     for incident in incidents:
-        if is_later(incident.begin.earliest_us, period[1]):
+        if is_later(incident.widest_begin.earliest_us, period[1]):
             continue
         incident_counts.update({outage.service for outage in incident.outages})
         for name in failed_services(data, incident):
@@ -121,10 +121,13 @@ def _lead_us(kind: SegmentKind, first: Segment) -> int:
 def _as_open_as_its_rows(
     row: ServiceAvailability, outages: Sequence[ServiceOutage], period: SpanUs
 ) -> ServiceAvailability:
-    """Widen the listed downtime for outages that may reach beyond the period: a total must not be surer than its rows."""
+    """Widen the listed downtime, as a total must not be surer than its rows.
+
+    An outage may reach beyond the period, or into the planned stop that led to it.
+    """
     first_us, last_us = period
     least_us, most_us = row.listed.downtime.earliest_us, row.listed.downtime.latest_us or 0
-    is_open, lead_us = False, 0
+    is_open, lead_us, longest_us = False, 0, 0
     for outage in outages:
         begin_us, end_us = outage.span
         if end_us < first_us:
@@ -134,12 +137,14 @@ def _as_open_as_its_rows(
             is_open = True
         elif first_us <= (outage.begin.latest_us or first_us):  # else the period was chosen to leave some of it out
             lead_us = max(lead_us, first_us - begin_us)
+            if first_us <= begin_us and end_us <= last_us:
+                longest_us = max(longest_us, outage.elapsed.latest_us)
     if is_open and not most_us:  # the outage begins with the last line, which is no reason to claim 100%
         row = row._replace(observed=row.observed._replace(least=None))
     if is_open or most_us + lead_us > last_us - first_us:
         downtime = Bounds(least_us, None)
     else:
-        downtime = Bounds(least_us, most_us + lead_us)
+        downtime = Bounds(least_us, max(most_us + lead_us, longest_us))
     return row._replace(listed=row.listed._replace(downtime=downtime))
 
 
