@@ -47,4 +47,6 @@ def separate_xml(text: str) -> Separated | None:
 def _is_readable(text: str) -> bool:
     """Say whether a text is a log, a known output, or has a program's message without a time."""
     head = text[:HEAD_BYTES]
+    if not head.strip():  # as around each of thousands of scheduler inputs
+        return False
     return is_known_non_xml(head) or _UNDATED_MESSAGE.search(head) is not None
