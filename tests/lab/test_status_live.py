@@ -68,14 +68,15 @@ def test_a_fault_that_was_repaired_does_not_lead(pair):
         assert until(lambda: "not running" in pair("exec", "node01", "crm_mon", "-1"))
         pair("wait", 40)
         screen = " ".join(pair.run_on("node01", "status").stdout.split())
+        listed = " ".join(pair.run_on("node01", "list").stdout.split())
     finally:
         pair("reset")
     assert "cidr_netmask=16" in broken
-    told, _, earlier = screen.partition("Another incident")
+    told, _, _ = screen.partition("Another incident")  # it is named only if earlier tests have left no others
     assert f"The address {ADDRESS} was gone" in told
     assert "could not start" not in told
     assert "cidr_netmask=16 is wider" not in told
-    assert "cidr_netmask=16 is wider" in earlier
+    assert "cidr_netmask=16 is wider" in listed
     assert "the same repair" not in screen
 
 
