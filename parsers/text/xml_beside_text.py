@@ -22,6 +22,7 @@ def separate_xml(text: str) -> Separated | None:
     documents: dict[str, str] = {}
     pieces, has_other_part = [], False
     copied_to = searched_to = 0
+    whole_length = len(text.strip())
     while root := _ROOT.search(text, searched_to):
         closing_tag = f"</{root[1]}>"
         begin, closing = root.start(), text.find(closing_tag, root.start())
@@ -29,6 +30,8 @@ def separate_xml(text: str) -> Separated | None:
             break
         searched_to = closing + len(closing_tag)
         body = text[begin:searched_to]
+        if len(body.strip()) == whole_length:  # as in each of thousands of scheduler inputs
+            return None
         known_format = xml_format(body[:HEAD_BYTES])
         if known_format is None or known_format in documents:
             continue
@@ -47,6 +50,4 @@ def separate_xml(text: str) -> Separated | None:
 def _is_readable(text: str) -> bool:
     """Say whether a text is a log, a known output, or has a program's message without a time."""
     head = text[:HEAD_BYTES]
-    if not head.strip():  # as around each of thousands of scheduler inputs
-        return False
     return is_known_non_xml(head) or _UNDATED_MESSAGE.search(head) is not None
