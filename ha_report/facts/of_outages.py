@@ -456,12 +456,19 @@ def _was_unpromoted_before(data: ClusterData, run: BoundedRun, demoted_us: int |
     return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
 
 
+def _is_promoted_despite_undated_status(data: ClusterData, name: str) -> bool:
+    """A status without a time comes last in the history, but may be older than one that shows a promoted instance."""
+    in_order = statuses(data)
+    if not in_order or in_order[-1].time_us is not None:
+        return False
+    return any(base_name(instance.id) == name and instance.role in PROMOTED for instance in data.resources)
+
+
 def _ends_unpromoted(data: ClusterData, name: str) -> bool:
     """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
+    if _is_promoted_despite_undated_status(data, name):
+        return False
     final = final_resources(data)
-    ends_undated = any(status.time_us is None for status in statuses(data)[-1:])
-    if ends_undated and any(base_name(each.id) == name and each.role in PROMOTED for each in data.resources):
-        return False  # a status without a time comes last in the history, but may be the older one
     location = final.location(name)
     is_location_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(data).last(name).values())
