@@ -90,9 +90,13 @@ $(PROGRAM): pyproject.toml $(EMPTY)
 	@touch $@
 
 # The list is complete.  Without --no-deps, pip 23.0 ignores the pin of a package that another one needs with an extra.
+PINNED := --no-deps --require-hashes --requirement requirements-dev.txt
+
+# uv is much faster than pip, but does not read pip's settings, such as a mirror.  So pip installs whatever uv could not.
 $(TOOLS): pyproject.toml requirements-dev.txt $(EMPTY)
 	@echo 'Installing the development tools ...'
-	@$(PIP) --no-compile --no-deps --require-hashes --requirement requirements-dev.txt
+	@$(PIP) --constraint requirements-dev.txt uv
+	@$(BIN)/uv pip install --quiet --python $(VENV) $(PINNED) || $(PIP) --no-compile $(PINNED)
 	@$(PIP) --no-deps --no-build-isolation --editable .
 	@touch $(PROGRAM) $@
 
