@@ -4,15 +4,20 @@ import pytest
 
 from tests.plan.scheduler.judge import plan_for
 from tests.plan.scheduler.real_cibs import cibs_in, settled_cluster, verdict_on, verdicts_on
-from tests.support.exceptions import surprises
+from tests.support.exceptions import failed_cases, surprises
+from tests.support.sample import Turn, Turns
 
 pytestmark = [pytest.mark.commands, pytest.mark.sweeps]
-SHARES = 4  # so that several processes can work on them
+SHARES = 4  # a release check takes one, with the CIBs that have ever failed
 
 
-@pytest.mark.parametrize("share", range(SHARES))
+@pytest.mark.parametrize(
+    "share", [pytest.param(share, marks=Turns(None, Turn(share, SHARES)).mark) for share in range(SHARES)]
+)
 def test_the_plans_hold_but_for_the_known_differences(scheduler_cases, share):
-    cibs = dict(sorted(cibs_in(scheduler_cases).items())[share::SHARES])
+    all_cibs = cibs_in(scheduler_cases)
+    names = {*sorted(all_cibs)[share::SHARES], *failed_cases("scheduler")}
+    cibs = {name: all_cibs[name] for name in sorted(names)}
     verdicts = dict(verdicts_on(cibs))
     found = {name: [] if verdict == "ok" else [verdict] for name, verdict in verdicts.items()}
     assert [line for name in cibs for line in surprises("scheduler", name, found.get(name, []))] == []
