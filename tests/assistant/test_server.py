@@ -366,6 +366,7 @@ def test_no_program_is_run_and_no_connection_made(ask, place):
     assert (place / "watched").read_text() == ""
 
 
+@pytest.mark.sweeps
 def test_the_report_is_about_the_incident_chosen_by_number_or_time():
     with served(demo.path("morning")) as morning:
         for choice, cause, other in ((1, "went silent", "SIGSEGV"), ("13:55:35", "SIGSEGV", "went silent")):

@@ -11,7 +11,6 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, results_of
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_services as services
 from tests.diagnosis.checks.healthy import cib, data_with, edit
-from tests.support.sample import in_turns
 
 SUBJECT_OF = {check: subject for subject in SUBJECTS for check in checks_in(subject)}
 NO_MONITORS = [edit("cib.xml", f'<op id="{name}-monitor" name="monitor" interval="10s"', f'<op id="{name}-start" name="start" interval="0"') for name in ("vip", "web")]  # fmt: skip
@@ -52,7 +51,8 @@ def made_valid(path):
 
 @pytest.mark.commands
 @pytest.mark.long
-@pytest.mark.parametrize("shell", in_turns(["crm", "pcs"]))
+@pytest.mark.in_turns
+@pytest.mark.parametrize("shell", ["crm", "pcs"])
 def test_each_form_of_command_works_and_the_fault_is_gone(shell, tmp_path):
     tried, wrong = set(), {}
     for number, (check, changes) in enumerate(CASES):

@@ -46,6 +46,7 @@ def test_an_error_ends_the_commands_that_wait_for_their_turn(tmp_path: Path) -> 
         taking_turns([python("time.sleep(3600)"), Command(["true"], tmp_path / "missing")])
 
 
+@pytest.mark.sweeps
 def test_the_table_has_a_row_for_the_chosen_part() -> None:
     command = [sys.executable, ROOT / "benchmarks/table.py", "--quick", "--only=syslog", "--scale=0.001", "--seconds=0"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)

@@ -83,6 +83,7 @@ def found_by_axe(browser, *, with_contrast=False):
     return browser.execute_async_script(RUN)
 
 
+@pytest.mark.in_turns
 def test_axe_finds_nothing_wrong_and_headings_outline_the_page(browser, address, pages):
     open_all(browser, address)
     assert found_by_axe(browser, with_contrast=address == pages["demo nic"]) == []
@@ -142,6 +143,7 @@ def test_there_is_no_keyboard_trap(browser, pages):
     assert not seen(browser, "#verdict .around li")
 
 
+@pytest.mark.in_turns
 def test_nothing_overflows_the_screen_or_overlaps(browser, address):
     open_all(browser, address)
     ActionChains(browser).send_keys(Keys.ESCAPE).perform()  # a menu is meant to lie over the page

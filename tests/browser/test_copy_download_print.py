@@ -154,6 +154,7 @@ def pop_supporting_lines(report):
     return {line["text"] for line in lines}
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", ["one failed start", "hostile", "5,000 events", "demo nic", "demo heartbeat"])
 def test_the_json_that_the_page_gives_is_report_json(browser, pages, downloads, name):
     opened(browser, pages[name])
@@ -192,6 +193,7 @@ image.src = `data:image/png;base64,${data}`;
 WHITE, INK, RUNNING = 0xFFFFFF, 0x26211B, 0xE2F0D9  # blue, green, red
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(("scheme", "width"), [("light", 1366), ("dark", 1366), ("light", 390)])
 def test_the_picture_has_the_whole_timeline_on_a_light_background(browser, timelines, downloads, scheme, width):
     screen(browser, width, 900)
@@ -273,6 +275,7 @@ def test_table_headers_repeat_on_every_printed_page(browser, pages, tmp_path):
     assert [leaf for leaf in with_rows if not re.search(r"Time +Node +Message", leaf)] == []
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("paper", PAPER)
 @pytest.mark.parametrize("name", ["one failed start", "large cluster", "demo heartbeat"])
 def test_everything_on_paper_holds_the_verdict_the_story_and_every_proof_and_nothing_is_cut_off(

@@ -159,6 +159,7 @@ def test_paper_has_the_chosen_view_and_all_that_is_down(browser, tmp_path):
     assert [view.get_attribute("id") for view in seen(browser, ".view")] == ["verdict", "inputs"]
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_axe_finds_nothing_in_any_view(browser, address, scheme):
     media(browser, scheme)

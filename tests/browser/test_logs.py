@@ -234,6 +234,7 @@ def test_lines_are_aligned_across_additions_and_removals(browser, address):
     assert pairs == [[0, None], [1, 0], [2, 1], [3, 2], [4, 3], [None, 4]]
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(("scheme", "width"), [("light", 1366), ("dark", 360)])
 def test_axe_finds_nothing_in_the_logs_or_in_a_comparison(browser, address, scheme, width):
     media(browser, scheme)

@@ -6,13 +6,18 @@ import sys
 import time
 from pathlib import Path
 
+import pytest
+
 from tests.support.archives import member
-from tests.support.long_cases import first_is_quick
 
 LOG = b"".join(b"Nov 23 02:01:%02d node02 crmd: [%d]: info: line\n" % (n % 60, n) for n in range(2000))
 COLLECT = (sys.executable, "-m", "ha_report", "collect")
 SHELLS = {"dash": ["dash"], "busybox ash": ["busybox", "ash"], "bash --posix": ["bash", "--posix"]}
-ALL_SHELLS = first_is_quick(SHELLS)
+# CI takes dash, and the release check the others, too.
+ALL_SHELLS = [
+    pytest.param(command, id=name, marks=[] if name == "dash" else [pytest.mark.sweeps])
+    for name, command in SHELLS.items()
+]
 
 
 def left_of(env):

@@ -70,6 +70,7 @@ def test_an_occupied_destination_is_refused_before_any_node_is_contacted(collect
     assert (collect.here / "x.tar.xz").read_text() == "mine"
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("ending", ["xz", "gz", "zst"])
 @pytest.mark.long
 def test_a_bundle_is_replaced_only_on_request(collect, collect_in_process, ending):

@@ -64,6 +64,7 @@ def test_partial_data_from_a_dying_node_is_kept_and_retry_completes_it(collect):
     assert "Nothing is missing" in collect("--retry", "x", quick=False).stderr
 
 
+@pytest.mark.sweeps
 def test_retry_brings_a_node_that_was_down(collect):
     assert collect("-n", "node01 refused", "x").returncode == 3
     before = (collect.here / "x/node01/hosts").stat()
@@ -111,6 +112,7 @@ HOSTILE = {
 }  # fmt: skip
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", HOSTILE)
 def test_a_hostile_node_is_contained_and_named(collect, name):
     first, then, said = HOSTILE[name]

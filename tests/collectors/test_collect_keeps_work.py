@@ -50,6 +50,7 @@ def test_an_edit_is_kept_outside_an_anonymized_bundle(bundles, tmp_path):
     assert [path.read_text() for path in sorted(tmp_path.glob("*.md"))] == ["earlier", NOTE]
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("options", [[], ["--no-report"]])
 def test_a_retry_keeps_the_edited_postmortem_in_the_bundle_and_its_archive(collect_in_process, collect, log, options):

@@ -32,6 +32,7 @@ def test_the_report_and_the_archive_are_written_although_nobody_reads_the_output
     assert (collect.here / "x.tar.xz").exists()
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(
     ("script", "expected"),
     [

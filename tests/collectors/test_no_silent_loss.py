@@ -17,7 +17,6 @@ from ha_report.errors import PARTIAL
 from ha_report.files import bundle_format
 from ha_report.reading.read_sources import read_cluster_data
 from tests.collectors.collecting import ALL_SHELLS
-from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.long
 
@@ -260,7 +259,8 @@ def sources(tmp_path, only_items, patch_program, monkeypatch):
     return files | {"journal.log": lines}
 
 
-@pytest.mark.parametrize("name", in_turns(PROGRAMS))
+@pytest.mark.in_turns
+@pytest.mark.parametrize("name", PROGRAMS)
 def test_no_program_can_die_and_lose_a_log_in_silence(collect, collect_in_process, sources, tmp_path, name):
     calls, bundle = tmp_path / "calls", collect.here / "x"
     real = shutil.which(name)

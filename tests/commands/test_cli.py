@@ -249,6 +249,7 @@ def test_check_reports_a_failure_through_the_exit_status(here):
     assert run("show", "--check", "quiet.log").exit_code == 0
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("encoding", ["iso8859-1", "euc_jp", "shift_jis"])
 @pytest.mark.long
 def test_output_degrades_gracefully_without_utf_8(encoding):

@@ -58,8 +58,8 @@ def test_the_free_text_that_stays_is_listed_and_each_failure_has_its_proof(tmp_p
     assert "totem.token" not in text
 
 
+@pytest.mark.sweeps
 @pytest.mark.commands
-@pytest.mark.long
 @pytest.mark.parametrize("has_cib", [True, False])
 def test_crm_loads_the_configuration_of_a_fencing(has_cib, tmp_path):
     files = {"cib.xml": loaded(CONFIGURATION, tmp_path / "a.xml")} if has_cib else {"crm.txt": CONFIGURATION}

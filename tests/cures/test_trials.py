@@ -30,6 +30,7 @@ def run_bench(*arguments):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.sweeps
 @pytest.mark.cluster
 def test_the_cure_of_each_row_and_rule_of_ipaddr2_works():
     run_bench(HERE / "trials/ipaddr2.toml", "--tries")

@@ -248,6 +248,7 @@ def repeated(data, times):
     return replace(data, event_rows=events, failed_operations=operations)
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("case", ["fencing-failed/positive", "split-brain/positive", "ipaddr2-no-route/positive"])
 def test_the_time_of_a_diagnosis_grows_with_the_events_and_no_faster(case):

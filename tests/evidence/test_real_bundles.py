@@ -14,6 +14,7 @@ WORDS = {
 }
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("case", [case_parameter(name) for name in WORDS])
 def test_the_cause_is_on_the_first_screen(case):

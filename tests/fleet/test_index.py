@@ -175,6 +175,7 @@ HOSTILE = {
 }
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", HOSTILE.values(), ids=HOSTILE)
 def test_a_cluster_is_queried_by_its_configured_name(tmp_path, write_bundle, name):
     xml = name.replace("&", "&amp;").replace('"', "&quot;")

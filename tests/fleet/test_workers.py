@@ -80,6 +80,7 @@ def answers(folder):
     return {name: query(folder, name, *example.get(name, []), "--format", "json") for name in ready_queries()}
 
 
+@pytest.mark.sweeps
 def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles, scheduler):
     address, (victim, _) = scheduler
     command = ["-m", "ha_report", "fleet", "index", bundles, "--into", tmp_path / "by-dask", "--scheduler", address]
@@ -102,6 +103,7 @@ def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles
     assert answers(tmp_path / "by-dask") == answers(tmp_path / "here")
 
 
+@pytest.mark.sweeps
 def test_without_a_scheduler_local_cores_are_used(tmp_path, bundles):
     done = ha_report("fleet", "index", bundles, "--into", tmp_path / "index", "--processes", "2")
     assert (done.returncode, done.stdout.splitlines()[-1]) == (

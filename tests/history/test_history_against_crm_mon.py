@@ -50,8 +50,8 @@ def differences(cib, status):
         yield from (f"{cib.name}: {node} is up" for node in sorted(online) if is_node_up(data, node) is False)
 
 
+@pytest.mark.sweeps
 @pytest.mark.commands
-@pytest.mark.long
 def test_our_cibs_give_the_same_state_as_crm_mon():
     statuses = {cib: crm_mon(cib) for cib in OWN_CIBS}
     assert sum(status is not None for status in statuses.values()) >= 5

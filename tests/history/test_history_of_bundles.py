@@ -104,6 +104,7 @@ def test_removing_a_file_reverses_no_state(case):
     assert list(turned_by_removals(case.readings, case.data, FOLDERS.get(case.name, Path(case.name)).name)) == []
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("folder", OTHER_FOLDERS, ids=lambda folder: "/".join(folder.parts[-2:]))
 def test_logs_statuses_and_outputs_of_another_bundle_agree(folder):

@@ -37,6 +37,7 @@ def listing():
     return json.loads(result.stdout)
 
 
+@pytest.mark.sweeps
 @pytest.mark.parametrize(("table", "truth"), [("incidents", INCIDENTS), ("planned", PLANNED)])
 def test_each_row_is_what_the_suite_did(listing, table, truth):
     for row, (time, words, downtimes) in zip(listing[table], truth, strict=True):

@@ -76,6 +76,7 @@ def test_a_damaged_record_is_no_cut(text):
     assert parse_cut(text) is None
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("records", [(), (FILE_NAME,), (FILE_NAME, "manifest.json")], ids=["new", "0.7", "0.7, loose"])
 def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_nothing(tmp_path, records):
@@ -93,7 +94,7 @@ def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_no
         assert max(row.begin.latest for row in shared.rows) <= cut_us / SECOND < whole.rows[-1].begin.latest
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_a_failure_after_the_cut_has_no_exact_beginning_and_is_apart_from_a_move_before_the_cut(tmp_path):
     bundle = ROOT / "tests/data/busy_night/07-two-faults/in/bundle.tar.xz"
     roots = []

@@ -6,14 +6,13 @@ import pytest
 
 from ha_report.incidents.all_incidents import planned_work_of
 from tests.incidents.present_laws import breaches
-from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, each_case, size_of
+from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, each_case
 from tests.support.cluster_data import data_of
 from tests.support.exceptions import hold_to_list
 from tests.support.paths import SHARED
 
 pytestmark = pytest.mark.bulk
 
-LARGE = 64_000  # bytes
 # What the answer must say, and what it must not.
 ONCE_FALSE = {
     "heartbeat/heartbeat-fencing-fails": ("Still running: .*p_ip3", "Still banned"),
@@ -26,12 +25,12 @@ ONCE_FALSE = {
 }
 
 
-@each_case(dict.fromkeys([*OWN, *FOLDERS, *STAGED]), in_sweeps=lambda name: name in STAGED or size_of(name) > LARGE)
+@each_case(dict.fromkeys([*OWN, *FOLDERS, *STAGED]), in_sweeps=lambda name: name in STAGED)
 def test_the_present_outranks_the_past(case):
     hold_to_list("present", case.name, breaches(case))
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.field
 @pytest.mark.parametrize("name", ONCE_FALSE)
 def test_a_bundle_whose_past_once_hid_its_present_is_told_truly(name):

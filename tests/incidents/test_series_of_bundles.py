@@ -143,6 +143,7 @@ def whole_series(name):
     return pytest.param(name, marks=in_some_releases(name, "together", one_in=1 if has_failed else 4))
 
 
+@pytest.mark.sweeps
 @pytest.mark.parametrize("name", [*PARTS, *map(whole_series, WHOLE)])
 def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     series, *numbers = name.split()

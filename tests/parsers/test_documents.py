@@ -43,6 +43,7 @@ def test_too_many_sections_give_a_note_on_where_reading_stopped(monkeypatch):
     assert document.damage == "it has too many sections; the unread part begins on line 29"
 
 
+@pytest.mark.sweeps
 def test_reading_a_file_of_only_sections_is_bounded():
     assert document_of("#==[ x ]=#\n" * 200_000).damage
 

@@ -26,6 +26,7 @@ def test_a_text_is_known_by_its_example_and_no_earlier_row_claims_it(row):
     assert text_format(f"first line\n{row.example}\nlast line") == row.format
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("row", [*TEXT_SIGNATURES, *XML_SIGNATURES], ids=lambda row: row.format)
 @given(st.data())
 @settings(max_examples=40, deadline=None)

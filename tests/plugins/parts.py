@@ -4,12 +4,13 @@ A costly check that CI's sample leaves out is in "sweeps" if the release check's
 """
 
 import shlex
+from collections import defaultdict
 
 import pytest
 from hypothesis import is_hypothesis_test
 
-from tests.support.parts import PARTS, part_with
-from tests.support.sample import LAST_RELEASE
+from tests.support.parts import CI_PARTS, PARTS, part_with
+from tests.support.sample import LAST_RELEASE, turns_of_parameters
 
 SAMPLE = pytest.StashKey[int]()
 
@@ -23,6 +24,7 @@ def pytest_addoption(parser):
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "sampled(turns): a costly check of a case, which only some samples have")
+    config.addinivalue_line("markers", "in_turns: a costly test, of whose parameters CI takes a tenth")
     config.stash[SAMPLE] = config.getoption("sample")
 
 
@@ -50,9 +52,21 @@ def part_of(item):
     return part_with(markers)
 
 
+def give_turns_to_parameters(items):
+    """Let the parameters of each test that is marked `in_turns` take turns, but for those that CI leaves out anyway."""
+    items_by_test = defaultdict(list)
+    for item in items:
+        if item.get_closest_marker("in_turns") and part_of(item) in CI_PARTS:
+            items_by_test[item.parent, item.originalname].append(item)
+    for its_items in items_by_test.values():
+        for item, turns in zip(its_items, turns_of_parameters(len(its_items)), strict=True):
+            item.add_marker(turns.mark)
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
     """Come before `-m`, and before Hypothesis, which parses all our modules for constants if it sees one of its tests."""
+    give_turns_to_parameters(items)
     for item in items:
         for sampled in list(item.iter_markers("sampled")):
             if marker := sampled.args[0].marker_in(config.stash[SAMPLE]):

@@ -51,7 +51,7 @@ def passed(done):
     return set(re.findall(r"PASSED test_it.py::(\w+)", done.stdout))
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_a_resumed_run_has_only_the_tests_that_have_not_passed(run, tmp_path):
     (tmp_path / "test_it.py").write_text(TESTS)
     assert run().returncode == 1

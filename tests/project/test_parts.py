@@ -5,8 +5,7 @@ import re
 
 import pytest
 
-from tests.sentences.plugin import COUNTED_PARTS
-from tests.support.parts import PARTS, part_with
+from tests.support.parts import CI_PARTS, PARTS, part_with
 from tests.support.paths import ROOT
 
 
@@ -32,7 +31,7 @@ def test_markers_decide_the_part(markers, part):
 def test_ci_runs_enough_for_the_sentence_check_and_a_release_all_but_the_weekly_part():
     makefile = (ROOT / "Makefile").read_text()
     ci, release = (set(re.search(rf"(?m)^{name}_PARTS := (.*)", makefile)[1].split()) for name in ("CI", "RELEASE"))
-    assert ci >= COUNTED_PARTS
+    assert ci == set(CI_PARTS)
     assert ci | release == set(PARTS) - {"weekly"}
 
 

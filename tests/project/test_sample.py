@@ -9,8 +9,9 @@ import sys
 import pytest
 
 from tests.contracts.releases import RELEASES
-from tests.support.all_cases import FIELD, LAB, OWN, size_of, turns_of_cases
+from tests.support.all_cases import FIELD, LAB, LARGE_IN_CI, OWN, case_parameter, size_of, turns_of_cases
 from tests.support.exceptions import excepted_cases, failed_cases
+from tests.support.outside import LISTED
 from tests.support.paths import ROOT
 from tests.support.sample import CASES_IN_CI, CASES_IN_RELEASE, LARGE_FOR_CI, one_of_each_folder, turns_of
 
@@ -21,6 +22,17 @@ from tests.support.sample import Turn, Turns
 @pytest.mark.parametrize("name", [pytest.param(f"case {n}", marks=Turns(Turn(n, 4), Turn(n, 2)).mark) for n in range(4)])
 def test_fails(name):
     assert not name
+"""
+TESTS_IN_TURNS = """
+import pytest
+@pytest.mark.in_turns
+@pytest.mark.parametrize("number", range(20))
+def test_many(number):
+    pass
+@pytest.mark.in_turns
+@pytest.mark.parametrize("name", ["a", pytest.param("costly", marks=pytest.mark.sweeps), "b"])
+def test_few(name):
+    pass
 """
 
 
@@ -70,6 +82,22 @@ def test_a_sample_can_have_one_case_of_each_folder():
     assert samples == [["day/a", "night/a"], ["day/b", "night/b"], ["day/a", "night/c"]]
 
 
+def is_left_out_of_ci(name):
+    return pytest.mark.sweeps in case_parameter(name).marks
+
+
+def test_ci_leaves_out_a_large_case_unless_it_is_listed_or_a_reported_fault():
+    large = {name for name in NAMES if size_of(name) > LARGE_FOR_CI}
+    faults = {name for name in NAMES if name.startswith("field/faults/")}
+    left_out = set(filter(is_left_out_of_ci, NAMES))
+    assert left_out
+    assert left_out == large - LARGE_IN_CI - faults
+
+
+def test_each_case_that_is_listed_for_ci_exists_and_is_large():
+    assert [name for name in sorted(LARGE_IN_CI.difference(LISTED)) if size_of(name) <= LARGE_FOR_CI] == []
+
+
 @pytest.fixture
 def run(tmp_path):
     (tmp_path / "conftest.py").write_text('pytest_plugins = ["tests.plugins.parts"]')
@@ -101,3 +129,15 @@ def test_the_other_parts_have_the_rest_and_a_failure_says_how_to_repeat_it(run):
     assert "make test PARTS=sweeps ARGS=--sample=4" in output
     command = re.findall(r"Repeat the check: +pytest (.*)", output)[0]
     assert failed(run(*shlex.split(command))) == {"2"}
+
+
+@pytest.mark.long
+def test_ci_takes_a_tenth_of_the_parameters_that_take_turns_and_a_release_the_rest(run, tmp_path):
+    (tmp_path / "test_it.py").write_text(TESTS_IN_TURNS)
+
+    def collected(part):
+        return set(re.findall(r"::test_(\S+)", run("--collect-only", "--quiet", f"--part={part}", "--sample=13")))
+
+    in_ci, in_release = collected("quick"), collected("sweeps")
+    assert in_ci == {"many[3]", "many[13]", "few[b]"}
+    assert len(in_ci | in_release) == 20 + 3

@@ -46,9 +46,9 @@ def test_no_two_scripts_of_a_node_define_the_same_function():
 
 
 def as_case(path):
-    """The many scripts of the labs are left to a complete run."""
+    """The many scripts of the labs are left to the release check."""
     name = path.relative_to(ROOT).as_posix()
-    return pytest.param(path, id=name, marks=[pytest.mark.long] if name.startswith("tests/lab/") else [])
+    return pytest.param(path, id=name, marks=[pytest.mark.sweeps] if name.startswith("tests/lab/") else [])
 
 
 @pytest.mark.shellcheck

@@ -71,6 +71,7 @@ def found(*logs):
         return read(folder)
 
 
+@pytest.mark.in_turns
 @SLOW
 @given(st.data())
 @pytest.mark.long
@@ -82,9 +83,9 @@ def test_an_inserted_line_changes_no_failure(log, whole, data):
     assert failures(found([*log[:place], line, *log[place:]])) == failures(whole)
 
 
+@pytest.mark.sweeps
 @SLOW
 @given(st.data())
-@pytest.mark.long
 def test_a_damaged_or_lost_line_affects_only_its_own_event(log, whole, data):
     place = data.draw(st.integers(0, len(log) - 1))
     instead = data.draw(st.sampled_from([[], [log[place][: len(log[place]) // 2] + b"\n"], [b"#" + log[place]]]))
@@ -98,9 +99,9 @@ def test_a_damaged_or_lost_line_affects_only_its_own_event(log, whole, data):
         ]
 
 
+@pytest.mark.sweeps
 @SLOW
 @given(st.data())
-@pytest.mark.long
 def test_a_log_split_anywhere_gives_the_same_failures(log, whole, data):
     place = data.draw(st.integers(0, len(log)))
     assert failures(found(log[:place], log[place:])) == failures(whole)

@@ -42,6 +42,7 @@ ERAS = [f"lab/captures-eras/{era}" for era in ("1.0.12-heartbeat", "1.1.12", "1.
 DETAIL = {"lab/captures": "*/pacemaker.log", ERAS[0]: "*/ha-log", ERAS[1]: "*/*.log", ERAS[2]: "*/*.log"}
 
 
+@pytest.mark.in_turns
 @pytest.mark.lab
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])
 @pytest.mark.long
@@ -53,6 +54,7 @@ def test_every_failure_of_the_lab_is_found_in_the_detail_log_and_none_invented(t
     assert {name: result for name, result in results.items() if any(result)} == {}
 
 
+@pytest.mark.in_turns
 @pytest.mark.lab
 @pytest.mark.parametrize("part", ["syslog", "crm_mon*", "cib.xml"])
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])

@@ -112,6 +112,7 @@ def emptied(folder):
     subprocess.run(["find", folder, "-mindepth", "1", "-delete"], check=True)
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", NAMES)
 def test_a_kill_at_any_moment_leaves_nothing_half_written_under_its_name(here, name):
     for moment in moments(name, here):
@@ -127,6 +128,7 @@ def test_a_kill_at_any_moment_leaves_nothing_half_written_under_its_name(here, n
     assert run(name, here)[0] == 0
 
 
+@pytest.mark.sweeps
 def test_a_kill_during_replacement_keeps_one_bundle_and_its_archive(here):
     times = moments("collect", here)
     before = (here / "disk/out/manifest.json").read_bytes()
@@ -148,6 +150,7 @@ def mounted(folder, size):
     return done.returncode == 0
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", NAMES)
 def test_a_full_disk_at_any_write_is_reported_and_leaves_nothing_behind(here, name):
     status, _ = run(name, here)
@@ -213,6 +216,7 @@ def test_a_closed_standard_output_does_no_harm_to_what_is_written(here, name):
     assert "out" in check(here / "disk")
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(
     ("name", "jumps"), [("collect", "3 -86400"), ("collect", "50 -4000000000"), ("analyze", "7 40000000")]
 )

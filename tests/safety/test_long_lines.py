@@ -40,6 +40,7 @@ def crafted(row, filler):
     yield between("", filler, f" {row.example}!")
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("filler", FILLERS)
 @pytest.mark.long
 def test_no_row_takes_long_for_a_crafted_line(filler):

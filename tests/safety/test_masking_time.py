@@ -6,7 +6,6 @@ from collections import defaultdict
 import pytest
 
 from collectors.redaction.detect import SecretFinder, search_rows
-from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.long
 FINDER = SecretFinder()
@@ -64,7 +63,8 @@ def test_each_trigger_has_a_turn():
     assert {trigger for filler in FILLERS for trigger in triggers_for(filler)} == {row[0] for row in search_rows()}
 
 
-@pytest.mark.parametrize("filler", in_turns(FILLERS))
+@pytest.mark.sweeps
+@pytest.mark.parametrize("filler", FILLERS)
 def test_a_crafted_text_is_searched_as_fast_as_any(filler, usual):
     """A megabyte of the worst takes two or three seconds, which is the price of a secret in every sixth byte."""
     slow = {}

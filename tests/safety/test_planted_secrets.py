@@ -122,6 +122,7 @@ def whole_report(source, out):
 CAPTURES = ["nic-missing", "fence-fail", "quorum-loss", "stop-block", "split-brain", "promote-fail", "node-kill"]
 
 
+@pytest.mark.in_turns
 @pytest.mark.lab
 @pytest.mark.parametrize("name", CAPTURES)
 @pytest.mark.long

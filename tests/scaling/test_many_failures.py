@@ -115,7 +115,7 @@ def calls_of_a_report(folder, pieces):
     return {place: calls for place, (_, calls, *_) in stats.items() if re.search(r"/(ha_report|reports)/", place[0])}
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_three_times_as_many_incidents_in_a_log_call_no_function_nine_times_as_often(tmp_path):
     few, many = calls_of_a_report(tmp_path / "few", 1), calls_of_a_report(tmp_path / "many", 3)
     assert len(few) > 500

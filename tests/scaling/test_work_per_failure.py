@@ -36,6 +36,7 @@ def work_of_log(layout, megabytes, folder, **options):
     return work_on(folder)
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("kind", ["failures", "incidents"])
 @pytest.mark.long
 def test_each_further_failure_takes_the_same_work(kind, tmp_path, monkeypatch):
@@ -48,7 +49,7 @@ def test_each_further_failure_takes_the_same_work(kind, tmp_path, monkeypatch):
     assert many.total() > few.total()
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_a_failure_in_a_busy_syslog_is_not_compared_with_all_lines_of_other_programs(tmp_path):
     def work(name, megabytes):
         return work_of_log("syslog", megabytes, tmp_path / name, cluster_lines=150 * megabytes, a_second=2)

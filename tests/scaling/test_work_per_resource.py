@@ -7,7 +7,6 @@ from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from tests.scaling.line_counts import faster_than_linear, lines_run
 from tests.support.cluster_data import data_of
-from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.bulk
 
@@ -35,18 +34,15 @@ def status(folder, seconds, state="FAILED red", result="monitor_10000 on red 'er
     return folder
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize(
     "failure",
     [
         ("FAILED red", "monitor_10000 on red 'error' (1)"),
-        *in_turns(
-            [
-                ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
-                ("Stopped", "start_0 on red 'not installed' (5)"),
-                ("Started blue", "monitor_10000 on red 'not running' (7)"),
-            ]
-        ),
+        ("FAILED red (blocked)", "stop_0 on red 'error' (1)"),
+        ("Stopped", "start_0 on red 'not installed' (5)"),
+        ("Started blue", "monitor_10000 on red 'not running' (7)"),
     ],
 )
 def test_failed_resources_are_not_compared_each_with_all(failure, tmp_path):

@@ -35,6 +35,7 @@ def bundle(folder, count, said, file_of):
     return folder
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(
     ("said", "files"),
     [

@@ -13,14 +13,13 @@ import pytest
 
 from ha_report.common.translation import Phrase
 from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, start_recording
-from tests.support.parts import PARTS
+from tests.support.parts import CI_PARTS, PARTS
 
 RECORDING = Path(__file__).with_name("recording")
 # What these tests emit depends on timing, on the examples that a version of Hypothesis draws, or on the sample.
 UNREPEATABLE = ("cluster", "hypothesis", "sampled")
 # `.ci/run` leaves these out, and must reach the same verdict as `make release-check`.
-RELEASE_ONLY = ("sweeps", "installers", "translations", "weekly")
-COUNTED_PARTS = set(PARTS).difference(RELEASE_ONLY)
+RELEASE_ONLY = tuple(part for part in PARTS if part not in CI_PARTS)
 SELECTING_OPTIONS = (
     "keyword",
     "markexpr",
@@ -62,7 +61,7 @@ def unemitted(config):
 def is_whole_suite(config):
     has_paths = config.args_source is pytest.Config.ArgsSource.ARGS
     is_selection = has_paths or any(config.getoption(name, None) for name in SELECTING_OPTIONS)
-    has_all_parts = COUNTED_PARTS.issubset(config.getoption("part") or PARTS)
+    has_all_parts = set(CI_PARTS).issubset(config.getoption("part") or PARTS)
     return config.getoption("complete") and has_all_parts and not is_selection
 
 

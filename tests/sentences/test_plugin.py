@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.sentences.plugin import COUNTED_PARTS
 from tests.sentences.recording.template_recorder import VARIABLE
+from tests.support.parts import CI_PARTS
 
 pytestmark = pytest.mark.long
 
@@ -86,6 +86,7 @@ def listed(output):
     return set(re.findall(r"^reports/__init__\.py:\d+: '(.*)'$", output, re.MULTILINE))
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("workers", ["0", "2"])
 def test_a_complete_run_fails_and_lists_what_no_repeatable_test_emits(run, workers):
     done = run("--complete", "--numprocesses", workers)
@@ -93,7 +94,7 @@ def test_a_complete_run_fails_and_lists_what_no_repeatable_test_emits(run, worke
 
 
 def test_a_run_of_the_parts_that_ci_takes_is_judged(run):
-    done = run("--complete", *(f"--part={part}" for part in COUNTED_PARTS))
+    done = run("--complete", *(f"--part={part}" for part in CI_PARTS))
     assert (done.returncode, listed(done.stdout)) == (1, UNEMITTED)
 
 
@@ -120,6 +121,7 @@ def test_a_selection_is_not_judged_but_can_write_the_list(run, tmp_path, selecti
     assert listed((tmp_path / "list").read_text()) == UNEMITTED
 
 
+@pytest.mark.sweeps
 @pytest.mark.parametrize(("rest", "unemitted"), [(THE_REST, set()), ("", UNEMITTED)], ids=["all", "not all"])
 def test_a_resumed_run_is_judged_together_with_the_run_before(run, rest, unemitted):
     options = ("--complete", "--journal=journal")

@@ -25,8 +25,8 @@ from tests.support.cluster_data import DATA, copied
 from tests.support.exceptions import failed_cases
 from tests.support.outputs_agree import full_report
 from tests.support.outside import LISTED, outside_cases, outside_files
-from tests.support.paths import SHARED
-from tests.support.sample import turns_of
+from tests.support.paths import SHARED, listed_in
+from tests.support.sample import LARGE_FOR_CI, turns_of
 
 FIELD = {f"field/{name}": case / "in" for name, case in cases_in(INCLUDED).items()}
 FIELD |= {path.parent.relative_to(SHARED).as_posix(): path for path in outside_files("field", "in")}
@@ -40,11 +40,22 @@ QUICK_FOLDERS = ("audit", "live", "small")
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]
 FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
+LARGE_IN_CI = listed_in("large_cases_in_ci.txt")
+
+
+def is_left_to_release(name):
+    """Say whether a case is too large for CI, which takes a reported fault or a listed case whatever its size."""
+    if name in LARGE_IN_CI or name.startswith("field/faults/"):
+        return False
+    return size_of(name) > LARGE_FOR_CI
 
 
 def case_parameter(name, *values, marks=()):
     """Return the name of a case as a test's parameter.  Of the field, `make test` has only the quick folders."""
+    has_turns = any(mark.name == "sampled" for mark in marks)
     marks = [pytest.mark.cases, *marks]
+    if not has_turns and is_left_to_release(name):
+        marks += [pytest.mark.sweeps]
     if name in LISTED:
         marks += [pytest.mark.long, getattr(pytest.mark, name.partition("/")[0])]
     elif name.startswith("field/") and name.split("/")[1] not in QUICK_FOLDERS:

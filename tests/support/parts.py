@@ -1,6 +1,7 @@
 """The parts of the suite."""
 
-PARTS = ("quick", "long", "cases", "cluster", "browser", "sweeps", "installers", "translations", "weekly")
+CI_PARTS = ("quick", "long", "cases", "cluster", "browser")
+PARTS = (*CI_PARTS, "sweeps", "installers", "translations", "weekly")
 
 
 def part_with(markers):

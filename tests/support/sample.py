@@ -16,8 +16,7 @@ LAST_RELEASE = len(RELEASES)  # its serial number
 ONE_IN = 10  # parameters of a costly test
 CASES_IN_CI = 20  # one in so many
 CASES_IN_RELEASE = 4
-LARGE_FOR_CI = 150_000  # bytes
-LARGE_FOR_SHARE = 100_000  # `share` reads a bundle several times
+LARGE_FOR_CI = 50_000  # bytes of a case as it is stored
 
 
 class Turn(NamedTuple):
@@ -88,10 +87,10 @@ def one_of_each_folder(names):
     return turns
 
 
-def in_turns(values):
-    """Return the parameters of a costly test, of which CI takes a tenth, and at least one.  A release takes all."""
-    period = min(len(values), ONE_IN)
-    return [pytest.param(value, marks=Turns(Turn(place, period)).mark) for place, value in enumerate(values)]
+def turns_of_parameters(count):
+    """Return turns for the parameters of a costly test: CI takes a tenth, and at least one.  A release takes all."""
+    period = min(count, ONE_IN)
+    return [Turns(Turn(place, period)) for place in range(count)]
 
 
 def in_some_releases(name, check, one_in):

@@ -12,7 +12,7 @@ from tests.commands.sharing import run
 from tests.support.all_cases import FOLDERS, STAGED, Diagnosed, case_parameter, size_of, zone_of
 from tests.support.exceptions import failed_cases
 from tests.support.outside import LISTED
-from tests.support.sample import LARGE_FOR_SHARE, one_of_each_folder, turns_of
+from tests.support.sample import one_of_each_folder, turns_of
 
 
 def is_bundle(folder):
@@ -25,7 +25,7 @@ BUNDLES = [name for name, folder in (FOLDERS | STAGED).items() if is_bundle(fold
 def turns_of_bundles():
     """The bundles of one folder reach nearly the same code, so the release check takes one of each."""
     failed = failed_cases("share")
-    turns = turns_of({name: size_of(name) for name in BUNDLES}, failed, LARGE_FOR_SHARE)
+    turns = turns_of({name: size_of(name) for name in BUNDLES}, failed)
     # Apart, so that the project's own bundles have the same turns with and without the outside data.
     own = one_of_each_folder([name for name in BUNDLES if name not in LISTED])
     outside = one_of_each_folder([name for name in BUNDLES if name in LISTED])

@@ -303,6 +303,7 @@ def test_the_count_of_an_earlier_status_is_not_held_against_a_later_one(tmp_path
     assert screen.startswith("Nothing is down")
 
 
+@pytest.mark.sweeps
 def test_time_grows_evenly_if_each_excerpt_names_another_resource(tmp_path):
     def show(count):
         steps = []

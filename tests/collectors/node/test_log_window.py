@@ -73,6 +73,7 @@ def within(moments, begin, end):
     return [moment for moment in moments if begin <= moment.replace(microsecond=0) <= end]
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 @pytest.mark.parametrize("line", FORMATS.values(), ids=FORMATS)
 def test_exactly_the_lines_of_the_window_are_sent(cut, shell, line):

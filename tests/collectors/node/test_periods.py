@@ -238,6 +238,7 @@ def test_the_undated_end_of_a_log_may_be_as_new_as_its_mtime(tmp_path, end, code
     assert Sessions(tmp_path).take(code, periods=at((1100, 1200))) == {}
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(
     "last_dated",
     ["  DETAIL: expired 2020-01-01 00:00:00\n", "  DETAIL: valid until 2040-01-01 00:00:00\n", lines(-5000, -5000)],

@@ -179,7 +179,7 @@ def test_a_window_that_ends_now_has_what_was_logged_while_the_status_was_taken(i
     assert (b"failed" in came.get(("out", "a.log"), b"")) == is_open
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_a_slow_login_is_waited_for_and_a_node_that_is_off_is_not(collect):
     done = collect("-n", "late busy off", "-d", "--no-report", "x")
     states = {name: node["state"] for name, node in nodes_of(collect.here / "x").items()}
@@ -189,7 +189,7 @@ def test_a_slow_login_is_waited_for_and_a_node_that_is_off_is_not(collect):
     assert (collect.fake / "arguments").read_text().count("-- off ") == 1
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_a_node_that_falls_silent_has_given_the_status_and_the_newest_lines(collect):
     """It freezes when it is asked for what comes after these."""
     log = collect.fake / "big.log"
@@ -212,7 +212,7 @@ def test_a_node_that_falls_silent_has_given_the_status_and_the_newest_lines(coll
     assert {"RUNNING", "STOPPED"} & {path.name for path in (collect.here / "x/node01").iterdir()}
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_an_item_that_timed_out_names_the_option_that_gives_it_more_time(collect):
     install(collect.fake / "bin", dmesg=HANGS)
     done = collect("-n", "node01", "--item-timeout", "3", "-d", "--no-report", "x")

@@ -79,7 +79,7 @@ def diagnosis(source, out):
     return json.loads((out / "report.json").read_text())
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.lab
 @pytest.mark.parametrize("name", CAPTURES)
 def test_the_diagnosis_of_a_bundle_with_pseudonyms_is_the_same(lab_captures, tmp_path, name):

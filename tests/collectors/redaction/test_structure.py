@@ -102,6 +102,7 @@ def test_no_secret_changes_the_structure(name, data, secrets):
     assert structure_of(masked(name, write(data), *secrets)) == structure_of(write(data))
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("name", ["cib.xml", "state.json", "shop.yml", "shop.toml"])
 @hypothesis.given(DATA, st.lists(st.tuples(st.floats(0, 1), st.integers(1, 30)), max_size=4))
 def test_no_mask_at_any_place_changes_the_structure(name, data, places):

@@ -22,7 +22,6 @@ from tests.diagnosis.advice.clusters import CALLS, CIB, VERSIONS, data_with
 from tests.diagnosis.advice.safe_commands import BESIDE_THE_CLUSTER, UNSAFE_SETTING
 from tests.support.cluster_data import data_of
 from tests.support.paths import ROOT
-from tests.support.sample import in_turns
 
 OPTIONS = ROOT / "tests/data/pacemaker_options.txt"
 INSTALLED = "2.1.5"
@@ -152,8 +151,8 @@ class TestTheInstalledTools:
         assert len(refused) > 15
         assert {command: answer for command, answer in refused.items() if answer} == {}
 
-    @pytest.mark.long
-    @pytest.mark.parametrize("shell", in_turns(["pcs", "crmsh"]))
+    @pytest.mark.sweeps
+    @pytest.mark.parametrize("shell", ["pcs", "crmsh"])
     def test_run_the_commands_of_the_shells(self, run, cib, shell):
         """The commands of one piece of advice follow each other, as people paste them."""
         program = ["crm"] if shell == "crmsh" else ["pcs", "-f", str(cib)]

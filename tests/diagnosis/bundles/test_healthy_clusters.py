@@ -20,6 +20,7 @@ def bundle(kind):
     return str(KINDS / f"{kind}.tar.xz")
 
 
+@pytest.mark.in_turns
 def test_no_finding_is_more_than_a_notice(kind):
     with read_cluster_data([bundle(kind)], None, print) as (data, problems):
         assert [finding.title for finding in findings_of(data) if finding.severity != "notice"] == []
@@ -27,6 +28,7 @@ def test_no_finding_is_more_than_a_notice(kind):
         assert not problems
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("command", [show, audit], ids=["show", "audit"])
 def test_monitoring_gets_ok(kind, command):

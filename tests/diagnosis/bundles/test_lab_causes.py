@@ -122,6 +122,7 @@ PARTS = {
 ERAS = ("captures", "1.0.12-heartbeat")
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("names", PARTS.values(), ids=PARTS)
 @pytest.mark.parametrize(
     "capture",

@@ -20,7 +20,7 @@ def test_a_script_that_names_itself_is_not_taken_for_the_file_that_it_cannot_wri
     assert not any("Check which file system" in text for text in finding.remedy)
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.parametrize("folder", [b"/usr/local/bin", b"/srv/app"])
 def test_nor_is_the_nearly_full_disk_of_that_script_blamed(tmp_path, folder):
     with tarfile.open(STAGED["sles_night/03-disk-full"] / "bundle.tar.xz") as archive:

@@ -22,7 +22,7 @@ NO_WINDOW = AskedWindow()
 
 
 def parameters():
-    """CI reads each large case once, in the test below.  Here, every command reads it again."""
+    """The test below reads each large case once.  Here, every command reads it again."""
     for name in LABELLED:
         marks = [in_some_releases(name, "text", one_in=4)] if name in SLOW_TO_READ else []
         yield case_parameter(name, marks=marks)

@@ -37,8 +37,8 @@ def test_a_near_miss_does_not_match(case):
     assert subject_of(case.name) not in {finding.rule for finding in case.findings}
 
 
+@pytest.mark.sweeps
 @for_each(POSITIVE, name_of)
-@pytest.mark.long
 def test_losing_any_one_line_gives_no_wrong_cause(case):
     """Weaker or none is right: an error of another rule that claims to be sure is not."""
     whole = diagnosed_copy(case)

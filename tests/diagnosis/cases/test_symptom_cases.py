@@ -215,8 +215,8 @@ def test_the_same_message_from_a_successful_operation_does_not_match(case):
         assert symptoms_of(diagnosed(folder)) == set()
 
 
+@pytest.mark.sweeps
 @for_each([case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], name_of)
-@pytest.mark.long
 def test_the_same_message_from_another_agent_does_not_match(case):
     """That is an agent with rows of its own: one of an unknown name may be a copy."""
     [row] = [row for row in symptoms() if row.id == case.parent.name]
@@ -232,8 +232,8 @@ def test_the_same_message_from_another_agent_does_not_match(case):
         assert symptoms_of(diagnosed(folder)) <= generic
 
 
+@pytest.mark.sweeps
 @for_each(FIRST, name_of)
-@pytest.mark.long
 def test_losing_any_one_line_gives_no_wrong_cause(case):
     """Weaker or none is right: an error with another symptom is not."""
     whole = diagnosed_copy(case)

@@ -63,6 +63,7 @@ def test_an_incident_with_an_error_line_gets_a_finding_that_quotes_one(case):
     hold_to_list("no-symptoms", f"field/incidents/{case.parent.name}", lost)
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.parametrize("name", HEALTHY)
 def test_a_healthy_cluster_stays_quiet(name):

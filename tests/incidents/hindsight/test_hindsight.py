@@ -14,15 +14,13 @@ from tests.support.paths import SHARED
 
 
 def series(name):
-    """CI takes the smallest series."""
-    marks = [pytest.mark.cases, pytest.mark.long]
+    marks = [pytest.mark.cases]
     if SERIES[name].is_relative_to(SHARED):
         marks.append(pytest.mark.field)
-    if name != "standbys":
-        marks.append(pytest.mark.sweeps)
     return pytest.param(name, marks=marks)
 
 
+@pytest.mark.sweeps
 @pytest.mark.parametrize("name", [*map(series, SERIES)])
 def test_no_view_of_a_series_contradicts_another(name):
     views = [*later_views(SERIES[name]), *partial_views(longest_bundle(SERIES[name]))]
@@ -35,7 +33,7 @@ def test_each_exception_names_a_series():
     assert excepted_cases("hindsight") <= SERIES.keys()
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.field
 @pytest.mark.parametrize(("name", "count"), [("night", 4), ("third-night", 10), ("busy", 4)])
 def test_a_whole_bundle_has_as_many_exact_downtimes_as_in_version_0_7(name, count):

@@ -18,7 +18,7 @@ from tests.lab.truth.trial import (
     verdicts_on_status,
 )
 from tests.support.long_cases import first_is_quick
-from tests.support.sample import in_turns, turns_of
+from tests.support.sample import turns_of
 
 pytestmark = [pytest.mark.cases, pytest.mark.bulk]
 
@@ -43,6 +43,7 @@ def test_half_of_the_later_histories_are_busy():
     assert sum(draw(seed).busy for seed in range(FIRST_BUSY + 7, FIRST_BUSY + 19)) == 6
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("form", Form, ids=lambda form: form.value)
 @pytest.mark.parametrize("run", first_is_quick({run.name: run for run in RUNS}))
 def test_no_fact_is_false_or_missing(run, form):
@@ -52,7 +53,8 @@ def test_no_fact_is_false_or_missing(run, form):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", in_turns(HISTORIES), ids=lambda run: run.name)
+@pytest.mark.in_turns
+@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
 def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
     folders = sorted(unpack(run, Form.WHOLE, tmp_path).glob("node*"))
     verdicts = [
@@ -63,7 +65,8 @@ def test_no_fact_is_false_in_the_folder_of_any_node(run, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("run", in_turns(HISTORIES), ids=lambda run: run.name)
+@pytest.mark.in_turns
+@pytest.mark.parametrize("run", HISTORIES, ids=lambda run: run.name)
 def test_the_accounts_match_what_was_done_in_every_form(run):
     verdicts = list(verdicts_on_accounts(run))
     assert {form for form, _ in verdicts} >= {"whole", "logs", "syslog", "seconds", "skewed", "rotated", "node01"}
@@ -71,14 +74,14 @@ def test_the_accounts_match_what_was_done_in_every_form(run):
     assert failures == []
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.parametrize("run", [*filter(questions_of, HISTORIES)], ids=lambda run: run.name)
 def test_status_reports_the_present_on_every_occasion(run):
     assert {Occasion(notes_of(question)["occasion"]) for question in questions_of(run)} == set(Occasion)
     assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 @pytest.mark.parametrize("run", [pytest.param(run, id=run.name, marks=TURNS[run.name].mark) for run in HISTORIES])
 def test_no_row_of_the_list_is_false_in_any_part_of_the_bundle(run):
     verdicts = list(verdicts_on_rows(run))

@@ -52,6 +52,7 @@ def test_data_arrives_complete_and_in_full_blocks(tmp_path, packed, ahead):
     assert {len(block) for block in found[:-1]} == {BLOCK}
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("ahead", [nullcontext, blocks_ahead])
 @pytest.mark.long
 def test_intact_data_is_returned_before_the_error(tmp_path, packed, ahead):

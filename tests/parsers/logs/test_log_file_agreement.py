@@ -18,7 +18,6 @@ from parsers.recognise import is_binary
 from tests.parsers.logs.slow_reader import ANCHORS, Slow, matches_of, read_candidates
 from tests.support.outside import outside_cases
 from tests.support.paths import ROOT
-from tests.support.sample import in_turns
 
 pytestmark = pytest.mark.bulk
 
@@ -106,14 +105,15 @@ def logs_below(folder):
     return [path for path in paths if not is_binary(path.read_bytes()[:4096])]
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_both_readers_agree_on_the_rule_cases():
     for path in logs_below(DATA) + logs_below(DEMO):
         assert_agree(path.read_bytes())
 
 
 @pytest.mark.lab
-@pytest.mark.parametrize("number", in_turns(range(16)))
+@pytest.mark.in_turns
+@pytest.mark.parametrize("number", range(16))
 @pytest.mark.long
 def test_both_readers_agree_on_lab_logs(number):
     for case in outside_cases("lab")[number::16]:

@@ -51,6 +51,7 @@ def in_whole(monkeypatch, *arguments):
         return events_of(*arguments)
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(
     "hours", [(10, 11), (30, 40), (0, 1), (-5, -3), (None, 4), (40, None), (2000, 2001), (-30, 2000)]
 )

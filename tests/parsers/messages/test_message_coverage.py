@@ -57,8 +57,8 @@ def unclaimed():
     return levels, missed
 
 
+@pytest.mark.sweeps
 @pytest.mark.lab
-@pytest.mark.long
 def test_nine_of_ten_warnings_and_errors_of_the_daemons_are_understood(unclaimed):
     levels, missed = unclaimed
     bad = {key: count for key, count in missed.items() if key[0] in BAD}

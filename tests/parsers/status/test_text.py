@@ -259,7 +259,7 @@ def test_remarks_at_the_ends_of_lines_are_no_nodes():
     assert {state.parent for state in found.values()} == {"Active"}
 
 
-@pytest.mark.long
+@pytest.mark.sweeps
 def test_the_quick_check_rejects_nothing_that_the_full_check_accepts():
     """Of a bundle's hundred files a few are crm_mon's; the others must cost next to nothing, and none be lost."""
     roots = [DATA.parent, *(SHARED / name for name in LISTED)]

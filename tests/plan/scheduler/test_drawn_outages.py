@@ -8,6 +8,7 @@ from tests.plan.scheduler.outages import Outage
 pytestmark = pytest.mark.commands
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("seed", [*range(1, 21), 24, 31, 91])
 def test_the_plan_ends_the_outage_as_it_predicts(seed, tmp_path):
     outage = Outage(seed, tmp_path)

@@ -40,6 +40,7 @@ def test_the_plan_ends_a_setting_of_a_resource(outage, form, name, value):
     assert flaws_of(outage, plan_for(outage.cluster.path)) == []
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize("form", NODE_FORMS)
 @pytest.mark.parametrize("name", ["standby", pytest.param("maintenance", marks=pytest.mark.sweeps)])
 def test_the_plan_ends_a_setting_of_a_node(outage, form, name):

@@ -81,6 +81,7 @@ def test_each_aspect_is_written_as_one_that_all_releases_know():
     assert {entry["aspect"] for entry in entries} <= known
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @each_case(SAMPLE, in_sweeps=lambda name: name.startswith("field/whole/"))  # they have thousands of events
 def test_the_outputs_are_valid_for_each_release(case):

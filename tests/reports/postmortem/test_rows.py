@@ -114,6 +114,7 @@ def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(cas
     assert "g_wiki" not in form_row(text, "Just before")
 
 
+@pytest.mark.in_turns
 @pytest.mark.long
 @pytest.mark.field
 @pytest.mark.parametrize(

@@ -63,6 +63,7 @@ def test_a_small_cluster_in_which_nothing_happened_is_not_folded():
     assert (len(made.nodes), len(made.resources), made.quiet_lanes) == (1, 1, ())
 
 
+@pytest.mark.in_turns
 @pytest.mark.parametrize(("nodes", "resources", "days"), [(2, 3, 1), (32, 200, 2), (32, 200, 90)])
 @pytest.mark.long
 def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):

@@ -79,6 +79,7 @@ def test_downtime_is_a_line_between_two_letters():
     assert row.count("_") == terminal_plot.COLUMNS // 3
 
 
+@pytest.mark.sweeps
 def test_a_large_cluster_still_fits_a_terminal():
     text = section(months(nodes=32, resources=200, days=30))
     assert len(text) <= 25
