@@ -95,7 +95,7 @@ PINNED := --no-deps --require-hashes --requirement requirements-dev.txt
 # uv is much faster than pip, but does not read pip's settings, such as a mirror.  So pip installs whatever uv could not.
 $(TOOLS): pyproject.toml requirements-dev.txt $(EMPTY)
 	@echo 'Installing the development tools ...'
-	@$(PIP) --constraint requirements-dev.txt uv
+	@sed -n '/^uv==/,/[^\\]$$/p' requirements-dev.txt | $(PIP) --no-deps --require-hashes --requirement /dev/stdin
 	@$(BIN)/uv pip install --quiet --python $(VENV) $(PINNED) || $(PIP) --no-compile $(PINNED)
 	@$(PIP) --no-deps --no-build-isolation --editable .
 	@touch $(PROGRAM) $@
