@@ -59,7 +59,7 @@ def test_a_stored_story_has_the_properties(number):
     assert_properties(number, Story(STORED[number], "dc-log"))
 
 
-@pytest.mark.in_turns
+@pytest.mark.in_turns(always=[number for number, _view in KNOWN_FAULTS])
 @pytest.mark.field
 @pytest.mark.cases
 @pytest.mark.parametrize("number", OUTSIDE)

@@ -30,7 +30,6 @@ def address(request, pages):
     return pages[request.param]
 
 
-@pytest.mark.in_turns
 def test_a_page_is_sound(browser, address):
     """One test, as to load a page costs more than to check it."""
     opened(browser, address)

@@ -24,7 +24,7 @@ def pytest_addoption(parser):
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "sampled(turns): a costly check of a case, which only some samples have")
-    config.addinivalue_line("markers", "in_turns: a costly test, of whose parameters CI takes a tenth")
+    config.addinivalue_line("markers", "in_turns(always): CI takes a tenth of the parameters, and those in `always`")
     config.stash[SAMPLE] = config.getoption("sample")
 
 
@@ -52,12 +52,19 @@ def part_of(item):
     return part_with(markers)
 
 
+def takes_turns(item):
+    """Say whether a test is marked `in_turns`, and CI neither leaves it out anyway nor always takes its parameter."""
+    mark = item.get_closest_marker("in_turns")
+    if mark is None or part_of(item) not in CI_PARTS:
+        return False
+    always = mark.kwargs.get("always", ())
+    return not any(value in always for value in item.callspec.params.values())
+
+
 def give_turns_to_parameters(items):
-    """Let the parameters of each test that is marked `in_turns` take turns, but for those that CI leaves out anyway."""
     items_by_test = defaultdict(list)
-    for item in items:
-        if item.get_closest_marker("in_turns") and part_of(item) in CI_PARTS:
-            items_by_test[item.parent, item.originalname].append(item)
+    for item in filter(takes_turns, items):
+        items_by_test[item.parent, item.originalname].append(item)
     for its_items in items_by_test.values():
         for item, turns in zip(its_items, turns_of_parameters(len(its_items)), strict=True):
             item.add_marker(turns.mark)

@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from tests.contracts.releases import RELEASES
-from tests.support.all_cases import FIELD, LAB, LARGE_IN_CI, OWN, case_parameter, size_of, turns_of_cases
+from tests.support.all_cases import ABSENT, FIELD, LAB, LARGE_IN_CI, OWN, case_parameter, size_of, turns_of_cases
 from tests.support.exceptions import excepted_cases, failed_cases
 from tests.support.outside import LISTED
 from tests.support.paths import ROOT
@@ -25,7 +25,7 @@ def test_fails(name):
 """
 TESTS_IN_TURNS = """
 import pytest
-@pytest.mark.in_turns
+@pytest.mark.in_turns(always=[19])
 @pytest.mark.parametrize("number", range(20))
 def test_many(number):
     pass
@@ -95,7 +95,18 @@ def test_ci_leaves_out_a_large_case_unless_it_is_listed_or_a_reported_fault():
 
 
 def test_each_case_that_is_listed_for_ci_exists_and_is_large():
-    assert [name for name in sorted(LARGE_IN_CI.difference(LISTED)) if size_of(name) <= LARGE_FOR_CI] == []
+    assert [name for name in sorted(LARGE_IN_CI - ABSENT) if size_of(name) <= LARGE_FOR_CI] == []
+
+
+@pytest.mark.long
+def test_an_outside_case_can_be_named_without_the_outside_data(tmp_path):
+    test = "tests/reports/html/test_rail.py"
+    assert "field/services/two-at-once" in set(LISTED) - LARGE_IN_CI
+    assert "field/services/two-at-once" in (ROOT / test).read_text()
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-p", "no:cacheprovider", test]
+    environment = os.environ | {"HA_REPORT_TEST_DATA": str(tmp_path)}
+    done = subprocess.run(command, env=environment, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout
 
 
 @pytest.fixture
@@ -139,5 +150,5 @@ def test_ci_takes_a_tenth_of_the_parameters_that_take_turns_and_a_release_the_re
         return set(re.findall(r"::test_(\S+)", run("--collect-only", "--quiet", f"--part={part}", "--sample=13")))
 
     in_ci, in_release = collected("quick"), collected("sweeps")
-    assert in_ci == {"many[3]", "many[13]", "few[b]"}
+    assert in_ci == {"many[3]", "many[13]", "many[19]", "few[b]"}
     assert len(in_ci | in_release) == 20 + 3

@@ -25,7 +25,7 @@ def bars_beyond_their_facts(data):
             yield name, bar.state, bar.facts
 
 
-@pytest.mark.in_turns
+@pytest.mark.in_turns(always=[min(STORED.iterdir())])
 @pytest.mark.parametrize("run", first_is_quick({run.name: run for run in sorted(STORED.iterdir())}))
 def test_bars_and_node_states_agree_with_the_rest_of_the_report(run):
     with data_of(run / "in") as data:

@@ -16,7 +16,6 @@ import faults
 pytestmark = pytest.mark.long
 
 
-@pytest.mark.sweeps
 def test_failing_system_calls_corrupt_nothing(tmp_path):
     if faults.library(tmp_path) is None:
         pytest.skip("making calls fail needs a C compiler: cc, gcc or clang")

@@ -112,7 +112,6 @@ def emptied(folder):
     subprocess.run(["find", folder, "-mindepth", "1", "-delete"], check=True)
 
 
-@pytest.mark.in_turns
 @pytest.mark.parametrize("name", NAMES)
 def test_a_kill_at_any_moment_leaves_nothing_half_written_under_its_name(here, name):
     for moment in moments(name, here):
@@ -216,7 +215,6 @@ def test_a_closed_standard_output_does_no_harm_to_what_is_written(here, name):
     assert "out" in check(here / "disk")
 
 
-@pytest.mark.in_turns
 @pytest.mark.parametrize(
     ("name", "jumps"), [("collect", "3 -86400"), ("collect", "50 -4000000000"), ("analyze", "7 40000000")]
 )

@@ -40,6 +40,7 @@ QUICK_FOLDERS = ("audit", "live", "small")
 HEALTHY = "rules/quiet/healthy"
 OWN = [*small_cases.NAMES, HEALTHY]
 FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
+ABSENT = set(LISTED).difference(FOLDERS)  # without the outside data
 LARGE_IN_CI = listed_in("large_cases_in_ci.txt")
 
 
@@ -47,11 +48,11 @@ def is_left_to_release(name):
     """Say whether a case is too large for CI, which takes a reported fault or a listed case whatever its size."""
     if name in LARGE_IN_CI or name.startswith("field/faults/"):
         return False
-    return size_of(name) > LARGE_FOR_CI
+    return name not in ABSENT and size_of(name) > LARGE_FOR_CI
 
 
 def case_parameter(name, *values, marks=()):
-    """Return the name of a case as a test's parameter.  Of the field, `make test` has only the quick folders."""
+    """Return the name of a case as a test's parameter.  Of the field, `make test` has the quick folders' small ones."""
     has_turns = any(mark.name == "sampled" for mark in marks)
     marks = [pytest.mark.cases, *marks]
     if not has_turns and is_left_to_release(name):
@@ -89,7 +90,10 @@ def turns_of_cases(names, *checks, variant=""):
 
 
 def sampled_cases(names, *checks, always=()):
-    """Like `each_case`, for a costly check: CI and the release check each take a sample, and those in `always`."""
+    """Like `each_case`, for a costly check: CI and the release check each take a sample.
+
+    A case in `always` is in each sample of the release check, and in those of CI unless it `is_left_to_release`.
+    """
     turns = turns_of_cases([name for name in names if name not in always], *checks)
     parameters = [case_parameter(name, marks=[turns[name].mark] if name in turns else []) for name in names]
     return pytest.mark.parametrize("case", parameters, indirect=True)

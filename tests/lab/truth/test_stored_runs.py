@@ -27,6 +27,10 @@ HISTORIES = [run for run in RUNS if seed_of(run) >= FIRST_HISTORY]
 TURNS = turns_of({run.name: (run / BUNDLE).stat().st_size for run in HISTORIES})
 
 
+def in_some_release_checks(run):
+    return pytest.param(run, id=run.name, marks=TURNS[run.name]._replace(ci=None).mark)
+
+
 def test_the_runs_cover_all_that_a_seed_draws():
     chosen = [Recording(run).chosen for run in RUNS]
     assert {each["story"] for each in chosen} == {*STORIES, HISTORY}
@@ -81,8 +85,7 @@ def test_status_reports_the_present_on_every_occasion(run):
     assert [f"{name}: {verdict}" for name, verdict in verdicts_on_status(run) if verdict.is_failure] == []
 
 
-@pytest.mark.sweeps
-@pytest.mark.parametrize("run", [pytest.param(run, id=run.name, marks=TURNS[run.name].mark) for run in HISTORIES])
+@pytest.mark.parametrize("run", [*map(in_some_release_checks, HISTORIES)])
 def test_no_row_of_the_list_is_false_in_any_part_of_the_bundle(run):
     verdicts = list(verdicts_on_rows(run))
     assert {form.split()[0] for form, _ in verdicts} >= {"whole", "without", "head", "share"}

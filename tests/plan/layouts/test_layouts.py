@@ -87,7 +87,6 @@ def assert_refused(node, words):
     assert node.do("fingerprint") == before
 
 
-@pytest.mark.in_turns
 @pytest.mark.parametrize(("script", "server", "layout"), [*cases(refused=False)])
 def test_the_standby_is_right_and_keeps_its_layout(staged, script, server, layout):
     node = staged(script, server, layout)

@@ -6,10 +6,11 @@ from tests.plan.scheduler.judge import flaws_of, plan_for
 from tests.plan.scheduler.outages import Outage
 
 pytestmark = pytest.mark.commands
+CHOSEN_SEEDS = (24, 31, 91)
 
 
-@pytest.mark.in_turns
-@pytest.mark.parametrize("seed", [*range(1, 21), 24, 31, 91])
+@pytest.mark.in_turns(always=CHOSEN_SEEDS)
+@pytest.mark.parametrize("seed", [*range(1, 21), *CHOSEN_SEEDS])
 def test_the_plan_ends_the_outage_as_it_predicts(seed, tmp_path):
     outage = Outage(seed, tmp_path)
     assert flaws_of(outage, plan_for(outage.cluster.path)) == []

@@ -188,7 +188,6 @@ def test_a_finding_alone_is_complete_though_the_report_has_its_sentences_already
     assert "crm_resource --cleanup --resource r_ip --node node02" in first
 
 
-@pytest.mark.in_turns
 @pytest.mark.parametrize("length", [1_000, pytest.param(20_000, marks=pytest.mark.long)])
 def test_the_text_is_short_enough_for_a_ticket(length):
     proof = tuple(Evidence("a.log", number, "`x" * length) for number in range(20))
