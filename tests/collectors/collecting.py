@@ -14,7 +14,7 @@ from tests.support.long_cases import first_is_quick
 LOG = b"".join(b"Nov 23 02:01:%02d node02 crmd: [%d]: info: line\n" % (n % 60, n) for n in range(2000))
 COLLECT = (sys.executable, "-m", "ha_report", "collect")
 SHELLS = {"dash": ["dash"], "busybox ash": ["busybox", "ash"], "bash --posix": ["bash", "--posix"]}
-SHELLS_IN_CI = first_is_quick(SHELLS)  # for a test of leaks, or of the whole program
+ALL_SHELLS_IN_CI = first_is_quick(SHELLS)  # for a test of leaks, or of the whole program
 # CI takes dash, and the release check the others, too.
 ALL_SHELLS = [
     pytest.param(command, id=name, marks=[] if name == "dash" else [pytest.mark.sweeps])

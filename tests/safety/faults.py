@@ -2,7 +2,7 @@
 
 python tests/safety/faults.py                    all calls, all commands; says how many there were
 python tests/safety/faults.py --each 40          one of 40
-python tests/safety/faults.py --sample           as the suite does it: of each command two calls, with two refusals
+python tests/safety/faults.py --sample           as CI does it: of each command two calls, with two refusals
 python tests/safety/faults.py analyze --only 17  the 17th call of one command, with what it said
 
 The calls are made to fail by faults.c, which a C compiler makes a library of.  One process loads the program and then
@@ -356,7 +356,7 @@ def main():
     asked = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     asked.add_argument("commands", nargs="*", default=list(COMMANDS), help=", ".join(COMMANDS))
     asked.add_argument("--each", type=int, default=1, help="one call of so many")
-    asked.add_argument("--sample", action="store_const", const=0, dest="each", help="as the suite does it")
+    asked.add_argument("--sample", action="store_const", const=0, dest="each", help="as CI does it")
     asked.add_argument("--only", type=int, help="the call with this number")
     options = asked.parse_args()
     with tempfile.TemporaryDirectory() as folder:

@@ -52,7 +52,7 @@ def is_left_to_release(name):
 
 
 def case_parameter(name, *values, marks=()):
-    """Return the name of a case as a test's parameter.  Of the field, `make test` has the quick folders' small ones."""
+    """Return the name of a case as a test's parameter.  `make test` has the small field cases of the quick folders."""
     has_turns = any(mark.name == "sampled" for mark in marks)
     marks = [pytest.mark.cases, *marks]
     if not has_turns and is_left_to_release(name):

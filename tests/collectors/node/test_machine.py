@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.collectors.collecting import ALL_SHELLS, SHELLS_IN_CI
+from tests.collectors.collecting import ALL_SHELLS, ALL_SHELLS_IN_CI
 from tests.collectors.node.fake_node import ago, facts
 
 pytestmark = pytest.mark.bulk
@@ -83,7 +83,7 @@ def test_the_mode_of_selinux_is_read_without_its_tools(node):
         ("curl -d 'a ; hunter' https://hunter@example.org/", "curl ..."),
     ],
 )
-@pytest.mark.parametrize("shell", SHELLS_IN_CI)
+@pytest.mark.parametrize("shell", ALL_SHELLS_IN_CI)
 def test_a_cron_job_in_the_window_keeps_its_programs_and_paths(node, command, kept, shell):
     heads = [f"{ago(seconds, '%b %d %H:%M:%S')} node01 CROND[7]: (root) CMD" for seconds in (9000, 60)]
     node.write("var/log/cron", "".join(f"{head} ({command})\n" for head in heads) + f"{heads[1]}OUT (hunter)\n")

@@ -11,7 +11,7 @@ import pytest
 from collectors.node import collected_items, ssh
 from collectors.node.item import Item
 from collectors.node.program import CollectionScope, assemble_program, program
-from tests.collectors.collecting import ALL_SHELLS, SHELLS_IN_CI, left_of, nothing_is_left, start, statuses
+from tests.collectors.collecting import ALL_SHELLS, ALL_SHELLS_IN_CI, left_of, nothing_is_left, start, statuses
 
 pytestmark = pytest.mark.bulk
 
@@ -123,7 +123,7 @@ def test_a_directory_s_files_in_the_window_are_sent_newest_first(shell, tmp_path
     assert run.times["pengine/pe-input-1.bz2"] == NOW - 1000
 
 
-@pytest.mark.parametrize("shell", SHELLS_IN_CI)
+@pytest.mark.parametrize("shell", ALL_SHELLS_IN_CI)
 @pytest.mark.long
 @pytest.mark.usefixtures("no_pcs")
 def test_all_items_run_on_a_machine_outside_any_cluster(shell, run):

@@ -11,7 +11,7 @@ import pytest
 from collectors.node.item import Item
 from collectors.node.program import CollectionScope, assemble_program
 from ha_report.errors import PARTIAL
-from tests.collectors.collecting import SHELLS_IN_CI, nodes_of
+from tests.collectors.collecting import ALL_SHELLS_IN_CI, nodes_of
 from tests.support.long_cases import first_is_quick
 
 pytestmark = [pytest.mark.bulk, pytest.mark.skipif(os.geteuid() != 0, reason="files of other accounts need root")]
@@ -89,7 +89,7 @@ def leaks(files):
     return [name for name, data in files.items() if SECRET in data]
 
 
-@pytest.mark.parametrize("shell", SHELLS_IN_CI)
+@pytest.mark.parametrize("shell", ALL_SHELLS_IN_CI)
 def test_links_to_what_only_root_may_read_are_left_out_and_named(shell, read_paths, service, private):
     link(service / "last.log", private / "hidden.log")
     link(service / "middle", private)

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from tests.collectors.collecting import SHELLS_IN_CI
+from tests.collectors.collecting import ALL_SHELLS_IN_CI
 from tests.collectors.node.fake_node import FAILED, NOBODY, ago, needs_root, with_config
 
 pytestmark = pytest.mark.bulk
@@ -22,7 +22,7 @@ COREUTILS = "cat head tail tac tr sort uniq cut stat id env date readlink tee mv
         ("/* a\n b */\nc { d; }; // e\n// f\ng; /* h */\nroot /srv/*;\n", "\n\nc { d; };\n\ng;\nroot /srv/*;"),
     ],
 )
-@pytest.mark.parametrize("shell", SHELLS_IN_CI)
+@pytest.mark.parametrize("shell", ALL_SHELLS_IN_CI)
 def test_comments_are_removed_and_lines_keep_their_numbers(node, text, expected, shell):
     with_config(node, text)
     assert node.files(shell=shell) == {"/app/app.conf": expected}
