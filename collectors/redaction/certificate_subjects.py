@@ -27,6 +27,14 @@ _ATTRIBUTE = lazy_compile(rb"(?m)(%b)(?: = |=)(%b)" % (_TYPE, _VALUE))
 _SUBJECT = lazy_compile(
     rb"(?m)(?<![\w-])%b(?: = |=)%b(?:%b%b(?: = |=)%b){1,16}" % (_TYPE, _VALUE, _SEPARATOR, _TYPE, _VALUE)
 )
+# Of all attributes, only a common name is recognised alone.  It is a person's name, a quoted text or one word.
+_NAME_OF_PERSON = rb"[A-Z\xc3-\xd4][a-z\x80-\xff][\w\x80-\xff-]{0,64}"
+_LONE_COMMON_NAME = lazy_compile(
+    rb"(?<![\w-])(CN)(?: = |=)("
+    rb"%(name)b(?: %(name)b(?![\w\x80-\xff=-])){1,3}"
+    rb'|"[A-Za-z\x80-\xff][^"=<>\n]{0,127}"'
+    rb"|[\w.*@\x80-\xff-]{0,127}[\w\x80-\xff](?![\x80-\xbf]))" % {b"name": _NAME_OF_PERSON}
+)
 _SIGNS = (b"CN=", b"CN = ", b"OU=", b"/O=", b",O=", b" O=", b"O = ")  # a text without any is not searched
 _LEGAL_FORM = lazy_compile(
     rb"(?i)(?:\\?,? (?:gmbh|ag|kg|se|e\.v|inc|llc|ltd|limited|plc|pty|corp|corporation|co|&|&amp;"
@@ -51,7 +59,8 @@ def without_subjects(text: bytes) -> bytes:
     """Mask what has no pseudonym in each subject.  The same words stay elsewhere: Berlin is also in a time zone."""
     if not _may_have_subject(text):
         return text
-    return _SUBJECT.sub(lambda subject: _ATTRIBUTE.sub(_masked_attribute, subject[0]), text)
+    text = _SUBJECT.sub(lambda subject: _ATTRIBUTE.sub(_masked_attribute, subject[0]), text)
+    return _LONE_COMMON_NAME.sub(_masked_attribute, text)
 
 
 def _may_have_subject(text: bytes) -> bool:

@@ -45,6 +45,11 @@ def test_a_file_unit_or_setting_that_ends_like_a_site_stays(name):
         (r"locked by SALESAD\tbrandvold; ask tbrandvold", r"locked by host1\user1; ask user1"),
         (r"denied for salesad\ibrandvold", r"denied for host1\user1"),
         (r"DRBD\ibrandvold stopped DRBD", r"DRBD\user1 stopped DRBD"),
+        (r"login of SALESAD\tbrown failed", r"login of host1\user1 failed"),
+        (r"SALESAD\ibrandvold met SALESAD\nwhite", r"host1\user1 met host1\user2"),
+        (r"SALESAD\rsmith met SALESAD\ibrandvold", r"host1\user1 met host1\user2"),
+        (r"SALESAD\ibrandvold in SALESAD\nStatus: online", r"host1\user1 in host1\nStatus: online"),
+        (r'["SALESAD\\ibrandvold", "SALESAD\nretrying"]', r'["host1\\user1", "host1\nretrying"]'),
     ],
 )
 def test_a_login_with_its_domain_is_replaced_in_any_wording(text, expected):
@@ -56,6 +61,7 @@ def test_a_login_with_its_domain_is_replaced_in_any_wording(text, expected):
     [
         r"FAILED\nretrying", r"waiting for DRBD\nresource r0", r"12:00 UTC\tquorvex", r"dev-VG\x2dquorvex.device", r"ID\u00e4quorvex",
         r"BUILTIN\Administrators", r"NT AUTHORITY\ANONYMOUS", r"C:\TEMP\quorvex", r"grep some\where",
+        r"ENOENT\nretrying", r"waiting for SAPHDB\nresource r0", r"10% ETA\rreceiving", r"SAPHDB\r\nquorvex", r"user SAPHDB\nConnection refused",
     ],
 )  # fmt: skip
 def test_an_escape_a_path_or_a_built_in_account_is_no_login(text):
@@ -73,12 +79,22 @@ def test_an_escape_a_path_or_a_built_in_account_is_no_login(text):
         ("C=US, O=Red Hat, CN=Ilka on Red Hat", "C=US, O=******, CN=****** on Red Hat"),
         ('<nvpair value="/O=K &amp; K/CN=Ilka" name="x"/>', '<nvpair value="/O=******/CN=******" name="x"/>'),
         (r'{"dn": "/C=FR/L=Aix en Provence/OU=Paie\n"}', r'{"dn": "/C=FR/L=******/OU=******\n"}'),
+        ("subject CN=Ilka Brandvold has expired", "subject CN=****** has expired"),
+        ("issuer=CN = quorvexgate", "issuer=CN = ******"),
+        ("verify failed for /CN=db7", "verify failed for /CN=host1"),
+        ('CN="Brandvold, Ilka" is unknown', 'CN="******" is unknown'),
+        ("CN=db7 Connection refused", "CN=host1 Connection refused"),
+        ("CN=Ilka PID=33", "CN=****** PID=33"),
+        ("CN=Ümit Özdemir Größe=3", "CN=****** Größe=3"),
+        ("CN=Ilka+OU=Paie,O=Quorvex", "CN=******+OU=******,O=org1"),
     ],
 )  # fmt: skip
 def test_the_subject_of_a_certificate_names_nobody(text, expected):
     assert anonymous(text) == expected
 
 
-@pytest.mark.parametrize("text", ["make O=build ARCH=x86", "PROTO=TCP, L=quorvex", "ST=Running, O=", "CN=localhost"])
+@pytest.mark.parametrize(
+    "text", ["make O=build ARCH=x86", "PROTO=TCP, L=quorvex", "ST=Running, O=", "CN=localhost", "SCN=quorvex"]
+)
 def test_assignments_that_are_no_subject_stay(text):
     assert anonymous(text) == text
