@@ -9,6 +9,7 @@ from ha_report.answer.state_lines import outage_lines
 from ha_report.answer.subject import Question, Subject, choose_subject
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
 from ha_report.history.service_state_model import Degraded, FailingDaemon
 from ha_report.history.time_bounds import Bounds
@@ -19,6 +20,7 @@ from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd, To
 from ha_report.results.step import Purpose, Step, StepKind
 from ha_report.wording.statements import Statement
 from tests.incidents.pacemaker_lines import idle, result, said
+from tests.incidents.small_cluster import lost
 from tests.support.timed_logs import at, line, logs
 
 END = 20 * 3600
@@ -78,6 +80,15 @@ def test_without_a_status_an_old_notice_on_a_running_node_is_no_headline(tmp_pat
 def test_for_the_present_an_outage_counts_although_no_failure_is_on_record(tmp_path):
     with cluster(tmp_path, result(600, "stop"), shop="Stopped") as data:
         assert choose_subject(data, [], service_state(data), Question(asked_us=at(END))).subject.incident.lasts
+
+
+@pytest.mark.parametrize(("shop", "warning_leads"), [("Started blue", False), ("Started blue (unmanaged)", True)])
+def test_a_present_warning_outranks_a_past_loss_only_if_the_status_is_unsettled(tmp_path, shop, warning_leads):
+    loss = *lost(600, "red", "blue"), said(5000, "Node red state is now member")
+    warning = Finding(severity="warning", time=utc(at(END)))
+    with cluster(tmp_path, *loss, shop=shop) as data:
+        subject = choose_subject(data, [*findings_of(data), warning], service_state(data), Question()).subject
+    assert (warning in subject.findings) is warning_leads
 
 
 def test_for_the_present_a_lost_node_counts_until_it_is_back(tmp_path):

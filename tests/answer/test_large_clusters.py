@@ -147,6 +147,15 @@ def test_only_repeats_that_interrupt_nothing_share_a_row(tmp_path):
     assert [each["number"] for each in listed(tmp_path)["incidents"]] == [1, 2, 3, 4, 5]
 
 
+def test_each_fencing_of_an_idle_node_has_its_own_row(tmp_path):
+    lines = []
+    for second in (1000, 4000):
+        lines += [fenced(second, "red", "blue"), idle(second + 6)]
+        lines += [said(second + 200, "Node red state is now member"), idle(second + 205)]
+    diagnosed(tmp_path, *lines)
+    assert row_numbers(wide_list(tmp_path)) == ["1", "2"]
+
+
 @pytest.mark.parametrize(("restart", "is_apart"), [("ok", True), ("error", False)])
 def test_a_fence_device_that_works_again_has_no_part_in_the_loss_of_a_node(tmp_path, restart, is_apart):
     device = [result(0, "start", name="bmc"), *recovery(8980, "bmc")[:2], result(8982, "start", restart, "bmc")]

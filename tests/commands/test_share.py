@@ -141,6 +141,16 @@ def test_from_cuts_the_logs_but_what_they_label_stays_masked():
     assert (shown.exit_code, shown.stderr) == (0, "")
 
 
+@pytest.mark.long
+def test_a_cut_keeps_no_rest_of_an_earlier_message_in_a_large_log():
+    message = "2026-05-04T{:02}:{:02}:{:02}+00:00 kyoto7 app[7]: a trace follows\n"
+    trace = "".join(f"  at {'shop.cart.' * depth}add(Cart.java)\n" for depth in range(1, 25))
+    times = product(range(9), range(60), (0, 20, 40))  # 5 MB: a smaller log is read whole
+    early = "".join(message.format(*time) + trace for time in times)
+    run("share", written("messages", early + LATE + FAILURE), "--from", "2026-05-04 09:30 UTC")
+    assert members()["messages"].startswith(b"2026-05-04T09:59:00")
+
+
 def test_to_cuts_the_end_of_a_compressed_log():
     later = STARTED.format("2026-05-04T18:00:00+00:00", "ok").replace("proxy", "other")
     run("share", written("messages.gz", gzip.compress((FAILURE + later).encode())), "--to", "2026-05-04 11:00 UTC")

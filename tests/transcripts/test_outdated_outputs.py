@@ -44,6 +44,13 @@ def test_a_client_error_is_over_after_a_change_or_a_second_try(tmp_path):
     assert "Connection refused" in screen_of(tmp_path, *start, REFUSED, look(2, ALPHA_IN_STANDBY, ON_BETA))
 
 
+@pytest.mark.parametrize(("vip", "is_told"), [("Started alpha", False), ("Stopped", True)])
+def test_a_message_before_a_change_counts_while_something_is_stopped(tmp_path, vip, is_told):
+    message = typed("shopd --check", "shopd: error: the licence has expired\n")
+    screen = screen_of(tmp_path, look(0), message, typed("pcs resource cleanup"), look(1, vip=vip))
+    assert ("licence has expired" in screen) is is_told
+
+
 @pytest.mark.parametrize(
     "noise",
     [

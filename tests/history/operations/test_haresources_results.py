@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report.cluster.event_lookups import events_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
@@ -123,6 +124,12 @@ def test_a_ping_node_is_no_member_and_has_no_cluster_link(read, host):
     [loss] = facts_of(data, FactKind.PING_LOST, FactKind.LINK_DOWN, FactKind.ABSENT)
     assert (loss.kind, loss.node) == (FactKind.PING_LOST, "red")
     assert (seconds(loss.time_us), seconds(loss.end.latest_us)) == (10, 50)
+
+
+@pytest.mark.parametrize("link", ["blue:eth1", "red:red"])
+def test_a_link_to_a_peer_or_to_the_node_itself_names_no_ping_node(read, link):
+    data = read(heartbeat(10, "red", f"Link {link} dead."))
+    assert [event.kind for event in events_of(data, "link-state", "ping-node")] == ["link-state"]
 
 
 @pytest.mark.parametrize(
