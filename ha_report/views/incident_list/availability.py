@@ -138,7 +138,8 @@ def _as_open_as_its_rows(
             is_open = True
         elif first_us <= (outage.begin.latest_us or first_us):  # else the period was chosen to leave some of it out
             lead_us = max(lead_us, first_us - begin_us)
-            if first_us <= begin_us and end_us <= last_us:
+            counted_until_us = begin_us + outage.elapsed.latest_us if outage.end is None else end_us
+            if first_us <= begin_us and counted_until_us <= last_us:
                 longest_us = max(longest_us, outage.elapsed.latest_us)
     # An outage that begins with the last line, or in time that was not observed, is no reason to claim 100%.
     if is_open and row.observed.least == _ALWAYS:
