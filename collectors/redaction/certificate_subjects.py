@@ -28,12 +28,14 @@ _SUBJECT = lazy_compile(
     rb"(?m)(?<![\w-])%b(?: = |=)%b(?:%b%b(?: = |=)%b){1,16}" % (_TYPE, _VALUE, _SEPARATOR, _TYPE, _VALUE)
 )
 # Of all attributes, only a common name is recognised alone.  It is a person's name, a quoted text or one word.
-_NAME_OF_PERSON = rb"[A-Z\xc3-\xd4][a-z\x80-\xff][\w\x80-\xff-]{0,64}"
+_NAME_OF_PERSON = rb"[A-Z\xc3-\xd4]'?[A-Za-z\x80-\xff][\w\x80-\xff-]{0,64}"
+_INITIAL_OR_PARTICLE = rb"(?:[A-Z]\.?|v[ao]n|de[lnr]?|d[aiu]|l[ae])"
 _LONE_COMMON_NAME = lazy_compile(
     rb"(?<![\w-])(CN)(?: = |=)("
-    rb"%(name)b(?: %(name)b(?![\w\x80-\xff=-])){1,3}"
+    rb"%(name)b(?:(?: %(between)b){0,2} %(name)b(?![\w\x80-\xff=-])){1,3}"
     rb'|"[A-Za-z\x80-\xff][^"=<>\n]{0,127}"'
-    rb"|[\w.*@\x80-\xff-]{0,127}[\w\x80-\xff](?![\x80-\xbf]))" % {b"name": _NAME_OF_PERSON}
+    rb"|[\w.*@\x80-\xff-]{0,127}[\w\x80-\xff](?![\x80-\xbf]))"
+    % {b"name": _NAME_OF_PERSON, b"between": _INITIAL_OR_PARTICLE}
 )
 _SIGNS = (b"CN=", b"CN = ", b"OU=", b"/O=", b",O=", b" O=", b"O = ")  # a text without any is not searched
 _LEGAL_FORM = lazy_compile(
