@@ -2,6 +2,7 @@
 
 import pytest
 from selenium.webdriver.common.by import By
+from selenium.webdriver.support.ui import WebDriverWait
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
@@ -73,7 +74,7 @@ def test_a_link_in_the_header_opens_its_section(browser, pages):
     opened(browser, pages["demo nic"])
     assert seen(browser, "#inputs td") == []
     browser.find_element(By.LINK_TEXT, "Files").click()
-    assert seen(browser, "#inputs td")
+    assert WebDriverWait(browser, 10, 0.02).until(lambda it: seen(it, "#inputs td"))  # "hashchange" follows the click
 
 
 @pytest.fixture(scope="module")
