@@ -8,9 +8,8 @@ from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from reports.incident_list.entry_texts import compact_length_text
-from reports.incident_list.model import Overview, ServiceAvailability, Share
+from reports.incident_list.model import FULL_SHARE, Overview, ServiceAvailability, Share
 
-_ALWAYS = 100  # per cent
 _MAX_DECIMALS = 6
 
 
@@ -53,10 +52,10 @@ def decimals_for(shares: Iterable[Share]) -> int:
     losses = []
     for share in shares:
         available = share.most if share.least is None else share.least
-        if available != _ALWAYS:
-            losses.append(_ALWAYS - available)
-    smallest = min(losses, default=_ALWAYS)
-    if smallest >= _ALWAYS / 10:
+        if available != FULL_SHARE:
+            losses.append(FULL_SHARE - available)
+    smallest = min(losses, default=FULL_SHARE)
+    if smallest >= FULL_SHARE / 10:
         return 0
     return min(max(-math.floor(math.log10(smallest)), 1), _MAX_DECIMALS)
 
@@ -64,14 +63,14 @@ def decimals_for(shares: Iterable[Share]) -> int:
 def percent_text(share: Share, decimals: int) -> str:
     """Return "100%" or "99.91–99.95%".  The bounds are rounded outwards; if they are then neighbours, the lower stands."""
     _, least, most = share
-    if most == _ALWAYS and least in (None, 0, _ALWAYS):
-        return "100%" if least == _ALWAYS else Phrase("not known")
+    if most == FULL_SHARE and least in (None, 0, FULL_SHARE):
+        return "100%" if least == FULL_SHARE else Phrase("not known")
     scale = 10**decimals
     # In units of the last decimal.  round() first removes the error of floating-point arithmetic.
     lower = math.floor(round((least or 0) * scale, 3))
     upper = math.ceil(round(most * scale, 3))
-    lower = min(lower, _ALWAYS * scale - 1)  # any downtime keeps it below 100%
-    if (lower, upper) == (0, _ALWAYS * scale):
+    lower = min(lower, FULL_SHARE * scale - 1)  # any downtime keeps it below 100%
+    if (lower, upper) == (0, FULL_SHARE * scale):
         return Phrase("not known")
     low, high = (f"{bound / scale:.{decimals}f}" for bound in (lower, upper))
     if least is None:

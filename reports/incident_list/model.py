@@ -117,6 +117,9 @@ class ServiceSpan(NamedTuple):
         return self.end_us - self.begin_us
 
 
+FULL_SHARE = 100  # per cent
+
+
 class Share(NamedTuple):
     """The share of some time that had no unplanned downtime, in per cent."""
 

@@ -17,9 +17,8 @@ from ha_report.incidents.segments.of_services import service_segments
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.views.incident_list.segment_kinds import SegmentKind, kind_of
-from reports.incident_list.model import ListedTotals, ServiceAvailability, ServiceSpan, Share, SpanKind
+from reports.incident_list.model import FULL_SHARE, ListedTotals, ServiceAvailability, ServiceSpan, Share, SpanKind
 
-_ALWAYS = 100  # per cent
 _UNPLANNED = (SegmentKind.FAULT, SegmentKind.PERHAPS_PLANNED)
 _UNOBSERVED = (SegmentKind.UNSEEN, SegmentKind.UNMONITORED)
 _SPAN_KINDS: dict[SegmentKind, SpanKind] = {
@@ -142,7 +141,7 @@ def _as_open_as_its_rows(
             if first_us <= begin_us and counted_until_us <= last_us:
                 longest_us = max(longest_us, outage.elapsed.latest_us)
     # An outage that begins with the last line, or in time that was not observed, is no reason to claim 100%.
-    if is_open and row.observed.least == _ALWAYS:
+    if is_open and row.observed.least == FULL_SHARE:
         row = row._replace(observed=row.observed._replace(least=None))
     if is_open or most_us + lead_us > last_us - first_us:
         downtime = Bounds(least_us, None)
@@ -153,8 +152,8 @@ def _as_open_as_its_rows(
 
 def _share(length_us: int, least_down_us: int, most_down_us: int) -> Share:
     if not length_us:
-        return Share(0, None, _ALWAYS)
-    least, most = (_ALWAYS * max(0, 1 - down_us / length_us) for down_us in (most_down_us, least_down_us))
+        return Share(0, None, FULL_SHARE)
+    least, most = (FULL_SHARE * max(0, 1 - down_us / length_us) for down_us in (most_down_us, least_down_us))
     return Share(length_us, least, most)
 
 
