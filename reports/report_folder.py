@@ -11,10 +11,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
-from ha_report.files.destination import refuse_links, remove_folder
+from ha_report.files.destination import REPORT_FILES, refuse_links, remove_folder
 from reports.exports.report_json import SCHEMA
-
-REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 def check_destination(dest: Path, *, force: bool) -> None:

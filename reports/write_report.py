@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.files.destination import write_private
+from ha_report.files.postmortem_draft import marked_as_draft
 from reports.content.report_data import Report
 from reports.exports import events_csv, report_json
 from reports.html import page
@@ -41,5 +42,5 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     write_private(folder / "events.csv", events_csv.render(contents.events))
     write_private(folder / "report.json", report_json.json_parts(report.events, json_fields))
     write_private(folder / "report.md", as_markdown)
-    write_private(folder / "postmortem.md", postmortem.render(report, language))
+    write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
     write_private(folder / "index.html", page.render(report, language, as_markdown, json_fields, contents.logs))

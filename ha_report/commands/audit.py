@@ -20,7 +20,7 @@ from ha_report.commands.login_options import Login, with_login
 from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
-from ha_report.files.destination import refuse_links, temporary_folder, write_page
+from ha_report.files.destination import refuse_links, refuse_sources, temporary_folder, write_page
 from ha_report.masking.mask import Mask
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
@@ -99,7 +99,7 @@ def audit(
     if sources and (try_fencing or try_addresses):
         option = "--try-fencing" if try_fencing else "--try-addresses"
         raise click.UsageError(f"{option} needs the running cluster: run it on a node, and give no SOURCE.")
-    page = _writable_page_path(dest, force=force) if dest else None
+    page = _writable_page_path(dest, [*sources, *filter(None, [accept])], force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
         login.with_password() as ready,
@@ -176,9 +176,10 @@ def _query_fence_devices(data: ClusterData, login: Login) -> list[FenceTrial]:
     return trials
 
 
-def _writable_page_path(dest: Path, *, force: bool) -> Path:
+def _writable_page_path(dest: Path, sources: Sequence[str | Path], *, force: bool) -> Path:
     page = dest / "audit.html" if dest.is_dir() else dest
     refuse_links(dest, page)
+    refuse_sources([page], sources)
     if page.exists() and not force:
         raise DestinationExists(f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force.")
     return page

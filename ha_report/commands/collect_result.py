@@ -9,7 +9,7 @@ import click
 
 from collectors.archives import destination
 from collectors.archives.pack import BackgroundPacker
-from ha_report.commands import collect_postmortem
+from ha_report.commands import edited_postmortem
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.options import terminal
 from ha_report.commands.page_contents import page_contents_text
@@ -66,8 +66,11 @@ def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest
 
 
 def _move_into_place(options: CollectOptions, folder: Path, dest: Path) -> None:
-    if options.retry:  # only now, as somebody may have edited it during the collection
-        collect_postmortem.keep_if_edited(dest, folder, is_anonymized=options.anonymize)
+    # Only now, as somebody may have edited the postmortem during the collection.
+    if options.retry and not options.anonymize:
+        edited_postmortem.carry_over(dest, folder)
+    else:
+        edited_postmortem.save_beside(dest)
     destination.move_into_place(folder, dest)
 
 
@@ -97,7 +100,6 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
             if not options.quiet:
                 _print_verdict(contents.report, manifest, options.language)
             write_files(contents, folder, options.language)
-            collect_postmortem.mark_as_draft(folder)
     except NothingToRead:
         click.echo("ha-report: the collected files contain nothing about a cluster.", err=True)
         return

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, closing, nullcontext
 from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -18,9 +18,10 @@ import click
 from ha_report import __version__
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.common.times import instant
-from ha_report.errors import PARTIAL, UserError
+from ha_report.errors import UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require_packages
@@ -72,7 +73,7 @@ def index(
 
     DIR is a bundle or a directory of bundles. URL is anything that fsspec opens: s3://, sftp://, https://
     and others. Bundles that have not changed since the last run are skipped. A bundle that cannot be read
-    is listed in the index with its error.
+    in full is listed in the index with its error, and tried again by the next run.
 
     \b
     ha-report fleet index /srv/bundles --into index
@@ -96,18 +97,30 @@ def index(
             )
             for bundle in todo
         ]
-        failures = already_indexed = 0
-        with _with_progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
+        failures = damaged = already_indexed = 0
+        problems: list[str] = []
+        with (
+            closing(analyse_all(tasks, address=address, processes=processes)) as analysed,
+            _with_progress(analysed, len(todo), quiet) as results,
+        ):
             for batch in _write_in_batches(results, fleet_index.add):
                 failures += sum(bundle.error is not None for bundle in batch)
+                damaged += sum(bool(bundle.problems) for bundle in batch)
+                problems += [message for bundle in batch for message in _problem_messages(bundle)]
                 already_indexed += sum(bundle.is_already_indexed for bundle in batch)
     if not quiet:
         unchanged = len(bundles) - len(todo) + already_indexed
         unchanged_text = f", {unchanged:,} unchanged" if unchanged else ""
         failed = f", {failures:,} of them could not be read" if failures else ""
-        click.echo(f"{folder}: {len(bundles) - unchanged:,} analysed{failed}{unchanged_text}.")
-    if failures:
-        sys.exit(PARTIAL)
+        partly = f", {damaged:,} read only in part" if damaged else ""
+        click.echo(f"{folder}: {len(bundles) - unchanged:,} analysed{failed}{partly}{unchanged_text}.")
+    exit_with_problems(sorted(problems))
+
+
+def _problem_messages(bundle: AnalysedBundle) -> Iterator[str]:
+    """Yield a line for each part of `bundle` that could not be read; each line names the bundle."""
+    for problem in bundle.error.splitlines()[:1] if bundle.error else bundle.problems:
+        yield problem if bundle.name in problem else f"{bundle.name}: {problem}"
 
 
 def _write_in_batches(
@@ -309,6 +322,7 @@ def report(
         force=force,
         version=__version__,
         say=say,
+        warn=lambda problem: print_problems([problem]),
     )
     if not quiet:
         click.echo(f"Wrote {page}.")

@@ -40,7 +40,9 @@ def result_paths(output: str | None) -> ResultPaths:
     name = base.name.removesuffix(_SUFFIX)
     if name.startswith("-"):  # it would be an option in the commands that are printed
         raise click.BadParameter('give a name that does not start with "-"; three files are written.', param_hint="-o")
-    if not name or not name.isprintable() or name.lower().endswith(ARCHIVE_SUFFIXES):
+    if not name.encode("utf-8", "replace").decode().isprintable():  # bytes that are not UTF-8 are fine
+        raise click.BadParameter("give a name without control characters.", param_hint="-o")
+    if not name or name.lower().endswith(ARCHIVE_SUFFIXES):
         raise click.BadParameter(f"give a name without a suffix, or with {_SUFFIX}.", param_hint="-o")
     return ResultPaths(*(base.with_name(name + suffix) for suffix in (_SUFFIX, ".txt", MAP_SUFFIX)))
 

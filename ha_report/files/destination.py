@@ -4,7 +4,7 @@ import errno
 import os
 import shutil
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
@@ -14,6 +14,8 @@ from typing import BinaryIO
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.interrupts import uninterrupted
 
+REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
+_PAGE_START = b"<!doctype html>"
 # Constants of Linux's renameat2(2), and the errors of kernels and file systems that do not support it.
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
 EXCHANGE_UNSUPPORTED_ERRORS = (errno.EINVAL, errno.ENOSYS, errno.EOPNOTSUPP)
@@ -43,6 +45,26 @@ def refuse_links(*paths: Path | None) -> None:
     for path in paths:
         if path is not None and path.is_symlink():
             raise DestinationIsALink(path)
+
+
+def refuse_sources(outputs: Iterable[Path], sources: Sequence[str | Path]) -> None:
+    """Raise DestinationExists if writing one of `outputs` would replace one of `sources`, or a file in such a directory.
+
+    A directory may hold an earlier page or report on it, which is no input.
+    """
+    for output in filter(os.path.exists, outputs):
+        for source in (Path("/dev/stdin" if source == "-" else source) for source in sources):
+            is_source = os.path.exists(source) and output.samefile(source)  # noqa: PTH110 - pathlib raises if access is denied
+            is_inside = output.resolve().is_relative_to(os.path.realpath(source))
+            if is_source or (is_inside and not _is_earlier_output(output)):
+                raise DestinationExists(f"{output} exists and is among the sources.\nChoose another place with -o.")
+
+
+def _is_earlier_output(path: Path) -> bool:
+    if path.name in REPORT_FILES or not path.is_file():
+        return True
+    with path.open("rb") as file:
+        return file.read(len(_PAGE_START)).lower() == _PAGE_START
 
 
 @contextmanager

@@ -54,6 +54,7 @@ class AnalysedBundle:
     cluster: str = UNKNOWN
     month: str = UNKNOWN
     is_already_indexed: bool = False  # its content is in the index already, so there are no rows
+    problems: tuple[str, ...] = ()  # the parts that could not be read, of a bundle that was analysed
     rows: dict[str, list[NamedTuple]] = field(default_factory=dict)  # by table
 
     @property
@@ -77,10 +78,9 @@ def analyse(task: Task) -> AnalysedBundle:
 
 
 def failed_bundle(task: Task, error: str, contents: BundleDigest | None = None) -> AnalysedBundle:
-    """Return the row of a bundle that could not be analysed; without `contents` the next run tries it again."""
+    """Return the row of a bundle that could not be analysed; the next run tries again, as the fault may be the machine's."""
     failed = _without_rows(task, contents)
-    if contents is None:
-        failed.stamp = None
+    failed.stamp = None
     identity = {"bundle": failed.bundle, "size_bytes": failed.size_bytes, "files": failed.files}
     empty = dict.fromkeys(("nodes", "features", "problems"), ())
     zero = dict.fromkeys(("failed_operations", "errors", "warnings", "events"), 0)
@@ -120,10 +120,13 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
             contents.sha256,
         )
         analysed.rows["node_losses"] = bundle_rows.node_loss_rows(losses, contents.sha256)
-        plain_problems = tuple(line.replace(str(path), task.name) for line in (*problems, *mask.warnings))
+        analysed.problems = tuple(line.replace(str(path), task.name) for line in problems)
+        if problems:
+            analysed.stamp = None
+        warnings = (line.replace(str(path), task.name) for line in mask.warnings)
         analysed.rows["bundles"] = [
             bundle_rows.bundle_row(data, findings, headline, contents)._replace(
-                source=task.name, problems=plain_problems
+                source=task.name, problems=(*analysed.problems, *warnings)
             )
         ]
         # Caches of the rules keep the `ClusterData` alive, so it is emptied.

@@ -16,9 +16,17 @@ from typing import Any, NamedTuple
 
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import exchange
-from ha_report.fleet.bundle_analysis import AnalysedBundle
+from ha_report.fleet.bundle_analysis import UNKNOWN, AnalysedBundle
 from ha_report.fleet.bundle_sources import FoundBundle
-from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES_FILE, IndexPartition, arrow_schema, require_index
+from ha_report.fleet.index_layout import (
+    MARKER,
+    SCHEMA,
+    SOURCES_FILE,
+    IndexPartition,
+    arrow_schema,
+    require_index,
+    require_utf8_path,
+)
 from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES, SourceRow
 
@@ -36,19 +44,20 @@ class Index:
         self.sources: dict[str, SourceRow] = {row["source"]: SourceRow(**row) for row in rows}
         self._by_size: dict[int | None, set[str]] = defaultdict(set)
         for row in self.sources.values():
-            if row.stamp is not None:
+            if row.stamp is not None and _has_results(row):
                 self._by_size[row.size_bytes].add(row.bundle)
 
     def is_current(self, source: FoundBundle) -> bool:
         """Return whether a source is unchanged since it was indexed."""
         row = self.sources.get(source.name)
-        return row is not None and row.stamp is not None and row.stamp == source.stamp
+        return row is not None and _has_results(row) and row.stamp is not None and row.stamp == source.stamp
 
     def candidates(self, source: FoundBundle) -> tuple[str, ...]:
         """Return the indexed bundles that the source may contain, judged by its size."""
         row = self.sources.get(source.name)
         same_size = self._by_size.get(source.size_bytes, set()) if source.size_bytes is not None else set()
-        if row:
+        # A row has no stamp if its bundle was read only in part, or if its file system shows no changes.
+        if row and _has_results(row) and (row.stamp is not None or source.stamp is None):
             return tuple(sorted(same_size | {row.bundle}))
         return tuple(sorted(same_size))
 
@@ -56,7 +65,9 @@ class Index:
         """Write the rows of some bundles, in place of the old rows of their sources."""
         if not batch:
             return
-        partitions = {row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values()}
+        partitions = {
+            row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values() if _has_results(row)
+        }
         old_rows = [self.sources[bundle.name] for bundle in batch if bundle.name in self.sources]
         for bundle in batch:
             partition = partitions.get(bundle.bundle) if bundle.is_already_indexed else None
@@ -86,6 +97,10 @@ class Index:
                 rows = [row for bundle in sorted(fresh) for row in fresh[bundle].rows.get(table, [])]
                 path, replaced = partition.file(self.folder, table), fresh.keys() | obsolete.get(partition, set())
                 replace(path, _merged_table(path, _arrow_table(rows, row_type), replaced))
+
+
+def _has_results(row: SourceRow) -> bool:
+    return (row.cluster, row.month) != (UNKNOWN, UNKNOWN)
 
 
 def _source_row(bundle: AnalysedBundle, partition: IndexPartition) -> SourceRow:
@@ -155,6 +170,7 @@ def opened_for_writing(folder: Path) -> Iterator[Index]:
 
 
 def _prepare_index_folder(folder: Path) -> None:
+    require_utf8_path(folder)
     if folder.exists() and not folder.is_dir():
         raise DestinationExists(f"{folder} is a file.\nAn index is a directory: choose another name.")
     try:
@@ -164,6 +180,10 @@ def _prepare_index_folder(folder: Path) -> None:
             (folder / MARKER).write_text(json.dumps({"schema": SCHEMA}) + "\n", encoding="utf-8")
     except OSError as problem:
         raise _write_error(folder, problem) from problem
+    if not os.path.lexists(folder / MARKER):
+        raise DestinationExists(
+            f"{folder} holds other files than an index.\nChoose an empty or new directory with --into."
+        )
     require_index(folder)
     if not os.access(folder, os.W_OK):
         raise UserError(f"{folder} may not be written to.\nChoose another directory, or make it yours.")

@@ -38,8 +38,19 @@ def folder_name(cluster: str) -> str:
     return quote(cluster, safe="").replace("_", "%5F")
 
 
+def require_utf8_path(folder: Path) -> None:
+    """Raise UserError unless the whole path of `folder` is in UTF-8; Arrow and DuckDB open no other."""
+    try:
+        str(folder.absolute()).encode()
+    except UnicodeEncodeError as problem:
+        raise UserError(
+            f"The path {folder.absolute()} is not in UTF-8, which an index needs.\nChoose another directory."
+        ) from problem
+
+
 def require_index(folder: Path) -> None:
     """Raise UserError unless there is an index of this version in `folder`."""
+    require_utf8_path(folder)
     try:
         schema = json.loads((folder / MARKER).read_text("utf-8"))["schema"]
     except (OSError, ValueError, LookupError, TypeError) as problem:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links
+from ha_report.files.postmortem_draft import POSTMORTEM, copy_beside, is_edited
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
 from ha_report.fleet.run_query import Filters
@@ -29,6 +30,7 @@ def write_fleet_report(
     force: bool,
     version: str,
     say: Callable[[str], None],
+    warn: Callable[[str], None],
     logs: str = "incidents",
 ) -> Path:
     """Write the report to `dest`, which must be new, empty or an earlier fleet report; return the page's path.
@@ -36,6 +38,8 @@ def write_fleet_report(
     Raises DestinationExists before anything is written.
     """
     check_destination(dest, force=force)
+    if index.resolve().is_relative_to(dest.resolve()):
+        raise DestinationExists(f"{dest} holds the index, so it is not replaced.\nChoose another directory with -o.")
     page = page_of(index, filters)
     try:
         dest.parent.mkdir(parents=True, exist_ok=True)
@@ -46,6 +50,8 @@ def write_fleet_report(
             page = Mask()(page)  # an earlier version may have written the index
             (folder / "index.html").write_text(render(page, version), encoding="utf-8")
             (folder / MARKER).write_text(as_json(page, version), encoding="utf-8")
+            for postmortem in filter(is_edited, sorted(dest.glob(f"clusters/*/{POSTMORTEM}"))):
+                warn(copy_beside(postmortem, dest))
             exchange(folder, dest) if dest.exists() else folder.rename(dest)
     except OSError as error:
         raise write_error(dest, error) from error

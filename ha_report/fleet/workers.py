@@ -5,10 +5,11 @@ again one by one, to find the one that kills them.  Small bundles share a task, 
 Only a few tasks for each worker are submitted at a time, so that neither the scheduler nor this process holds many.
 """
 
+import asyncio
 import logging
 import os
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import contextmanager
 from itertools import chain, islice
 from typing import Any
@@ -16,6 +17,7 @@ from typing import Any
 from ha_report import __version__
 from ha_report.errors import UserError
 from ha_report.files.destination import temporary_folder
+from ha_report.files.interrupts import uninterrupted
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse, failed_bundle
 from ha_report.fleet.optional_packages import import_optional
 
@@ -24,6 +26,7 @@ MAX_BUNDLES = 8  # in a task
 TASK_S = 1.0  # longest time of a task with several bundles, so that all workers end at about the same time
 RECOUNT_INTERVAL = 50  # tasks between two counts of the workers
 CONNECT_TIMEOUT_S = 30  # for a scheduler, and for its first worker
+STOP_TIMEOUT_S = 0.5  # after which a local worker that is still analysing is killed
 LOW_OVERHEAD_CONFIG = {
     # The profiler takes a hundred samples a second and keeps them for an hour: 100 MB for each worker.
     "distributed.worker.profile.enabled": False,
@@ -36,7 +39,9 @@ LOW_OVERHEAD_CONFIG = {
 }
 
 
-def analyse_all(tasks: Iterable[Task], *, address: str | None, processes: int | None) -> Iterator[AnalysedBundle]:
+def analyse_all(
+    tasks: Iterable[Task], *, address: str | None, processes: int | None
+) -> Generator[AnalysedBundle, None, None]:
     """Yield the results of `tasks` in the order in which they are finished."""
     waiting = iter(tasks)
     first = next(waiting, None)
@@ -136,7 +141,17 @@ def _client(address: str | None, processes: int | None) -> Iterator[Any]:
         _local_cluster(distributed, processes or os.cpu_count() or 1, str(folder)) as cluster,
         distributed.Client(cluster) as client,
     ):
-        yield client
+        try:
+            yield client
+        except BaseException:
+            with uninterrupted():
+                cluster.sync(_stop_workers, cluster)
+            raise
+
+
+async def _stop_workers(cluster: Any) -> None:
+    """End the workers of `cluster` without waiting for the bundles that they are analysing."""
+    await asyncio.gather(*(nanny.close(STOP_TIMEOUT_S) for nanny in cluster.workers.values()), return_exceptions=True)
 
 
 def _local_cluster(distributed: Any, processes: int, folder: str) -> Any:
@@ -146,6 +161,7 @@ def _local_cluster(distributed: Any, processes: int, folder: str) -> Any:
             threads_per_worker=1,  # analysing holds the interpreter's lock
             dashboard_address="127.0.0.1:0",
             local_directory=folder,
+            env={"TMPDIR": folder},  # a worker that is killed cannot remove the logs that it has unpacked
             silence_logs=logging.CRITICAL,  # of the workers, as above
         )
     except (OSError, RuntimeError) as problem:

@@ -16,6 +16,7 @@ import jsonschema
 import pytest
 from selenium.webdriver.common.by import By
 
+from ha_report.files.postmortem_draft import marked_as_draft
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 from tests.browser.copies import CATCH, file_next_to
@@ -134,7 +135,8 @@ def test_the_copy_of_the_postmortem_is_postmortem_md(browser, pages):
     go_to(browser, "postmortem")
     browser.execute_script(CATCH)
     found(browser, "#postmortem [data-copy]")[0].click()
-    assert browser.execute_script("return window.copied") == [file_next_to(pages["demo nic"], "postmortem.md")]
+    [copied] = browser.execute_script("return window.copied")
+    assert marked_as_draft(copied) == file_next_to(pages["demo nic"], "postmortem.md")
 
 
 def test_a_copy_button_confirms_and_then_restores_its_label(browser, pages):

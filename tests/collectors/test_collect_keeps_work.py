@@ -6,8 +6,9 @@ import pytest
 
 from collectors.archives.reservation import reserved
 from ha_report.commands import collect as command
-from ha_report.commands import collect_postmortem
+from ha_report.commands import edited_postmortem
 from ha_report.errors import DestinationExists
+from ha_report.files.postmortem_draft import marked_as_draft
 from tests.collectors.collecting import nodes_of
 
 NOTE = "Customers could not order.\n"
@@ -18,13 +19,12 @@ def bundles(tmp_path):
     """A bundle, and the one that is to replace it, each with a draft."""
     for name in ("incident", "new"):
         (tmp_path / name).mkdir()
-        (tmp_path / name / "postmortem.md").write_text(f"# Draft of {name}\n")
-        collect_postmortem.mark_as_draft(tmp_path / name)
+        (tmp_path / name / "postmortem.md").write_text(marked_as_draft(f"# Draft of {name}\n"))
     return tmp_path / "incident", tmp_path / "new"
 
 
 def test_an_untouched_draft_gives_way_to_the_new_one(bundles, capsys):
-    collect_postmortem.keep_if_edited(*bundles, is_anonymized=False)
+    edited_postmortem.carry_over(*bundles)
     assert (bundles[1] / "postmortem.md").read_text().startswith("# Draft of new\n")
     assert not capsys.readouterr().err
 
@@ -37,7 +37,7 @@ def test_an_untouched_draft_gives_way_to_the_new_one(bundles, capsys):
 def test_any_edit_is_kept(bundles, edit, capsys):
     old, new = (folder / "postmortem.md" for folder in bundles)
     old.write_text(edit(old.read_text()))
-    collect_postmortem.keep_if_edited(*bundles, is_anonymized=False)
+    edited_postmortem.carry_over(*bundles)
     assert new.read_text() == old.read_text()
     assert "so it was kept" in capsys.readouterr().err
 
@@ -45,7 +45,7 @@ def test_any_edit_is_kept(bundles, edit, capsys):
 def test_an_edit_is_kept_outside_an_anonymized_bundle(bundles, tmp_path):
     (bundles[0] / "postmortem.md").write_text(NOTE)
     (tmp_path / "incident.postmortem-1.md").write_text("earlier")
-    collect_postmortem.keep_if_edited(*bundles, is_anonymized=True)
+    edited_postmortem.save_beside(bundles[0])
     assert NOTE not in (bundles[1] / "postmortem.md").read_text()
     assert [path.read_text() for path in sorted(tmp_path.glob("*.md"))] == ["earlier", NOTE]
 

@@ -139,7 +139,8 @@ def test_a_broken_bundle_is_a_row_with_its_error(tmp_path, write_bundle):
     assert rows[0][0] == "unknown"
     assert str(tmp_path / "broken.tar.gz") in rows[0][1]
     assert sql(tmp_path / "index", "SELECT count(*) FROM bundles WHERE error IS NULL") == [(1,)]
-    assert index(tmp_path / "index", tmp_path / "broken.tar.gz") == [], "what did not change is not tried again"
+    assert index(tmp_path / "index", tmp_path / "broken.tar.gz")[0].error == rows[0][1]
+    assert sql(tmp_path / "index", "SELECT cluster, error FROM bundles WHERE error IS NOT NULL") == rows
 
 
 def test_a_bundle_that_crashes_the_analysis_gets_a_row_with_the_location_of_the_error(

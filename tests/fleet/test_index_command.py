@@ -1,5 +1,8 @@
 """`ha-report fleet index` with the scheduler of somebody else, which here runs in threads of the test."""
 
+import shutil
+from pathlib import Path
+
 import pytest
 from click.testing import CliRunner
 from distributed import LocalCluster
@@ -35,11 +38,24 @@ def test_it_counts_analysed_unreadable_and_unchanged_bundles(tmp_path, monkeypat
     assert run("-q") == (0, [])
     assert run() == (0, ["index: 0 analysed, 1 unchanged."])
     (tmp_path / "bundles/broken.tar.gz").write_bytes(b"\x1f\x8b broken")
-    assert run("--again") == (
-        3,
-        ["1 of 2 bundles", "2 of 2 bundles", "index: 2 analysed, 1 of them could not be read."],
-    )
+    status, (*lines, problem) = run("--again")
+    assert status == 3
+    assert lines == ["1 of 2 bundles", "2 of 2 bundles", "index: 2 analysed, 1 of them could not be read."]
+    assert problem.startswith(f"ha-report: {tmp_path}/bundles/broken.tar.gz: ")
     assert dask.workers[0].state.executed_count == 3
+
+
+def test_a_truncated_archive_is_named_by_every_run(tmp_path, dask):
+    bundle = small_bundle(tmp_path / "shop", *(result(call=number, result="ok", rc=0) for number in range(900)))
+    whole = Path(shutil.make_archive(str(bundle), "gztar", bundle)).read_bytes()
+    cut = tmp_path / "cut.tar.gz"
+    cut.write_bytes(whole[: len(whole) // 2])
+    for _ in range(2):
+        words = ["fleet", "index", str(cut), "--into", str(tmp_path / "index"), "--scheduler", dask.scheduler_address]
+        done = CliRunner().invoke(main, words)
+        assert done.exit_code == 3
+        assert "1 analysed, 1 read only in part." in done.stdout
+        assert f"ha-report: {cut}: " in done.stderr
 
 
 def test_without_bundles_no_scheduler_is_asked():

@@ -1,0 +1,84 @@
+"""-Z replaces what ha-report wrote, but neither a person's edits nor the command's own input."""
+
+import os
+import shutil
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from ha_report.files.postmortem_draft import is_edited, marked_as_draft
+from tests.fleet.indexing import index
+from tests.fleet.small_bundles import DEMO, result, small_bundle
+
+NOTE = "Customers could not order.\n"
+
+
+def run(*words):
+    return CliRunner().invoke(main, words, catch_exceptions=False)
+
+
+@pytest.fixture(autouse=True)
+def _inputs(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    small_bundle(tmp_path / "bundle", result())
+    shutil.copy(DEMO / "node01/cib.xml", "bundle")
+
+
+def test_an_edited_postmortem_is_saved_and_a_mere_draft_is_not():
+    run("analyze", "bundle", "-o", "out")
+    assert "edited" not in run("analyze", "bundle", "-o", "out", "-Z").stderr
+    assert not list(Path().glob("*.md"))
+    edited = Path("out/postmortem.md").read_text() + NOTE
+    Path("out/postmortem.md").write_text(edited)
+    assert "saved as out.postmortem-1.md" in run("analyze", "bundle", "-o", "out", "-Z").stderr
+    assert Path("out.postmortem-1.md").read_text() == edited
+    assert NOTE not in Path("out/postmortem.md").read_text()
+
+
+def test_the_draft_of_an_earlier_release_is_recognised():
+    Path("old.md").write_text(marked_as_draft("# Draft\n").replace("keeps it", "collect keeps it on a retry"))
+    assert not is_edited(Path("old.md"))
+
+
+@pytest.mark.long
+def test_the_report_on_a_fleet_saves_edited_postmortems_and_spares_its_index():
+    index(Path("index"), "bundle")
+    run("fleet", "report", "index", "-o", "out")
+    [postmortem] = Path("out").rglob("postmortem.md")
+    postmortem.write_text(NOTE)
+    assert run("fleet", "report", "index", "-o", "out", "-Z", "-q").exit_code == 0
+    assert Path("out.postmortem-1.md").read_text() == NOTE
+    shutil.move("index", "out")
+    assert "holds the index" in run("fleet", "report", "out/index", "-o", "out", "-Z").stderr
+
+
+@pytest.mark.parametrize(
+    "words",
+    [["audit", "bundle/cib.xml"], ["audit", "bundle"], ["audit", "link.xml"], ["diff", "bundle", "bundle/cib.xml"]],
+    ids=" ".join,
+)
+def test_a_page_is_not_written_over_a_source(words):
+    Path("link.xml").symlink_to("bundle/cib.xml")
+    done = run(*words, "-o", "bundle/cib.xml", "-Z")
+    assert (done.exit_code, "is among the sources" in done.stderr) == (1, True)
+    assert Path("bundle/cib.xml").read_bytes() == (DEMO / "node01/cib.xml").read_bytes()
+
+
+def test_an_earlier_page_inside_the_source_is_replaced():
+    for _ in range(2):
+        assert "Wrote bundle/audit.html" in run("audit", "bundle", "-o", "bundle", "-Z").stderr
+
+
+def test_an_index_needs_a_directory_of_its_own():
+    done = run("fleet", "index", "bundle", "--into", "bundle")
+    assert (done.exit_code, "Choose an empty or new directory" in done.stderr) == (1, True)
+
+
+def test_a_name_that_is_not_in_utf8_is_accepted_or_explained():
+    name = os.fsdecode(b"caf\xe9")
+    assert "is not in UTF-8" in run("fleet", "index", "bundle", "--into", name).stderr
+    assert not Path(name).exists()
+    assert run("share", "bundle/pacemaker.log", "-o", name, "-q").exit_code == 0
+    assert Path(f"{name}.tar.gz").exists()
