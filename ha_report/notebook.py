@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from ha_report import demo
+from ha_report import __version__, demo
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.changes import Change
@@ -31,13 +31,15 @@ from ha_report.history.periods import history_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, StepKind
+from ha_report.views.build_summary import build_summary
 from ha_report.views.incident_list.entries import incident_entries
 from ha_report.wording.statements import WordedFact
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import seconds_entry
+from reports.findings.plan_references import FindingSteps, PlanReferences, paste_safe_lines
 from reports.incident_list.model import IncidentEntry
 from reports.text.control_characters import one_line
 
@@ -73,6 +75,7 @@ class Loaded:
     change_rows: tuple[Change, ...] = ()  # without secrets
     fact_rows: tuple[WordedFact, ...] = ()  # without secrets
     incident_rows: tuple[IncidentEntry, ...] = ()  # without secrets
+    finding_steps: tuple[FindingSteps, ...] = ()  # one for each of the conclusions
 
     @cached_property
     def incidents(self) -> pd.DataFrame:
@@ -94,7 +97,7 @@ class Loaded:
     @cached_property
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
-        rows = [[getattr(finding, name) for name in _FINDING_COLUMNS] for finding in self.conclusions]
+        rows = list(map(_finding_row, self.conclusions, self.finding_steps))
         return _with_time_columns(pd.DataFrame(rows, columns=_FINDING_COLUMNS), "time")
 
     @cached_property
@@ -228,8 +231,9 @@ def load(
             [demo.resolve(str(source)) for source in sources], zone, lambda _line: None, window, cluster=cluster
         ) as (data, problems),
     ):
-        findings = with_remedies(data, findings_of(data))
+        findings = findings_of(data)
         conclusions = in_original_lines(tuple(findings), data.line_maps)
+        references = PlanReferences(build_summary(data, findings, version=__version__).answer)
         mask = Mask(data)
         entries = mask(in_original_lines(incident_entries(data, findings), data.line_maps))
         changes, facts = _masked_changes(data, mask), _masked_facts(data, mask)
@@ -241,7 +245,19 @@ def load(
             change_rows=changes,
             fact_rows=facts,
             incident_rows=entries,
+            finding_steps=tuple(map(references.steps_for, findings)),
         )
+
+
+def _finding_row(finding: Finding, steps: FindingSteps) -> list[object]:
+    lines = {
+        "remedy": steps.remedy,
+        "verify": paste_safe_lines(finding.checks),
+        "protect": steps.lines_for(Purpose.PROTECT),
+        "restore": steps.lines_for(Purpose.RESTORE, Purpose.REJOIN),
+        "workaround": paste_safe_lines(step for step in steps.steps if step.kind is StepKind.WORKAROUND),
+    }
+    return [lines[name] if name in lines else getattr(finding, name) for name in _FINDING_COLUMNS]
 
 
 def _keep_metric_texts(data: ClusterData) -> None:

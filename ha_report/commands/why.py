@@ -11,6 +11,7 @@ import click
 
 from collectors.archives.limits import UnpackLimits
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
+from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import SCHEDULER_RUN
 from ha_report.commands import options, screen
@@ -49,7 +50,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
-from ha_report.plan.finding_remedies import with_remedies
+from ha_report.plan.planner import plan_of
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
@@ -220,10 +221,11 @@ class _Question(NamedTuple):
             return f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
         if self.state is not None and (is_named or self._is_configured(resource)):
             return self.formatter.answers(self.state, self._answers(self.state, resource), self.node)
-        planned = with_remedies(self.data, findings_of(self.data))
-        findings = [finding for finding in planned if resource in affected_resources(self.data, finding)]
+        diagnosed = findings_of(self.data)
+        findings = [finding for finding in diagnosed if resource in affected_resources(self.data, finding)]
         if findings:
-            return self.formatter.findings(resource, self.mask(findings))
+            plan = plan_of(self.data, None, findings, (), diagnosed, {resource, *primitives_in(self.data, resource)})
+            return self.formatter.findings(resource, *self.mask((findings, plan)))
         unknown = Phrase("ha-report could not tell from these files why {resource} is where it is.", resource=resource)
         if is_named:
             raise UserError(f"{unknown}\n{_NEEDS_CIB}")

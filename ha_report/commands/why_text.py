@@ -14,7 +14,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.results.finding import Finding
 from ha_report.results.step import Steps
-from reports.findings.remedy_steps import numbered, numbered_steps
+from reports.findings.remedy_steps import numbered
 from reports.terminal.finding import explanation_lines
 from reports.terminal.step_lines import compact_step_lines, script_note_lines, step_lines
 from reports.terminal.style import Terminal
@@ -156,8 +156,8 @@ class WhyText:
             lines.append("")
         return "\n".join(lines[:-1])
 
-    def findings(self, name: str, findings: Sequence[Finding]) -> str:
-        """Return what the rules found on a resource, where no CIB shows the state."""
+    def findings(self, name: str, findings: Sequence[Finding], plan: Steps) -> str:
+        """Return the `findings` on the resource `name`, and the `plan` for them, where no CIB shows the state."""
         lines = [
             *self._wrap(
                 Phrase(
@@ -174,10 +174,11 @@ class WhyText:
                 self._terminal.paint(f"  {one_line(source.file)}:{source.line}", "soft")
                 for source in finding.evidence[:3]
             ]
-            steps = [step for step in numbered_steps(finding) if not step.is_check]
-            lines += (line for step in steps for line in step_lines(step, self._terminal))
-            lines += *script_note_lines(steps, self._terminal), ""
-        return "\n".join(lines[:-1])
+            lines.append("")
+        steps = [step for step in numbered(plan) if not step.is_check]
+        lines += (line for step in steps for line in step_lines(step, self._terminal))
+        lines += script_note_lines(steps, self._terminal)
+        return "\n".join(lines).rstrip()
 
     def _wrap(self, text: str, indent: str = "") -> Iterable[str]:
         return self._terminal.wrapped(text, indent)

@@ -15,6 +15,7 @@ from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
 from ha_report.diagnosis.claims.graph import Edge, Relation
+from ha_report.diagnosis.claims.joint_steps import with_steps_completed
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
@@ -69,7 +70,8 @@ def diagnosis_of(
     claims.merge_repeats()
     claims.link_causes()
     decided_troubles(whole).update(decided_troubles(focused))
-    return claims.ranked_and_worded()
+    diagnosis = claims.ranked_and_worded()
+    return diagnosis._replace(findings=with_steps_completed(whole, diagnosis.findings))
 
 
 @per_cluster

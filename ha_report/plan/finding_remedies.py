@@ -1,101 +1,11 @@
-"""Plans for each finding by itself, which gives it its `remedy`, `restore` and `workaround`.
+"""Gives the fleet's index the findings as they are."""
 
-The diagnosis gives a finding only the steps against its own cause.
-"""
-
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.advice import cleanup, for_this_cluster
-from ha_report.diagnosis.claims.finished_steps import located_steps
-from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.model import Fact
-from ha_report.history.last_state import is_node_up
-from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
-from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Verb
-from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS, obstacles_without_cib
-from ha_report.results.finding import Finding, Topic
-from ha_report.results.step import Purpose, Step, StepKind, Steps
-
-_MAX_WORKAROUNDS = 10  # each is a search for ways
+from ha_report.results.finding import Finding
 
 
-def with_remedies(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
-    """Return the findings with their whole remedies; a second call changes nothing."""
-    data = data.whole or data
-    planned = [_with_cures(data, finding, findings) for finding in findings]
-    with_spares = [index for index, finding in enumerate(planned) if _has_closed_spare(data, finding)]
-    for index in with_spares[:_MAX_WORKAROUNDS]:
-        planned[index] = _with_workaround(data, planned[index], findings)
-    if replicated_resources(data):
-        from ha_report.plan.lock_files import with_locks_announced  # noqa: PLC0415 - only for replicated data
-
-        planned = [finding._replace(steps=with_locks_announced(data, finding.steps)) for finding in planned]
-    marked = (_with_restoring_steps(data, finding) for finding in planned)
-    return [old if new.steps == old.steps else new for old, new in zip(findings, marked, strict=True)]
-
-
-def _with_cures(data: ClusterData, finding: Finding, findings: Sequence[Finding]) -> Finding:
-    """Put the cure that was decided for each awaited failure before the clean-up of that failure."""
-    for fact_id in finding.claim.repair.awaited_failures:
-        if other := next((other for other in findings if fact_id in other.claim.failures), None):
-            cure = located_steps(data, other, other.claim.repair.cure)
-            steps = _with_cure(data, finding.steps, fact_with_id(data, fact_id), cure)
-            finding = finding._replace(steps=for_this_cluster(data, steps))
-    return finding
-
-
-def _with_cure(data: ClusterData, steps: Steps, failed: Fact, cure: Steps) -> Iterator[Step]:
-    on_node, everywhere = (cleanup(data, str(failed.resource), node).action for node in (failed.node, None))
-    cure_cleans_up = any(everywhere in step.actions for step in cure)
-    present = set(map(_work_of, steps))
-    for step in steps:
-        if on_node in step.actions:
-            yield from (new for new in cure if _work_of(new) not in present)
-        if not (cure_cleans_up and step.actions == (on_node,)):
-            yield step
-
-
-def _work_of(step: Step) -> Hashable:
-    """Return what stays the same when a step is adapted to the cluster."""
-    if step.name or not step.actions:
-        return step.key
-    return step.actions, frozenset(node for command in step.commands for node in command.nodes)
-
-
-def _has_closed_spare(data: ClusterData, finding: Finding) -> bool:
-    """Say whether failures keep a resource down while a setting, such as a standby, keeps it off some node."""
-    names = finding.claim.outages if finding.claim.failures else ()
-    reasons = (reason for reasons in obstacles_without_cib(data, names).values() for reason in reasons)
-    return any(reason.kind in PLAIN_SETTINGS for reason in reasons)
-
-
-def _with_workaround(data: ClusterData, finding: Finding, findings: Sequence[Finding]) -> Finding:
-    from ha_report.plan.workarounds import workaround_for  # noqa: PLC0415 - a plugin rarely needs the search for ways
-
-    if any(step.kind is StepKind.WORKAROUND for step in finding.steps):
-        return finding
-    return finding._replace(steps=for_this_cluster(data, (*finding.steps, *workaround_for(data, finding, findings))))
-
-
-def _with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
-    """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
-    if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.steps:
-        return finding
-    is_impaired = not affected_resources(data, finding).isdisjoint(present_state(data).impaired)
-    has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
-    is_held_back = finding.claim.topic is Topic.HELD_BACK  # nothing is broken, so there is nothing to fix
-
-    def purpose_of(step: Step) -> Purpose:
-        actions = [action for command in step.all_commands for action in command.actions]
-        if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
-            return step.purpose
-        if is_impaired and (is_held_back or any(action.resumes or action.settles_fencing for action in actions)):
-            return Purpose.RESTORE
-        if has_node_down and any(action.verb is Verb.START_NODE for action in actions):
-            return Purpose.REJOIN
-        return step.purpose
-
-    return finding._replace(steps=tuple(step.with_purpose(purpose_of(step)) for step in finding.steps))
+def with_remedies(_data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
+    """Return `findings`, whose steps the diagnosis has completed."""
+    return list(findings)

@@ -250,7 +250,7 @@ class Finding(NamedTuple):
     node: str | None = None
     time: datetime | None = None
     evidence: tuple[Evidence, ...] = ()
-    steps: Steps = ()
+    steps: Steps = ()  # against its own cause; the planner chooses from them
     checks: Steps = ()  # they show whether the steps have worked
     references: tuple[str, ...] = ()
     symptom: str | None = None  # id of the row of ha_report.knowledge that has the cause
@@ -275,36 +275,13 @@ class Finding(NamedTuple):
 
     @property
     def remedy(self) -> tuple[str, ...]:
-        """The steps as sentences, and commands to paste (those begin with "$ ")."""
+        """The finding's own steps as sentences and commands (which begin with "$ ").  Reports print those of the plan."""
         return lines_of(self.steps)
 
     @property
     def verify(self) -> tuple[str, ...]:
         """The checks in the same form."""
         return lines_of(self.checks)
-
-    @property
-    def protect(self) -> tuple[str, ...]:
-        """The first lines of `remedy`, which save a copy of data."""
-        return lines_of(step for step in self.steps if step.purpose is Purpose.PROTECT)
-
-    @property
-    def restore(self) -> tuple[str, ...]:
-        """The lines of `remedy` that bring a service or a node back; after a repair, only the commands."""
-        is_held_back = self.claim.topic is Topic.HELD_BACK and not self.restores_only_nodes
-        lines: list[str] = []
-        for step in self.steps:
-            restores = step.purpose in (Purpose.RESTORE, Purpose.REJOIN)
-            if step.kind is StepKind.WORKAROUND or (restores and is_held_back):
-                lines += lines_of([step])
-            elif restores:
-                lines += (command.line for command in step.all_commands if not command.action.only_reads)
-        return tuple(lines)
-
-    @property
-    def workaround(self) -> tuple[str, ...]:
-        """The lines of `remedy` that bring a service back at once, whatever the cause."""
-        return lines_of(step for step in self.steps if step.kind is StepKind.WORKAROUND)
 
     @property
     def restores_service(self) -> bool:

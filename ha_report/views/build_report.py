@@ -22,7 +22,6 @@ from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.views.build_summary import (
     ANY_INCIDENT,
     group_failures,
@@ -70,7 +69,6 @@ def build_report(
     from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
     from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
 
-    findings = with_remedies(data, findings)
     findings = _with_evidence_on(
         data, findings, [*shown_findings(data, findings, question), *tab_findings(data, findings)]
     )
@@ -111,7 +109,6 @@ def build_for_terminal(
     data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
 ) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    findings = with_remedies(data, findings)
     findings = _with_evidence_on(data, findings, shown_findings(data, findings, question)[:_FINDINGS_IN_FULL_VIEW])
     report = _base_report(data, findings, version, question)
     report.incidents = _entries(data, findings, report, question, latest=_INCIDENTS_IN_FULL_VIEW)
@@ -126,7 +123,6 @@ def build_without_timeline(
     data: ClusterData, findings: Sequence[Finding], *, version: str, question: Question = ANY_INCIDENT
 ) -> Report:
     """Return as much of the report as `show` prints by default."""
-    findings = with_remedies(data, findings)
     return in_original_lines(_base_report(data, findings, version, question), data.line_maps)
 
 

@@ -12,7 +12,6 @@ from ha_report.history.service_state_model import FailingDaemon, ServiceState
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.their_findings import findings_in
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.results.finding import Finding
 from ha_report.views.node_cards import node_names
 from reports.summary.answer_data import Answer
@@ -30,7 +29,6 @@ def build_summary(
     question: Question = ANY_INCIDENT,
 ) -> Summary:
     """Return the summary of `findings`.  If it `is_short`, it has neither events nor steps nor proofs."""
-    findings = with_remedies(data, findings)
     state = state_of(data, findings)
     choice = choose_subject(data, findings, state, question)
     answer = (short_answer if is_short else whole_answer)(data, choice, findings, state)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from ha_report.common.times import SECOND, utc
 from ha_report.history.service_state_model import Outage
+from ha_report.results.step import Purpose
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import bounds_entry, iso_or_none, source_entry
@@ -18,11 +19,12 @@ from reports.exports.observed_json import observed_entry
 from reports.exports.placement_json import placement_answer_entries
 from reports.exports.plan_json import plan_entries
 from reports.exports.replication_json import copy_entry, gap_entry
+from reports.findings.plan_references import FindingSteps, PlanReferences, paste_safe_lines
 from reports.text.control_characters import encodable
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
     from ha_report.cluster.model.changes import Change
     from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
@@ -34,6 +36,7 @@ if TYPE_CHECKING:
     from reports.content.event_table import EventTable
     from reports.content.node_cards import CountsByResource
     from reports.content.report_data import HanaPeriod, Report, StoryStep
+    from reports.summary.answer_data import Answer
 
 SCHEMA = "ha-report/1"  # report.json begins with it
 _BROADER_ASPECTS = {"meaning": "impact"}  # the list of aspects is closed, so finer ones are only in "kind"
@@ -98,7 +101,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
         ],
         "resources": [resource_entry(resource, counts) for resource in report.resources],
         "failed_operations": [failed_operation_entry(failed) for failed in report.failed_operations],
-        "findings": [finding_entry(finding) for finding in report.findings],
+        "findings": finding_entries(report.findings, report.answer),
         "story": [story_entry(step) for step in report.story],
         "timeline": None,
         "placement": [
@@ -258,8 +261,13 @@ def failed_operation_entry(failed: FailedOperation) -> dict[str, Any]:
     }
 
 
-def finding_entry(finding: Finding) -> dict[str, Any]:
-    """Return a finding."""
+def finding_entries(findings: Iterable[Finding], answer: Answer) -> list[dict[str, Any]]:
+    """Return `findings`, each with the numbers of its steps in the plan of `answer`."""
+    references = PlanReferences(answer)
+    return [_finding_entry(finding, references.steps_for(finding)) for finding in findings]
+
+
+def _finding_entry(finding: Finding, steps: FindingSteps) -> dict[str, Any]:
     return {
         "rule": finding.rule,
         "symptom": finding.symptom,
@@ -277,9 +285,10 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "facts": list(dict.fromkeys((*finding.claim.facts, *finding.claim.stated))),
         "evidence": [line._asdict() for line in finding.evidence],
         "observed": observed_entry(finding.observed) if finding.observed else None,
-        "remedy": list(finding.remedy),
-        "restore": list(finding.restore),
-        "verify": list(finding.verify),
+        "plan_steps": list(steps.numbers),
+        "remedy": list(steps.remedy),
+        "restore": list(steps.lines_for(Purpose.RESTORE, Purpose.REJOIN)),
+        "verify": list(paste_safe_lines(finding.checks)),
         "references": list(finding.references),
     }
 

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase, with_full_stop
 from ha_report.knowledge.actions import SHELLS, Effect, Place
 from ha_report.results.command import Command
-from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, without_void
 from reports.findings.scripts import Script, script_of
 from reports.text.formatting import list_text
@@ -196,21 +194,6 @@ def _choice(step: Step, *, is_lettered: bool) -> StepChoice:
 
 def _interruption_label(command: Command) -> str | None:
     return command.interruption.label if command.interruption and command.effect == "interrupts" else None
-
-
-def numbered_steps(finding: Finding) -> list[RemedyStep]:
-    """Lay out the steps of a single finding, and the first check that says what it must show.
-
-    Saving data comes first, and then a workaround.  No other step moves, as it may rely on those before it.
-    """
-    saving = [step for step in finding.steps if step.purpose is Purpose.PROTECT]
-    workarounds = [step for step in finding.steps if step.kind is StepKind.WORKAROUND]
-    others = [step for step in finding.steps if step not in (*saving, *workarounds)]
-    if workarounds:
-        others = [step.with_purpose(Purpose.REPAIR) if step.purpose is Purpose.RESTORE else step for step in others]
-    checks = [check.with_purpose(Purpose.VERIFY) for check in finding.checks if check.sentence]
-    steps = (*saving, *(step.with_purpose(Purpose.RESTORE) for step in workarounds), *others, *checks[:1])
-    return numbered(replace(step, subject=None) for step in steps)  # only in a plan is it what the step restores
 
 
 def closing_line(plan: Sequence[RemedyStep]) -> str | None:

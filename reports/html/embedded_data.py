@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
 from reports.content.report_data import Report
-from reports.exports.report_json import as_json, encoded_fields, finding_entry
+from reports.exports.report_json import as_json, encoded_fields, finding_entries
 from reports.html.findable_findings import findable_findings
 from reports.text.control_characters import encodable
 
@@ -51,8 +51,8 @@ def report_blocks(
     report: Report, json_fields: dict[str, str] | None = None, embedded: Mapping[str, Collection[int]] | None = None
 ) -> list[DataBlock]:
     """Return what the scripts read: the events, and the rest of report.json without the lines that the page lacks."""
-    findings = findable_findings(report, embedded or {})
-    fields = (json_fields or encoded_fields(report)) | {"findings": encodable(as_json([*map(finding_entry, findings)]))}
+    findings = finding_entries(findable_findings(report, embedded or {}), report.answer)
+    fields = (json_fields or encoded_fields(report)) | {"findings": encodable(as_json(findings))}
     members = (f'"{key}":{text}' for key, text in fields.items())
     return [
         data_block("events-data", event_columns(report)),

@@ -30,7 +30,6 @@ from reports.findings.remedy_steps import (
     group_under_headings,
     has_shell_alternatives,
     numbered,
-    numbered_steps,
 )
 from reports.findings.step_layout import without_repeated_sentences
 from reports.html.embedded_data import report_blocks
@@ -38,6 +37,7 @@ from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
 from reports.html.failure_rows import latest_failures_first
 from reports.html.file_list import file_list
+from reports.html.finding_steps import PageSteps
 from reports.html.markup import (
     event_table_rows,
     highlight_words,
@@ -170,7 +170,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "further_reading": further_reading,
     }
     listed = {finding.number for finding in report.findings}
-    answers = None
+    answers, steps = None, PageSteps(report, panels)
     if report.placement_answers and report.placement_answers.resources:
         answers = PlacementTable(report.placement_answers)
     jinja.globals |= {
@@ -186,11 +186,12 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "rail": rail_of(report, panels),
         "overview": overview,
         "below": below,
-        "has_both_shells": _has_both_shells(panels, below),
+        "has_both_shells": _has_both_shells(panels, below, steps),
         "mark_kinds": MARK_PRIORITY,
         "hatchings": HATCHINGS,
-        "finding_markdown": partial(finding_markdown, report=report, say=say),
-        "sections_of": lambda finding: group_under_headings(numbered_steps(finding)),
+        "finding_markdown": lambda finding: finding_markdown(finding, steps.view_of(finding), say),
+        "sections_of": lambda finding: group_under_headings(steps.advice_of(finding)),
+        "links_to_steps": steps.links_of,
         "sections_of_plan": lambda plan: group_under_headings([*without_repeated_sentences(numbered(plan))]),
         "is_listed": lambda finding: finding.number in listed,
         "numbered": numbered,
@@ -231,10 +232,10 @@ def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBel
     return FindingsBelow(present, past, advice, len(below) - len(listed))
 
 
-def _has_both_shells(panels: Sequence[Panel], below: FindingsBelow) -> bool:
+def _has_both_shells(panels: Sequence[Panel], below: FindingsBelow, steps: PageSteps) -> bool:
     """Say whether the page needs the switch between crm and pcs."""
     plans = [numbered(panel.block.steps) for panel in panels]
-    plans += map(numbered_steps, (*below.shown, *below.past, *below.advice))
+    plans += map(steps.advice_of, (*below.shown, *below.past, *below.advice))
     return any(map(has_shell_alternatives, plans))
 
 

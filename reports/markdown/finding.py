@@ -4,18 +4,21 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
 from ha_report.knowledge.actions import MILD_EFFECTS
 from ha_report.results.finding import Aspect, Finding, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
-from reports.findings.remedy_steps import RemedyStep, group_under_headings, numbered_steps, scripts_in
+from reports.findings.plan_references import FindingSteps, PlanReferences
+from reports.findings.remedy_steps import RemedyStep, group_under_headings, numbered, scripts_in
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
 from reports.findings.step_layout import StepItem, step_items
 from reports.markdown.escaping import code_block, escaped, shortened
 from reports.summary.answer_data import Headline, finding_of
 from reports.text.control_characters import one_line
+from reports.text.formatting import list_text
 from reports.text.language import Language
 
 MAX_TEXT_LENGTH = 2_000  # characters of a log line, and of a sentence, which may quote one
@@ -27,7 +30,8 @@ def finding_lines(
 ) -> Iterator[str]:
     """Yield one finding; parts and steps that are in `printed` are left out, the others are added to it.
 
-    With `is_short`, only the first lines of the proof are shown.
+    With `is_short`, the finding stands below the plan: it refers to the steps there, and has only the first lines of
+    its proof.
     """
     if printed is None:
         printed = set()
@@ -38,8 +42,7 @@ def finding_lines(
     lines = report.proof(finding.evidence)
     shown = lines.first if is_short else (*lines.first, *lines.rest)
     yield from proof_block(shown)
-    for step in remedy_blocks(_new_steps(finding, printed), say, printed):
-        yield from step
+    yield from _step_lines(PlanReferences(report.answer).steps_for(finding), say, printed, is_short=is_short)
     yield from reference_lines(finding, say)
 
 
@@ -112,10 +115,14 @@ def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashab
             yield [prose(HOW_TO_GET_SCRIPTS, say), ""]
 
 
-def _new_steps(finding: Finding, printed: set[Hashable]) -> list[RemedyStep]:
-    """Return the steps of a finding, without the harmless ones that are `printed`."""
-    steps = (step for step in numbered_steps(finding) if _is_risky(step) or _step_key(step) not in printed)
-    return [step._replace(number=number) for number, step in enumerate(steps, 1)]
+def _step_lines(steps: FindingSteps, say: Language, printed: set[Hashable], *, is_short: bool) -> Iterator[str]:
+    if steps.numbers and is_short:
+        numbers = list_text([str(number) for number in steps.numbers])
+        yield from (prose(Phrase("Steps in the plan above: {numbers}.", numbers=numbers), say), "")
+        return
+    new = [step for step in numbered(steps.steps) if _is_risky(step) or _step_key(step) not in printed]
+    for block in remedy_blocks([step._replace(number=number) for number, step in enumerate(new, 1)], say, printed):
+        yield from block
 
 
 def _is_risky(step: RemedyStep) -> bool:

@@ -65,14 +65,14 @@ def test_on_the_lab_the_first_steps_save_each_newer_copy_from_its_directory(kind
     assert (warning.kind, warning.nodes, warning.lasts) == (DataRisk.LOST_WRITES, tuple(holders), True)
     [finding] = [each for each in findings if each.rule == "primary-has-older-data"]
     assert finding in of_status.subject.findings
-    protecting = (step for step in finding.steps if step.purpose is Purpose.PROTECT)
+    protecting = [step for step in finding.steps if step.purpose is Purpose.PROTECT]
     saving = [command for command in commands_in(protecting) if command.text.startswith("cp ")]
     assert [node for command in saving for node in command.nodes] == holders
     assert all(step.text.startswith(f"cp -aL {directory} {directory}.saved-") for step in saving)
     rejoining = [each for each in findings if any(step.startswith("$ crm node online") for step in each.remedy)]
     assert rejoining
     for each in rejoining:
-        assert each.remedy[: len(finding.protect)] == finding.protect
+        assert each.remedy[: len(lines_of(protecting))] == lines_of(protecting)
         assert {command.effect for command in commands_in(each.steps) if "crm node online" in command.text} == {
             "destroys"
         }

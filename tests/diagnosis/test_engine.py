@@ -18,7 +18,6 @@ from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.link_conditions import CONDITIONS
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.results.finding import Claim, ClaimLinks, Depth, Finding, Repair
 from ha_report.results.step import Step, lines_of
 from tests.support.all_cases import each_case
@@ -43,8 +42,7 @@ def diagnosed_with(monkeypatch, data, *findings):
     by_rule = grouped(findings, lambda finding: finding.rule)
     made = [rows[name]._replace(find=lambda *_, own=own: iter(own)) for name, own in by_rule.items()]
     monkeypatch.setattr(engine, "all_rules", lambda: tuple(made))
-    planned = with_remedies(data, findings_of(data))
-    return [finding._replace(claim=Claim(failures=finding.claim.failures), parts=()) for finding in planned]
+    return [finding._replace(claim=Claim(failures=finding.claim.failures), parts=()) for finding in findings_of(data)]
 
 
 def test_the_more_certain_of_two_causes_wins(monkeypatch, failed):

@@ -4,7 +4,8 @@ import pytest
 
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.service_state import undated_service_state
-from tests.support.cluster_data import data_of, diagnosed
+from ha_report.results.step import lines_of
+from tests.support.cluster_data import data_of, diagnosed, planned
 
 RESULT = (
     "crmd:   notice: process_lrm_event:\tResult of promote operation for p_db on node1: 1 (unknown error) | call=101"
@@ -314,7 +315,7 @@ def test_a_failure_without_a_time_is_older_than_the_status_that_lists_it(tmp_pat
         "    fs_a_start_0 (node=node01, call=14, rc=1, status=complete): unknown error",
     )[0]
     assert "fs_a is not running anywhere. node02 is in standby." in found.cause
-    assert any("online node02" in line for line in found.remedy)
+    assert "$ crm node online node02" in lines_of(planned(tmp_path))
 
 
 def test_a_clone_that_the_status_names_alone_does_not_run_twice(tmp_path):

@@ -7,7 +7,6 @@ import pytest
 from ha_report.copies.sources import successor
 from ha_report.diagnosis.advice.repair_by_hand import unlock_last_primary
 from ha_report.diagnosis.engine import findings_of
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.plan.lock_files import with_locks_kept
 from ha_report.results.step import Outcome, Step, Transition, lines_of
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, output
@@ -136,6 +135,6 @@ def test_a_locked_node_in_standby_gets_its_way_back_beside_another_incident(tmp_
 
 def test_the_finding_on_the_standby_warns_of_the_lock(tmp_path):
     with logs(tmp_path, switched_over()) as data:
-        remedies = [" ".join(lines_of(each.steps)) for each in with_remedies(data, findings_of(data))]
+        remedies = [" ".join(lines_of(each.steps)) for each in findings_of(data)]
     [remedy] = [text for text in remedies if "crm node online node01" in text]
     assert_in_order(remedy, f"{LOCK} will fail its next start", "crm node online node01")

@@ -12,6 +12,7 @@ from ha_report.plan.outcomes import interrupted_resources
 from ha_report.plan.starting_state import starting_state
 from ha_report.results.step import Purpose, commands_in
 from ha_report.views.build_summary import build_summary
+from reports.findings.plan_references import PlanReferences
 from tests.support.all_cases import FIELD, STAGED, each_case, sampled_cases
 from tests.support.cluster_data import unpack_archives
 from tests.support.exceptions import hold_to_list
@@ -79,8 +80,9 @@ def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(ca
 @each_case([FIX_OR_STANDBY])
 def test_a_finding_offers_no_workaround_that_the_plan_has_rejected(case):
     finding = case.report.answer.main_finding
-    assert finding.workaround == ()
-    assert finding.restore == ("$ crm_resource --cleanup --resource db --node node02",)
+    steps = PlanReferences(case.report.answer).steps_for(finding).steps
+    resuming = [command.text for command in commands_in(steps) if command.action.resumes]
+    assert resuming == ["crm_resource --cleanup --resource db --node node02"]
 
 
 @pytest.fixture

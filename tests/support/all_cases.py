@@ -17,7 +17,6 @@ from benchmarks.field.cases import INCLUDED, cases_in
 from ha_report.common.times import named_zone
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.build import build
 from ha_report.reading.read_sources import read_cluster_data
 from tests.support import small_cases
@@ -119,7 +118,7 @@ class Diagnosed:
 
     @cached_property
     def findings(self):
-        return with_remedies(self.data, findings_of(self.data)) if self.data else []
+        return findings_of(self.data) if self.data else []
 
     @cached_property
     def report(self):

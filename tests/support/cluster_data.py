@@ -11,8 +11,8 @@ from collectors.archives.unpack import unpack
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.read_sources import read_cluster_data
+from ha_report.views.build_summary import build_summary
 from tests.support.paths import ROOT
 
 DATA = ROOT / "tests/data/rules"
@@ -52,7 +52,13 @@ def data_of(folder, zone=None):
 def diagnosed(folder):
     """Return the findings on a folder, while it can be read."""
     with data_of(folder) as data:
-        return with_remedies(data, findings_of(data))
+        return findings_of(data)
+
+
+def planned(folder):
+    """Return the plan of the answer on a folder."""
+    with data_of(folder) as data:
+        return build_summary(data, findings_of(data), version="").answer.plan
 
 
 def diagnosed_copy(case):
@@ -63,7 +69,7 @@ def diagnosed_copy(case):
 def _diagnosis_of_copy(case):
     """Return the nodes of a case, and the findings on it."""
     with copied(case) as folder, data_of(folder) as data:
-        return data.nodes, with_remedies(data, findings_of(data))
+        return data.nodes, findings_of(data)
 
 
 diagnosis_once = cache(_diagnosis_of_copy)

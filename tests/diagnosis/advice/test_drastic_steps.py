@@ -11,7 +11,8 @@ from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.row_steps import CommandStep, Shell
 from ha_report.results.step import Step, commands_in, lines_of
-from reports.findings.remedy_steps import numbered, numbered_steps
+from reports.findings.plan_references import advice_of
+from reports.findings.remedy_steps import numbered
 from tests.diagnosis.advice.clusters import data_with
 from tests.diagnosis.advice.failed_clusters import BOTH, OUTDATED, failed, printed
 from tests.diagnosis.invariants.healing import recovery_of
@@ -243,7 +244,7 @@ def test_a_kernel_bug_puts_no_node_in_standby_that_has_rebooted_or_is_the_last_o
 
 def machines(folder, words):
     """Return where the first finding says to run the commands with these words."""
-    steps = numbered_steps(diagnosed(folder)[0])
+    steps = numbered(advice_of(diagnosed(folder)[0]))
     return [str(command.machine) for step in steps for command in step.commands if words in command.text]
 
 

@@ -5,10 +5,10 @@ import re
 import pytest
 
 from ha_report.knowledge.actions import Place
-from ha_report.results.step import commands_in
+from ha_report.results.step import commands_in, lines_of
 from tests.audit.clusters import APP, ban, bundle, cib
 from tests.placement.cibs import ONLINE, history, operation, started, state
-from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy
+from tests.support.cluster_data import DATA, copied, diagnosed, diagnosed_copy, planned
 
 STATUS = """\
 Stack: corosync
@@ -30,16 +30,21 @@ FAILURE = (
 )
 
 
+def first_step(folder):
+    """Return the text of the first step of the plan."""
+    return " ".join(lines_of(planned(folder)[:1]))
+
+
 def commands(finding):
     return [(each.text, each.effect, each.place or each.nodes) for each in commands_in(finding.steps)]
 
 
 def ends_standby(folder, reason="", failed_on=("blue",)):
-    """Return whether the remedy for a resource that is down ends the standby of the other node."""
+    """Return whether the plan for a resource that is down ends the standby of the other node."""
     (folder / "crm_mon.txt").write_text(STATUS.format(reason=reason, failures="".join(map(FAILURE.format, failed_on))))
     first = diagnosed(folder)[0]
     assert (first.severity, first.resource) == ("error", "web")
-    return "crm node online red" in [text for text, _, _ in commands(first)]
+    return "$ crm node online red" in first_step(folder)
 
 
 def test_a_node_in_standby_can_take_over_unless_the_resource_failed_there_too(tmp_path):
@@ -76,13 +81,12 @@ def test_one_side_of_a_split_brain_is_stopped_while_it_lasts():
         ("config: required parameter not set", False),
     ],
 )
-def test_the_end_of_a_standby_is_the_last_step_and_only_if_the_cause_is_not_there_too(tmp_path, reason, is_offered):
+def test_the_end_of_a_standby_is_the_first_step_only_if_the_cause_is_not_there_too(tmp_path, reason, is_offered):
     failure = FAILURE.format("blue").replace("last-rc", f"exitreason='{reason}', last-rc")
     (tmp_path / "crm_mon.txt").write_text(STATUS.format(reason="", failures=failure))
     first = diagnosed(tmp_path)[0]
     assert first.symptom
-    assert ("standby" in " ".join(first.remedy)) is is_offered
-    assert any("out of standby" in step for step in first.workaround) is is_offered
+    assert ("out of standby" in first_step(tmp_path)) is is_offered
 
 
 @pytest.mark.parametrize("has_kernel_lines", [False, True])
@@ -109,15 +113,14 @@ def test_the_end_of_a_ban_is_offered_unless_the_start_failed_there_too(tmp_path,
     failed, count = history("app", operation("app", "start", rc=1)), {"fail-count-app#start_0": "INFINITY"}
     states = [state(node, ONLINE, failed, **count) for node in failed_on]
     bundle(tmp_path, cib(constraints=ban("node02", name="cli-ban-app-on-node02"), states=states))
-    steps = " ".join(step for finding in diagnosed(tmp_path) for step in finding.workaround)
+    steps = first_step(tmp_path)
     assert ("stay off node02, lift that ban" in steps) is is_offered
     assert ("--clear" in steps) is is_offered
 
 
-def test_a_workaround_says_what_it_interrupts(tmp_path):
+def test_a_way_around_the_cause_says_what_it_interrupts(tmp_path):
     group = f'<group id="shop"><primitive id="vip" class="ocf" provider="heartbeat" type="Dummy"/>{APP}</group>'
     failed, count = history("app", operation("app", "start", rc=1)), {"fail-count-app#start_0": "INFINITY"}
     states = [state("node01", ONLINE, started("vip"), failed, **count)]
     bundle(tmp_path, cib(group, ban("node02", "shop", "cli-ban-shop-on-node02"), states))
-    [step, *_] = (step for finding in diagnosed(tmp_path) for step in finding.workaround)
-    assert step.startswith("This interrupts vip.")
+    assert first_step(tmp_path).startswith("This interrupts vip.")

@@ -7,7 +7,7 @@ from ha_report.views.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket
 from reports.terminal import full_view
-from tests.support.cluster_data import SYMPTOMS, copied, data_of, diagnosed
+from tests.support.cluster_data import SYMPTOMS, copied, data_of, diagnosed, planned
 
 HELD = SYMPTOMS / "httpd-port-taken" / "positive-holder"
 STATUS = """Stack: corosync
@@ -63,9 +63,9 @@ def test_a_process_that_is_most_likely_the_service_itself_is_not_to_be_stopped()
 
 @pytest.mark.parametrize(("agent", "has_data"), [("heartbeat:apache", False), ("heartbeat:Filesystem", True)])
 def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_resource(tmp_path, agent, has_data):
-    first = diagnosed(status(tmp_path / "in", STANDBY, "Stopped", agent))[0]
-    assert ("data is intact" in steps_of(first)[-1]) is has_data
-    assert sum("standby" in step for step in steps_of(first)) == 1
+    plan = planned(status(tmp_path / "in", STANDBY, "Stopped", agent))
+    [ending] = [step.full_sentence for step in plan if "standby" in step.sentence]
+    assert ("data is intact" in ending) is has_data
 
 
 def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other_node_can_take_over(tmp_path):

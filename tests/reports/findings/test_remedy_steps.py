@@ -9,10 +9,10 @@ from ha_report.knowledge.actions import Place
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind
 from ha_report.views.build_report import build_report
+from reports.findings.plan_references import advice_of
 from reports.findings.remedy_steps import (
     group_under_headings,
     numbered,
-    numbered_steps,
 )
 from reports.html.page import render
 from reports.text.language import language_of
@@ -62,14 +62,14 @@ def test_each_language_joins_machine_and_effect_its_own_way(code, label):
 
 def test_a_finding_shows_only_the_first_check_that_says_what_it_must_show():
     checks = Step.run("", CRM), Step.run("It must be free:", LOOK), Step.run("It must be set:", PCS)
-    [step] = numbered_steps(NO_ROUTE._replace(steps=(), checks=checks))
+    [step] = numbered(advice_of(NO_ROUTE._replace(steps=(), checks=checks)))
     assert (step.heading, step.sentence, step.commands[0].text) == ("Verify", "It must be free:", "df -h")
 
 
 def test_a_workaround_follows_the_saving_of_data_and_precedes_the_repair():
     steps = Step("Save.", purpose=Purpose.PROTECT), Step("Repair.", purpose=Purpose.RESTORE)
     finding = NO_ROUTE._replace(steps=(*steps, Step("Bypass.", kind=StepKind.WORKAROUND)), checks=())
-    assert [(step.heading, step.sentence) for step in numbered_steps(finding)] == [
+    assert [(step.heading, step.sentence) for step in numbered(advice_of(finding))] == [
         ("First, protect the data", "Save."),
         ("To restore the service", "Bypass."),
         ("To fix the cause", "Repair."),

@@ -8,7 +8,7 @@ import pytest
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.common.translation import without_colon
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import SHELLS
+from ha_report.knowledge.actions import SHELLS, Verb
 from ha_report.results.step import Purpose, StepKind, lines_of
 from reports.exports import verdict_json
 from reports.findings.block_parts import full_headline
@@ -66,7 +66,7 @@ def missing_headlines(report):
 
 
 def restoring_steps(case):
-    """The default screen has restoring steps for each service that findings can restore: theirs, or rehearsed ones."""
+    """The default screen has restoring steps for each service that findings can restore: theirs, or a way around."""
     report, known = case.report.in_local_time, {}
     for finding in report.findings:
         for name in finding.claim.outages if (way := steps_that_restore(finding)) else ():
@@ -80,10 +80,16 @@ def restoring_steps(case):
         started = {
             name for each in transitions if each.kind != "stop" for name in primitives_in(case.data, each.resource)
         }
+        started.update(name for step in shown if only_opens_node(step) for name in step.restores)
         for name, ways in known.items():
             is_shown = name in started or any(all(is_done_by(step, shown) for step in way) for way in ways)
             if present_state(case.data).is_down(name) and not is_shown:
                 yield f"at {width} columns, no steps restore {name}: {[lines_of(way) for way in ways]}"
+
+
+def only_opens_node(step):
+    verbs = {action.verb for action in step.actions}
+    return bool(verbs) and verbs <= {Verb.CLEAR_BANS, Verb.SET_NODE_ATTRIBUTE, Verb.DELETE_TRANSIENT_ATTRIBUTE}
 
 
 def steps_that_restore(finding):

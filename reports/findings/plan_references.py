@@ -1,0 +1,114 @@
+"""Finds the steps of the one plan that deal with a finding.  Only a finding without any has advice of its own."""
+
+from collections.abc import Hashable, Iterable, Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from ha_report.knowledge.actions import Verb
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
+from reports.findings.remedy_steps import labelled_commands
+from reports.summary.answer_data import Answer
+
+_VAGUE_VERBS = (
+    Verb.CHANGE_MACHINE,
+    Verb.CHANGE_CLUSTER,
+    Verb.SITE_COMMAND,
+)  # only the command tells two of these apart
+
+
+class FindingSteps(NamedTuple):
+    """What to do about a finding."""
+
+    numbers: tuple[int, ...]  # in the plan; empty if the steps are the finding's own advice
+    steps: Steps
+
+    @property
+    def remedy(self) -> tuple[str, ...]:
+        """The lines of all steps but the checks."""
+        return paste_safe_lines(step for step in self.steps if step.purpose is not Purpose.VERIFY)
+
+    def lines_for(self, *purposes: Purpose) -> tuple[str, ...]:
+        """Return the lines of the steps that have one of the `purposes`."""
+        return paste_safe_lines(step for step in self.steps if step.purpose in purposes)
+
+
+def paste_safe_lines(steps: Iterable[Step]) -> tuple[str, ...]:
+    """Return `steps` as sentences, and commands that begin with "$ ".  A command with a blank is commented out."""
+    lines: list[str] = []
+    for step in without_void(steps):
+        for choice in (step, *step.alternatives):
+            lines.append(step.full_sentence if choice is step else choice.as_alternative)
+            lines += (f"$ {command.spelt_out.paste_safe_text}" for command in labelled_commands(choice))
+    return tuple(filter(None, lines))
+
+
+class PlanReferences:
+    """Looks up findings in the plan of an answer."""
+
+    def __init__(self, answer: Answer) -> None:
+        self._plan = answer.plan
+        self._work = [set(_work_in(step)) for step in answer.plan]
+        self._blocks = {block.headline.finding.number: block for block in answer.blocks if block.headline.finding}
+
+    def steps_for(self, finding: Finding) -> FindingSteps:
+        """Return the plan's steps for `finding`, or else its advice.  A headline has the steps of its block."""
+        block = self._blocks.get(finding.number)
+        steps = block.steps if block else self._with_prerequisites(self._matching(finding))
+        if not (block or steps):
+            return FindingSteps((), advice_of(finding))
+        return FindingSteps(tuple(number for number, step in enumerate(self._plan, 1) if step in steps), steps)
+
+    def _matching(self, finding: Finding) -> list[Step]:
+        """Return the steps that do what `finding` asks for, or that restore what it keeps down."""
+        asked = {work for step in finding.steps if step.purpose is not Purpose.PROTECT for work in _work_in(step)}
+        return [
+            step
+            for step, work in zip(self._plan, self._work, strict=True)
+            if not (asked.isdisjoint(work) and set(finding.claim.outages).isdisjoint(step.restores))
+        ]
+
+    def _with_prerequisites(self, matching: list[Step]) -> Steps:
+        """Add to `matching` the saving of data, and the other steps towards the same service or node."""
+        goals = {_goal_of(step) for step in matching} - {None}
+        changes = any(step.actions for step in matching)
+        return tuple(
+            step
+            for step in self._plan
+            if step in matching or _goal_of(step) in goals or (changes and step.purpose is Purpose.PROTECT)
+        )
+
+
+def advice_of(finding: Finding) -> Steps:
+    """Return the steps of `finding`, and the first check that says what it must show.
+
+    Saving data comes first, and then a workaround.  No other step moves, as it may rely on those before it.
+    """
+    saving = [step for step in finding.steps if step.purpose is Purpose.PROTECT]
+    workarounds = [step for step in finding.steps if step.kind is StepKind.WORKAROUND]
+    others = [step for step in finding.steps if step not in (*saving, *workarounds)]
+    if workarounds:
+        others = [step.with_purpose(Purpose.REPAIR) if step.purpose is Purpose.RESTORE else step for step in others]
+    checks = [check.with_purpose(Purpose.VERIFY) for check in finding.checks if check.sentence]
+    steps = (*saving, *(step.with_purpose(Purpose.RESTORE) for step in workarounds), *others, *checks[:1])
+    return tuple(replace(step, subject=None) for step in steps)  # only in a plan is it what the step restores
+
+
+def _goal_of(step: Step) -> Hashable | None:
+    has_goal = step.restores or step.spares or step.purpose is Purpose.REJOIN
+    return (step.purpose, step.restores, step.spares) if has_goal else None
+
+
+def _work_in(step: Step) -> Iterator[Hashable]:
+    """Yield what identifies the work of `step` and its alternatives, however the planner has merged or reworded them."""
+    for choice in (step, *step.alternatives):
+        if not choice.is_done_by_commands:
+            yield choice.key
+        for command in choice.commands:
+            action = command.action
+            if action.verb is Verb.CLEAR_FAILURES:  # the plan may clear the resource on all nodes at once
+                yield action._replace(node=None)
+            elif action.verb in _VAGUE_VERBS or (action.only_reads and action.verb is not Verb.SHOW_STATUS):
+                yield from ((command.text, node) for node in command.nodes or (None,))
+            elif not action.only_reads:
+                yield from command.actions
