@@ -24,7 +24,6 @@ from ha_report.fleet.tables import BundleRow
 from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.knowledge.site import SiteFiles, using_files
 from ha_report.masking.mask import Mask
-from ha_report.plan.finding_remedies import with_remedies
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_summary import state_of
 
@@ -101,7 +100,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1) as (data, problems):
-        findings, mask = with_remedies(data, findings_of(data)), Mask(data)
+        findings, mask = findings_of(data), Mask(data)
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
         answer = short_answer(data, choose_subject(data, findings, state, Question()), findings, state)
