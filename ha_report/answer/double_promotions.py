@@ -1,7 +1,7 @@
 """Warns that two instances were promoted at once.  Their data may differ ever since, whatever the incident."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import parents_of
+from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import DRBD
@@ -10,8 +10,6 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_moves import overlap_facts
 from ha_report.facts.of_runs import runs_of
 from ha_report.wording.times import for_how_long, time_formatter, when_phrase
-
-_LIMITS = ("promoted-max", "master-max", "masters")  # the last is that of old bundles
 
 
 def double_promotion_warnings(data: ClusterData) -> tuple[str, ...]:
@@ -28,13 +26,9 @@ def double_promotion_warnings(data: ClusterData) -> tuple[str, ...]:
 
 def allows_one_promotion(data: ClusterData, resource: str) -> bool:
     """Say whether only one instance may be promoted, as is the default.  Without a configuration, the agent decides."""
-    parents = parents_of(data, resource)
-    for parent in parents:
-        for settings in (parent.meta, parent.parameters):
-            if any(settings.get(name, "1") != "1" for name in _LIMITS):
-                return False
-    if parents:
-        return True
+    has_several = promotes_several(data, resource)
+    if has_several is not None:
+        return not has_several
     table = replicated_resources(data).get(resource)
     if table is DRBD:  # which may have two primaries
         return False

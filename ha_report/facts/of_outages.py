@@ -42,6 +42,7 @@ from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unanswered_starts import unanswered_start_us
 from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, nodes_with_controller, unlogged_spans
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
+from ha_report.history.unseen_primaries import may_have_unseen_primary
 
 
 def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
@@ -417,7 +418,7 @@ def _unpromoted_until_logs_end(
 ) -> Iterator[Fact]:
     """Yield the time without a promoted instance that the logs show before they all break off, as at the end of a bundle."""
     name, demoted_us = last.first.resource, end.latest_us
-    if not (demoted_us and until_us):
+    if not (demoted_us and until_us) or may_have_unseen_primary(data, name, demoted_us):
         return
     gap_us = coverage_of(data).first_long_gap_us(demoted_us, until_us)
     if gap_us and gap_us > demoted_us and is_observed(data, name, demoted_us, gap_us):
@@ -449,7 +450,7 @@ def _failed_promotions(data: ClusterData, name: str) -> TimeIndex[Bounds]:
 def _was_unpromoted_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
     """Say whether the logs show that no instance was promoted from a demotion until a run."""
     promoted_us = run.fact.time_us
-    if not demoted_us or promoted_us is None:
+    if not demoted_us or promoted_us is None or may_have_unseen_primary(data, run.first.resource, demoted_us):
         return False
     if not run.fact.was_started and (run.fact.begin.earliest_us or START_OF_TIME) <= demoted_us:
         return False

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import events_about
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_runs import BoundedRun, end_bounds, runs_of
@@ -25,7 +26,10 @@ def with_run_before_logs(data: ClusterData, kind: FactKind, name: str) -> list[B
         for periods in history_of(data).periods.get(name, {}).values()
         if ends_earlier_run(data, periods) and (kind is FactKind.RAN or _was_promoted(data, periods))
     ]
-    following = min(ended, key=lambda periods: begin_order(periods[0]), default=None)
+    ended.sort(key=lambda periods: begin_order(periods[0]))
+    if kind is FactKind.PROMOTED and promotes_several(data, name) is not False:
+        ended = ended[-1:]  # the resource served until the last of its primaries was demoted
+    following = ended[0] if ended else None
     if following is None or (runs and begin_order(runs[0].first) < begin_order(following[0])):
         return runs
     return [_run_before(data, kind, following), *runs]

@@ -1,19 +1,23 @@
 """Decides which outages of resources interrupt their service, and from when."""
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import group_of, multi_node_resources, parents_of, primitives_in, resource_of
+from ha_report.cluster.config.lookups import group_of, multi_node_resources, primitives_in, resource_of
+from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
 from ha_report.cluster.time_tolerances import ONE_TRANSITION, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_runs import last_healthy_us
+from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, at, within
+from ha_report.history.time_bounds import Bounds, at, is_same_or_later, within
 from ha_report.history.unobserved_runs import is_observed
+from ha_report.history.unseen_primaries import may_have_unseen_primary
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.leftover_parts import is_stop_of_leftover
 from ha_report.incidents.side_resources import is_beside_service
@@ -60,12 +64,33 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outages that make up one interruption, each beginning when its resource stopped serving."""
     counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
+    counted = [_across_lost_promotion(data, fact) for fact in counted]
     failure = _failure_without_outage(data, facts)
     if failure:
         begin = within(last_healthy_us(data, failure), order_of(failure))
         first = counted[0]
-        counted.insert(0, first._replace(resource=failure.resource, begin=begin, end=at(first.time_us)))
+        # The other primaries still served, so only the service as a whole was down.
+        resource = None if promotes_several(data, str(failure.resource)) else failure.resource
+        counted.insert(0, first._replace(resource=resource, begin=begin, end=at(first.time_us)))
     return counted
+
+
+def _across_lost_promotion(data: ClusterData, outage: Fact) -> Fact:
+    """Widen an UNSEEN `outage` of a promoted instance to the next promotion: it may have been the only primary."""
+    if outage.kind is not FactKind.UNSEEN or outage.end is None:
+        return outage
+    name = str(outage.resource)
+    promotions = [run.fact for run in with_run_before_logs(data, FactKind.PROMOTED, name)]
+    position = bisect_right(promotions, order_of(outage), key=lambda promotion: promotion.span[0])
+    demotion = promotions[position - 1].end if position else None
+    if demotion is None or not is_same_or_later(order_of(outage), demotion.latest_us):
+        return outage
+    if not may_have_unseen_primary(data, name, order_of(outage)):
+        return outage
+    promoted_us = promotions[position].begin.latest_us if position < len(promotions) else None
+    return outage._replace(
+        begin=Bounds(demotion.earliest_us, outage.begin.latest_us), end=Bounds(outage.end.earliest_us, promoted_us)
+    )
 
 
 def _since_creation(data: ClusterData, outage: Fact) -> Fact:
@@ -164,7 +189,7 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
     if first.kind is not FactKind.DOWN or first.is_intended:
         return None
     others = set(service.resources) - {fact.resource for fact in facts}
-    needed = {name for name in others if _promotes_several(data, name)}
+    needed = {name for name in others if promotes_several(data, name)}
     if first.stop_cause is StopCause.DEPENDENCY:
         needed |= others - multi_node_resources(data)
     if not needed:
@@ -175,14 +200,6 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
         if is_local and is_recent_check:
             return failure
     return None
-
-
-def _promotes_several(data: ClusterData, name: str) -> bool:
-    for parent in parents_of(data, name):
-        limit = parent.meta.get("promoted-max", parent.meta.get("master-max"))
-        if limit not in (None, "0", "1"):
-            return True
-    return False
 
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:

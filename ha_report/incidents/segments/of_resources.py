@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import is_promotable
+from ha_report.cluster.config.lookups import is_promotable, resource_of
+from ha_report.cluster.config.promotion_support import logged_as_promotable
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import SERVICE_STARTUP, SETTLED
@@ -135,6 +136,8 @@ def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
 def _has_promoted_role(data: ClusterData, name: str) -> bool:
     """Say whether a resource serves only while promoted.  Without a configuration, its operations and roles show that."""
     if is_promotable(data, name) or facts_of_resource(data, name, FactKind.NOT_PROMOTED):
+        return True
+    if resource_of(data, name) is None and name in logged_as_promotable(data):
         return True
     for periods in history_of(data).periods.get(name, {}).values():
         for period in periods:
