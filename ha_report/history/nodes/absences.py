@@ -32,7 +32,7 @@ from ha_report.history.nodes.away_periods import (
     split_by_absence,
 )
 from ha_report.history.nodes.boots import boots_by_node
-from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
+from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker, is_stop_of_corosync_alone
 from ha_report.history.nodes.departures import Departure, leave_message
 from ha_report.history.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings
 from ha_report.history.nodes.frozen_nodes import frozen_since
@@ -267,8 +267,10 @@ def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> boo
 
 def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
     """Say whether corosync was stopped while Pacemaker ran, which is not a clean shutdown."""
-    if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
+    if absence.periods[0].state != Membership.SHUT_DOWN:
         return False
+    if absence.departure is None:  # no other node's log reports it
+        return is_stop_of_corosync_alone(data, absence.periods[0])
     return any(line in corosync_stops_under_pacemaker(data) for line in absence.departure.proof)
 
 

@@ -29,6 +29,7 @@ from ha_report.cluster.time_tolerances import (
     NEW_MEMBERSHIP,
     ONE_COLLECTION,
     ROUNDING,
+    STACK_START_OR_STOP,
 )
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
 from ha_report.history.log_times import corrected_time
@@ -141,6 +142,8 @@ def _from_own_logs(data: ClusterData) -> Iterator[Sighting]:
             state, basis = states.get(event.kind, (Membership.ONLINE, WRITES_LOG))
             if event.kind == "controller-state" and "-> S_IDLE" in event.text:  # only the DC gets there
                 basis = MEMBER
+            if _is_probe_after_start(data, event):
+                basis = MEMBER
             yield _sighting_from(event, event.writer, state, basis, corrected_time(data, event)[0])
     latest = {event.writer: event for event in events_of(data, "membership", "stack-started")}
     for node, event in latest.items():
@@ -161,6 +164,14 @@ def _from_own_logs(data: ClusterData) -> Iterator[Sighting]:
         yield Sighting(
             END_OF_TIME, MEMBER_LIST, time_us=None, node=view.node, state=Membership.CUT_OFF, source=view.seen.source
         )
+
+
+def _is_probe_after_start(data: ClusterData, event: Event) -> bool:
+    """Say whether `event` is a probe on a node whose cluster has just started.  Only a node that has joined is probed."""
+    is_probe = (event.kind, event.operation, event.interval_ms) == ("operation-result", "monitor", 0)
+    if not is_probe or event.time_us is None:
+        return False
+    return bool(logged_by(data, event.writer, event.time_us - STACK_START_OR_STOP, event.time_us, "stack-started"))
 
 
 def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
