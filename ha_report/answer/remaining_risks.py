@@ -124,7 +124,8 @@ def _still_running_lines(
     is_status_unreliable = (
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
     )
-    if is_status_unreliable or not state.has_trouble:
+    # A resource that the status does not name may be a member of any group.
+    if is_status_unreliable or state.hidden_may_run or not state.has_trouble:
         return
     were_down = headline_incident.downtimes if headline_incident else {}
     if were_down and not state.outages:  # all run again, so a list of some would mislead

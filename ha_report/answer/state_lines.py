@@ -16,13 +16,13 @@ from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord, microseconds
 from ha_report.common.translation import Phrase
-from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, facts_of_resource, facts_of_services
+from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.facts.specifics import Operation, StopCause
+from ha_report.facts.specifics import StopCause
 from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.pending_operations import operations_under_way
-from ha_report.history.recent_failures import InDoubt
+from ha_report.history.recent_failures import InDoubt, age_of_unanswered_failure_us
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.history.transcripts import ends_with_command, ends_with_interruption, ends_without_time
@@ -30,6 +30,7 @@ from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.segments.counted_outages import since_failed_check
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
@@ -91,9 +92,21 @@ def state_lines_of(
     if not (has_events or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     lines += as_of_lines(data, state)
+    lines += _early_status_lines(data, state)
     if ends_with_command(data):
         lines.append(StateLine("caveat", None, Phrase("The paste shows no status after its last command")))
     return tuple(lines)
+
+
+def _early_status_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield a caveat if the last status is too young to show whether the cluster recovers from a failure."""
+    age_us = age_of_unanswered_failure_us(data) if state.outages else None
+    if age_us is not None:
+        text = Phrase(
+            "The status was taken only {duration} after the failure, so the recovery may be under way: check it again",
+            duration=duration_text(max(age_us, SECOND) / SECOND),
+        )
+        yield StateLine("caveat", None, text)
 
 
 def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
@@ -253,7 +266,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     """Return when the first of some facts began; None if only the last status shows it."""
-    outages = [fact for fact in facts if not _is_mere_gap(fact)]
+    outages = [since_failed_check(data, fact) for fact in facts if not _is_mere_gap(fact)]
     first = min(outages, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
@@ -269,23 +282,7 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
     is_last_sign_of_life = first.begin.latest_us is None and first.stop_cause is StopCause.LOST_NODE
     if is_last_sign_of_life and first.follows:  # the outage began between that sign and the loss of the node
         begin = begin._replace(latest_us=last_of(first.time_us, fact_with_id(data, first.follows).time_us))
-    return min(_failures_before(data, facts, first), default=begin)
-
-
-def _failures_before(data: ClusterData, facts: Sequence[Fact], first: Fact) -> Iterator[Bounds]:
-    """Yield the times of the failed monitors that came before the `first` stop.
-
-    A failed resource is not the first to stop: the cluster first stops the resources that depend on it.
-    """
-    for outage in facts:
-        last_good_us = outage.begin.earliest_us
-        is_failure = outage.kind is FactKind.DOWN and outage.stop_cause is StopCause.FAILURE
-        if not is_failure or last_good_us is None:
-            continue
-        for failure in facts_of_resource(data, str(outage.resource), FactKind.FAILED):
-            is_own_check = failure.operation is Operation.MONITOR and failure.node == outage.node
-            if is_own_check and last_good_us < failure.span[1] < first.span[0]:
-                yield Bounds(last_good_us, failure.span[1])
+    return begin
 
 
 def _is_mere_gap(fact: Fact) -> bool:
@@ -306,7 +303,8 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
         yield StateLine("doubtful", STILL_REPORTING, list_text(daemons))
     if state.has_trouble:
         if state.hidden:
-            yield StateLine("doubtful", Phrase("Also not running"), _hidden_text(state))
+            label = LABELS["unsure"] if state.hidden_may_run else Phrase("Also not running")
+            yield StateLine("doubtful", label, _hidden_text(state))
         return
     yield from _lines_without_trouble(data, state, is_sure=is_sure)
 
@@ -317,7 +315,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
     elif not state.hidden and ends_with_interruption(data):
         yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
-        yield StateLine("doubtful", LABELS["down"], _hidden_text(state))
+        yield StateLine("doubtful", LABELS["unsure" if state.hidden_may_run else "down"], _hidden_text(state))
     elif stopping := _resources_being_stopped(data):
         yield StateLine("doubtful", Phrase("Being stopped"), list_text(stopping), _running_fact_ids(data))
     elif state.in_doubt:

@@ -86,6 +86,7 @@ LONG_TRANSITION = 10 * MINUTE  # the same with slow resources, such as databases
 
 # Operations.  Use an operation's own duration or timeout if a file has it.
 
+QUICK_RECOVERY = 10 * SECOND  # even a quick restart or promotion may not show in a status before this
 MONITOR_RUN = SECOND  # an ordinary monitor; its interval counts from the end of the run before
 REPLICA_RETRIES = 10 * SECOND  # until a replica that lost its primary has tried again, and logged why it failed
 DEFAULT_TIMEOUT = 20 * SECOND  # Pacemaker's default

@@ -20,13 +20,14 @@ _BUNDLE = "ontainer bundle"  # "Container" or "container"; a bundle's members ar
 
 
 class HiddenResources(NamedTuple):
-    """How many resource instances a status leaves out, as they do not run."""
+    """How many resource instances a status leaves out, as they do not run or their lines were not copied."""
 
     missing: int
     configured: int
     disabled: int  # of them, those that an administrator disabled
     source: Source  # the line with the count
     is_exact: bool  # older versions count a disabled resource more than once
+    may_run: bool  # the status may be cut short, and does not say that any resource is inactive
 
 
 @per_cluster
@@ -42,7 +43,7 @@ def add_failed_and_inactive(data: ClusterData) -> None:
         return
     status = statuses[-1]
     hidden = _hidden_by(data, status)
-    if hidden is None:
+    if hidden is None or hidden.may_run:
         return
     listed = {base_name(row.id) for row in status.resources}
     failed = set()
@@ -170,6 +171,12 @@ def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
     if missing <= 0:
         return None
     disabled_count = int(disabled[1]) - len(status.counted_as_disabled) if disabled else 0
+    reports_inactive = disabled_count > 0 or bool(status.incomplete_groups)
     return HiddenResources(
-        missing, int(match["all"]), disabled_count, Source(line.file, line.line), is_exact="instance" in match[0]
+        missing,
+        int(match["all"]),
+        disabled_count,
+        Source(line.file, line.line),
+        is_exact="instance" in match[0],
+        may_run=status.may_be_cut_off and not reports_inactive,
     )

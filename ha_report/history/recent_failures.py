@@ -1,4 +1,4 @@
-"""Services that run again, but failed so recently that no check could have reported a second failure yet."""
+"""Failures that are so recent that the last status cannot show their outcome yet."""
 
 from typing import NamedTuple
 
@@ -6,11 +6,15 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
-from ha_report.cluster.model.core import FailedOperation
+from ha_report.cluster.model.core import FailedOperation, OcfRc
+from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, QUICK_RECOVERY, ROUNDING
 from ha_report.common.command_effects import Effect
 from ha_report.common.times import microseconds
 from ha_report.history.final_resources import final_resources
+from ha_report.history.final_status import last_status
 from ha_report.history.operations.monitor_durations import monitor_delay_us, monitor_interval_us
+from ha_report.history.statuses import ClusterStatus, statuses
+from ha_report.history.time_bounds import is_later
 from ha_report.history.typed_interference import typed_interference
 
 
@@ -38,9 +42,37 @@ def services_in_doubt(data: ClusterData, now_us: int | None) -> tuple[InDoubt, .
         if not monitors:
             continue
         failed_us, node, interval_us = monitors[-1]
-        if now_us - failed_us <= interval_us + monitor_delay_us(data, name, node, None, failed_us):
+        delay_us = monitor_delay_us(data, name, node, None, failed_us, unknown_timeout_us=DEFAULT_TIMEOUT)
+        if now_us - failed_us <= interval_us + delay_us:
             in_doubt.append(InDoubt(name, node, failed_us))
     return tuple(in_doubt)
+
+
+def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
+    """Return how old the last failure was at the last status, if the cluster may still have been recovering from it.
+
+    A CIB or a later log line shows what the cluster did next, so only a status by itself leaves this open.
+    """
+    status = last_status(data)
+    if status is None or status.time_us is None or any(each.is_cib for each in statuses(data)):
+        return None
+    if is_later(data.window_us[1], status.order_us):
+        return None
+    ages_us = []
+    for name in final_resources(data).impaired:
+        failures = failed_by_resource(data).get(name, [])
+        times_us = [microseconds(failure.time) for failure in failures if failure.time]
+        if times_us and _can_recover(status, failures):
+            ages_us.append(status.time_us - max(times_us))
+    return min((age_us for age_us in ages_us if -ROUNDING <= age_us <= QUICK_RECOVERY), default=None)
+
+
+def _can_recover(status: ClusterStatus, failures: list[FailedOperation]) -> bool:
+    """Say whether `failures` leave a node of `status` to run their resource.  A failed stop or a fatal error leaves none."""
+    if any(failure.operation == "stop" or failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
+        return False
+    failed_to_start = {failure.node for failure in failures if failure.operation == "start"}
+    return any(state == "online" and node not in failed_to_start for node, state in status.node_states.items())
 
 
 def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation]) -> list[tuple[int, str, int]]:

@@ -58,6 +58,7 @@ class ServiceState(NamedTuple):
     disabled: tuple[str, ...]  # resources that target-role keeps stopped
     recoveries: tuple[Recovery, ...] = ()  # the longest first
     hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
+    hidden_may_run: bool = False  # the status may only be cut short before them
     fence_devices_down: tuple[str, ...] = ()
     resources_unknown: int = 0  # the number of resources whose state the files do not show
     degraded: tuple[Degraded, ...] = ()

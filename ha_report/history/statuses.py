@@ -237,6 +237,9 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
         nodes += status.node_states
     if not nodes and not active:
         nodes.append(ANY_NODE)
+        # Without a list of nodes, it still shows that nothing is left where the resource has failed.
+        failures = (failure for failure in status.snapshot.operations if base_name(failure.resource) == name)
+        nodes += [failure.node for failure in failures if failure.node]
     source = status.source
     for node in dict.fromkeys([*nodes, *active]):
         if node in status.unobserved_nodes and node not in status.node_states:

@@ -64,6 +64,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
         is_fencing_down=_is_fencing_down(data),
         disabled=tuple(collapse_groups(data, disabled)),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
+        hidden_may_run=hidden is not None and hidden.may_run,
         fence_devices_down=present.fence_devices_down,
         resources_unknown=len(unknown),
         degraded=degraded_clones(data),

@@ -134,6 +134,17 @@ class SnapshotReader:
         listed_count = len(snapshot.resources) + guest_count + len(snapshot.unread_resources)
         return (status.listing == "all" or not snapshot.resources) and listed_count < instances
 
+    def may_be_cut_off(self, status: Excerpt) -> bool:
+        """Return whether the text ends within a list of active resources, which has no count to check it by."""
+        is_in_list = self._section is StatusSection.RESOURCES and not self._after_blank
+        return status.lists_only_active and is_in_list and bool(status.snapshot.resources)
+
+    def drop_last_clone(self, snapshot: Snapshot) -> None:
+        """Remove the clone in which a truncated `snapshot` ends: its first instances tell nothing of the others."""
+        if any(parent.is_cloned for parent in self._parents):
+            open_parents = {parent.id for parent in self._parents}
+            snapshot.resources = [row for row in snapshot.resources if row.parent not in open_parents]
+
     def _end_paragraph(self) -> None:
         self._after_blank = True
         if self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.WARNINGS):
@@ -407,7 +418,11 @@ class PastedStatuses:
         if self.reader is None:
             return []
         joined = joined_statuses(self.excerpts, change_lines)
-        joined[-1].snapshot.is_cut_off = self.reader.is_cut_off(joined[-1])
+        last = joined[-1].snapshot
+        last.is_cut_off = self.reader.is_cut_off(joined[-1])
+        last.may_be_cut_off = self.reader.may_be_cut_off(joined[-1])
+        if last.is_cut_off:
+            self.reader.drop_last_clone(last)
         return joined
 
     def _set_positions(self, statuses: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
@@ -435,6 +450,8 @@ def read_statuses(lines: Sequence[str], file: str, zone: tzinfo, steps: Sequence
     """Read the lines of a text, which has these `steps`; times without a zone are in `zone`."""
     reader = SnapshotReader(file, zone, steps)
     status_lines = restore_lines([line[:MAX_STATUS_LINE] for line in lines])
+    if status_lines and status_lines[-1].blank:
+        status_lines = status_lines[:-1]  # what follows the last line break is no empty line
     position = 0
     while position < len(status_lines):
         line_count = reader.take(status_lines, position)

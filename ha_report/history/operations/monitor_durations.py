@@ -16,7 +16,14 @@ from ha_report.history.operations.vendor_monitor_runs import monitor_run_us
 _KINDS_WITH_INTERVAL = ("action-requested", "action-failed", "operation-result", "fail-count")
 
 
-def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int | None, failed_us: int) -> int:
+def monitor_delay_us(
+    data: ClusterData,
+    resource: str,
+    node: str,
+    good_us: int | None,
+    failed_us: int,
+    unknown_timeout_us: int = LONGEST_OPERATION,
+) -> int:
     """Return the time to allow for a failed monitor, and for the good one before it.
 
     The monitor whose success was logged at `good_us` shows how long a run usually takes.
@@ -24,7 +31,7 @@ def monitor_delay_us(data: ClusterData, resource: str, node: str, good_us: int |
     usual_us = _good_runs(data, resource).get((node, good_us), 0)
     if timed_out := [run for run in _failed_at(data, resource, node, failed_us) if run.status == TIMED_OUT]:
         timeout_us = (
-            _timeout_us(data, resource, failed_us) or _waited_us(data, resource, timed_out) or LONGEST_OPERATION
+            _timeout_us(data, resource, failed_us) or _waited_us(data, resource, timed_out) or unknown_timeout_us
         )
         return max(MONITOR_RUN, usual_us) + timeout_us
     run_us = failed_run_us(data, resource, node, failed_us)
@@ -76,8 +83,10 @@ def _timeout_us(data: ClusterData, resource: str, time_us: int) -> int:
 
 
 def _waited_us(data: ClusterData, resource: str, timed_out: list[FailedOperation]) -> int:
-    """Return after how long monitors timed out, by their run times or their result lines; 0 if neither says."""
-    waited_ms = max(run.exec_ms or 0 for run in timed_out) or _logged_timeouts_ms(data, resource).get(timed_out[0].node)
+    """Return after how long monitors timed out, by their run times, exit reasons or result lines; 0 if none says."""
+    waited_ms = max(
+        run.exec_ms or timeout_ms_in(run.exit_reason or "") or 0 for run in timed_out
+    ) or _logged_timeouts_ms(data, resource).get(timed_out[0].node)
     return min((waited_ms or 0) * MILLISECOND, LONGEST_OPERATION)
 
 

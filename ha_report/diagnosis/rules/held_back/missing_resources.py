@@ -23,7 +23,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.disabled_periods import resources_lost_by_rollback
 from ha_report.history.final_status import last_status
-from ha_report.history.hidden_resources import hidden_resources
+from ha_report.history.hidden_resources import HiddenResources, hidden_resources
 from ha_report.history.operations.folded_failures import failures
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
@@ -48,22 +48,29 @@ def hidden_resource_findings(data: ClusterData) -> Iterator[Finding]:
     if hidden.disabled:
         sentences.append(disabled)
     trouble = trouble_of_state(TroubleKind.REFUSED_START)
-    offer = state_cause(
-        Phrase.counted(
-            "{count} of {all} resource instances is not running, and the status does not name it",
-            "{count} of {all} resource instances are not running, and the status does not name them",
-            hidden.missing,
-            all=hidden.configured,
-        ),
-        LIKELY,
-        Phrase.joined(sentences),
-    )
+    offer = state_cause(_title_of_hidden(hidden), LIKELY, Phrase.joined(sentences))
     draft = Finding(
         severity="warning" if hidden.missing > hidden.disabled else "notice",
         evidence=quotes(data, [hidden.source]),
         steps=(Step.search(Phrase("Check which resources are not running, and what failed:"), watch(data)),),
     )
     yield decided_finding(data, trouble, draft, offer)
+
+
+def _title_of_hidden(hidden: HiddenResources) -> str:
+    if hidden.may_run:
+        return Phrase.counted(
+            "{count} of {all} resource instances is not listed: it is not running, or the status is cut short",
+            "{count} of {all} resource instances are not listed: they are not running, or the status is cut short",
+            hidden.missing,
+            all=hidden.configured,
+        )
+    return Phrase.counted(
+        "{count} of {all} resource instances is not running, and the status does not name it",
+        "{count} of {all} resource instances are not running, and the status does not name them",
+        hidden.missing,
+        all=hidden.configured,
+    )
 
 
 def counted_as_disabled(data: ClusterData) -> dict[str, Source]:
