@@ -17,17 +17,20 @@ from parsers.file_kinds import BundleFile
 from parsers.logs.convert_to_utc import DateClues, DatedLog, DatingParameters
 from parsers.logs.daylight_saving import HOUR, ClockChange, SecondOccurrenceZone, changes_between, jumps
 from parsers.logs.guess_year import (
+    LOG_OVERHANG,
     QuotedYear,
+    distance_from,
     latest_yearless_time,
     quoted_year,
     year_from_nearby_date,
     year_in_first_lines,
+    year_shift_near,
     year_shift_of,
 )
 from parsers.logs.timestamps_and_year_rollover import DAY, add_years, fixed_zone
 from parsers.logs.zone_alignment import Alignment, alignments
+from parsers.source_files import Bundle
 
-_LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose year is known
 _SAMPLED_EVENTS = 500  # of each log; they usually show that all nodes agree
 
 
@@ -64,6 +67,7 @@ class BundleDates:
         self._bundle_clues = DateClues()
         self._guessed_dates: list[int] = []  # dates that are not certain, but better than the age of a file
         self._status_dates: list[int] = []  # of statuses that belong to no node, and so apply to all nodes
+        self._collections: set[tuple[Bundle, ...]] = set()  # the bundles that state when they were collected
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
         self._follows_clock_change = False
 
@@ -120,13 +124,15 @@ class BundleDates:
         for dated in self.files:
             file = dated.file
             if dated.quoted_year and file.log and (latest_us := latest_yearless_time(file.log)) is not None:
-                date = add_years(latest_us, dated.quoted_year.years) + _LOG_OVERHANG
+                date = add_years(latest_us, dated.quoted_year.years) + LOG_OVERHANG
                 if dated.quoted_year.is_exact:
                     file.clues.dates.append(date)
                 else:
                     self._guessed_dates.append(date)
             if file.has_snapshot and file.input.node is None:
                 self._status_dates += file.clues.dates
+            if file.found.bundles and file.clues.dates and not (file.has_snapshot or (file.log and file.log.first)):
+                self._collections.add(file.found.bundles)
             node_offsets = file.clues.offsets if file.shows_zone_of_node else []
             for clues in (self._clues_by_node[file.input.node], self._bundle_clues):
                 clues.add(file.clues.dates, node_offsets)
@@ -150,10 +156,19 @@ class BundleDates:
     def _date_log(self, dated: DatedFile) -> DatedLog:
         file = dated.file
         assert file.log is not None  # noqa: S101 - only logs come here
-        years = year_shift_of(file.log, dated.quoted_year, self.collected_us(dated))
+        if self._may_outlast_dates(dated):
+            years = year_shift_near(file.log, self.collected_us(dated), file.modified_us())
+        else:
+            years = year_shift_of(file.log, dated.quoted_year, self.collected_us(dated))
         dating = DatingParameters(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
         dated.log = DatedLog(file.log, file.input.node, dating, file.aliases)
         return dated.log
+
+    def _may_outlast_dates(self, dated: DatedFile) -> bool:
+        """Say whether the log `dated` takes its year from a mere date, such as that of a status, rather than from its collection."""
+        if not self._bundle_clues.dates or (dated.quoted_year and dated.quoted_year.is_exact):
+            return False
+        return dated.file.found.bundles not in self._collections
 
     def _make_events(self) -> None:
         for dated in self._logs:
@@ -267,11 +282,15 @@ class BundleDates:
         return max(known_times(last_events), default=0)
 
     def _note_guessed_year(self, readings: Readings) -> None:
-        if self._bundle_clues.dates:
-            return
-        has_yearless_times = any(dated.file.log and not all(dated.file.log.dated) for dated in self._logs)
-        if has_yearless_times:
+        yearless = [dated for dated in self._logs if dated.file.log and not all(dated.file.log.dated)]
+        if yearless and not any(map(self._has_known_year, yearless)):
             readings.caveats.append(Phrase("the year is a guess"))
+
+    def _has_known_year(self, dated: DatedFile) -> bool:
+        """Say whether the log `dated` quotes its year, was collected at a known time, or lies near a date in the files."""
+        if not (self._may_outlast_dates(dated) and dated.file.log and dated.log):
+            return bool(self._bundle_clues.dates)
+        return distance_from(dated.file.log, dated.log.calendar.years, self.collected_us(dated)) <= LOG_OVERHANG
 
 
 def _note_ambiguous_dates(files: Sequence[BundleFile], readings: Readings) -> None:

@@ -115,10 +115,10 @@ def audit(
     if form == "json":
         click.echo(json_and_monitoring.as_json(result), nl=False)
     elif form == "prometheus":
-        click.echo(json_and_monitoring.prometheus(result))
+        click.echo(json_and_monitoring.prometheus(result, unread))
     elif form == "nagios":
-        click.echo(json_and_monitoring.nagios(result))
-        exit_with_problems([*missing, *unread], json_and_monitoring.status_of(result).value)
+        click.echo(json_and_monitoring.nagios(result, mask(unread)))
+        exit_with_problems([*missing, *unread], json_and_monitoring.status_of(result, unread).value)
     else:
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread]

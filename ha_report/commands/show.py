@@ -61,6 +61,7 @@ class ViewOptions(NamedTuple):
     told: tuple[StateLine, ...] = ()  # what `status` has printed before the answer
     is_live: bool = False  # `status` has read the running cluster
     scripts: Path | None = None  # the folder for the scripts of the plan
+    unread: tuple[str, ...] = ()  # a message for each part of the given files that could not be read
 
     @property
     def terminal(self) -> "Terminal":
@@ -166,7 +167,7 @@ def show(
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
-        answer = answer_on(data, view, chosen, source_arguments(sources, cluster))
+        answer = answer_on(data, view._replace(unread=tuple(problems)), chosen, source_arguments(sources, cluster))
     print_and_exit(answer, view, problems)
 
 
@@ -192,13 +193,14 @@ def answer_on(
         summary = mask(
             build_summary(data, diagnosis.findings, version=__version__, question=question, is_short=is_short)
         )
+        summary.unread = mask(view.unread)
         if view.form == "text":
             summary = without_told_state(summary, view.told)
         text = _short_report(summary, view)
         if view.form == "nagios":
-            from reports.exports.nagios_and_prometheus import status_of  # noqa: PLC0415
+            from reports.exports.nagios_and_prometheus import summary_status  # noqa: PLC0415
 
-            status = status_of(summary.state).value
+            status = summary_status(summary).value
     elif view.everything:
         text = _full_report(data, diagnosis, question, mask, view, arguments)
     else:

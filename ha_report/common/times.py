@@ -6,6 +6,7 @@
     30min                                                       the same as 30M
     "1 hour ago"   "2 weeks ago"   "30min ago"                  the same, in words
     yesterday   today   "yesterday 14:00"                       a day's midnight, or a time on that day
+    "2026-11-23 14:00 JST"   "2026-11-23 14:00 GMT+9"           a time in that zone, as for date(1)
     2026-11-23T01:23:20+09:00   @1795410056   now               ISO 8601, seconds since 1970, now
 
 Source: hb_report(8) and crm(8), "report".
@@ -19,7 +20,7 @@ import calendar
 import re
 import time
 from datetime import MAXYEAR, datetime, timedelta, timezone, tzinfo
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
@@ -31,6 +32,7 @@ _AGO_IN_WORDS = r"(?i)(?P<number>\d+|an?\b)\s*(?P<unit>[a-z]+)\s+ago"
 _NAMED_DAY = r"(?i)(?P<day>yesterday|today)(?:\s+(?:at\s+)?(?P<time>.+))?"
 _TIME_OF_DAY = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
 _AMBIGUOUS_DATE = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
+_ZONE_BEFORE_OFFSET = r"(?i)(?<=[\dm])\s*(?P<name>(?![ap]m)[a-z]{3,5})\s*(?=[+-]\d\d?(?::?\d\d)?(?!\S))"
 _UNITS = {
     "Y": "years",
     "y": "years",
@@ -53,6 +55,13 @@ _UNIT_WORDS = {
 }
 _TWO_LEAP_YEARS = (2000, 3, 1), (2004, 7, 1)  # defaults that show which parts of a date a text leaves out
 _LEAP_CYCLE = 8  # years from one 29 February to the next, at most
+# Abbreviations that mean one zone everywhere; CST, IST, BST and the like mean several.
+ZONE_OFFSETS_S = {
+    "UTC": 0, "GMT": 0, "Z": 0, "JST": 9 * 3600, "KST": 9 * 3600, "CET": 3600, "CEST": 7200, "EET": 7200, "EEST": 10800,
+    "WET": 0, "WEST": 3600, "MSK": 10800, "EST": -18000, "EDT": -14400, "PST": -28800, "PDT": -25200, "MDT": -21600,
+    "AEST": 36000, "AEDT": 39600, "NZST": 43200, "NZDT": 46800, "HKT": 28800, "SGT": 28800,
+    "AKST": -32400, "AKDT": -28800, "HST": -36000, "AWST": 28800, "ACST": 34200, "ACDT": 37800, "SAST": 7200,
+}  # fmt: skip
 MONTHS = 12
 # Not calendar.month_abbr, which follows the locale.
 MONTH_NAMES = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -130,7 +139,13 @@ def _parse_absolute(text: str, now: datetime) -> datetime:
         raise ValueError(f"{text!r} needs a unit, such as 2d (days ago) or 10M (minutes ago)")
     midnight = now.replace(hour=0, minute=0, second=0, microsecond=0)
     try:
-        moment = parser.parse(text, default=midnight)
+        moment = parser.parse(
+            re.sub(_ZONE_BEFORE_OFFSET, _bare_offset, text),
+            default=midnight,
+            tzinfos=partial(_written_zone, now.tzinfo),
+        )
+    except LookupError as error:
+        raise ValueError(f"the zone in {text!r} is ambiguous or unknown; give its offset, such as +09:00") from error
     except (ValueError, OverflowError) as error:
         raise ValueError(
             f'{text!r} is not a time; use a form such as 14:00, 2pm, "2007/9/5 12:30", yesterday, "1 hour ago", 2d (days ago) or 10M (minutes ago)'
@@ -138,6 +153,23 @@ def _parse_absolute(text: str, now: datetime) -> datetime:
     if is_time_of_day(text) and moment > now:
         moment = (moment.replace(tzinfo=None) - timedelta(days=1)).replace(tzinfo=now.tzinfo)
     return moment
+
+
+def _bare_offset(zone: re.Match[str]) -> str:
+    """Drop the GMT of "GMT+9", which dateutil would take for nine hours west.  Raises LookupError for other zones."""
+    if zone["name"].upper() not in ("GMT", "UTC"):
+        raise LookupError(zone["name"])
+    return " "
+
+
+def _written_zone(default: tzinfo | None, name: str | None, offset_s: int | None) -> tzinfo | None:
+    """Return the zone for the `name` and `offset_s` in a time, else `default`.  Raises LookupError for an unclear name."""
+    if offset_s is None:
+        if name is None:
+            return default
+        own_offsets_s = {time.tzname[1]: -time.altzone, time.tzname[0]: -time.timezone}
+        offset_s = (ZONE_OFFSETS_S | own_offsets_s)[name]
+    return timezone(timedelta(seconds=offset_s))
 
 
 SECOND = 1_000_000  # microseconds

@@ -6,12 +6,12 @@ from itertools import chain
 from typing import NamedTuple
 
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND, microseconds
+from ha_report.common.times import SECOND, instant
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import (
     DAY,
-    LEAP_DAY,
     add_years,
+    counted_year,
     in_nearest_year,
     timed_lines,
     years_to_add,
@@ -19,6 +19,8 @@ from parsers.logs.timestamps_and_year_rollover import (
 from parsers.text.dates import latest_date
 
 _MAX_DATE_DISTANCE = 7 * DAY
+_YEAR = 366 * DAY
+LOG_OVERHANG = 30 * DAY  # how far a log may lie from a date in another file and still take its year from it
 _AUDIT = lazy_compile(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
 
 
@@ -93,18 +95,40 @@ def year_shift_of(log: ParsedLog, quoted: QuotedYear | None, collected_us: int) 
     if latest_us is None:
         return 0
     years = years_to_add(latest_us, collected_us)
-    if _has_leap_day(log):
-        while not calendar.isleap(LEAP_DAY.year + years):
+    if (leap_day_us := _leap_day(log)) is not None:
+        while not calendar.isleap(counted_year(leap_day_us) + years):
             years -= 1
     return years
 
 
-def _has_leap_day(log: ParsedLog) -> bool:
-    """Say whether a line without a year is of 29 February."""
-    day = microseconds(LEAP_DAY) // DAY
+def year_shift_near(log: ParsedLog, date_us: int, modified_us: int) -> int:
+    """Return the years to add to `log` so that it lies nearest to `date_us`, a date that need not be its end.
+
+    The log may go on after that date, but not after `modified_us`, when its file was last written.
+    """
+    before = year_shift_of(log, None, date_us)
+    distance_us = distance_from(log, before, date_us)
+    if distance_us <= LOG_OVERHANG:
+        return before
+    after = year_shift_of(log, None, min(modified_us, date_us + _YEAR))
+    return after if distance_from(log, after, date_us) < distance_us else before
+
+
+def distance_from(log: ParsedLog, years: int, date_us: int) -> int:
+    """Return how far `date_us` lies outside the times of `log` that lack a year, once `years` are added to these."""
+    latest_us = latest_yearless_time(log)
+    if latest_us is None:
+        return 0
+    first_us = log.first.time_us if log.first and not log.first.dated else latest_us
+    return max(add_years(first_us, years) - date_us, date_us - add_years(latest_us, years), 0)
+
+
+def _leap_day(log: ParsedLog) -> int | None:
+    """Return the provisional time of a 29 February on which `log` has a line without a year."""
     events = zip(log.times, log.dated, strict=True)
     others = ((each.time_us, each.dated) for each in (log.first, *log.samples, log.last) if each)
-    return any(time_us and not dated and time_us // DAY == day for time_us, dated in chain(others, events))
+    days = {time_us // DAY * DAY for time_us, dated in chain(others, events) if time_us and not dated}
+    return max((day_us for day_us in days if (instant(day_us).month, instant(day_us).day) == (2, 29)), default=None)
 
 
 def _quoted_date(message: str) -> int | None:

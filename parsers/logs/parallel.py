@@ -25,7 +25,7 @@ from parsers.logs.log_file import (
 from parsers.logs.message_matching import anchors_of, message_matcher, pattern_table
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
-from parsers.logs.timestamps_and_year_rollover import add_years
+from parsers.logs.timestamps_and_year_rollover import add_rollovers
 from parsers.logs.unpacked_copy import UnpackedCopy
 from parsers.logs.window import LogSection, count_lines_before
 
@@ -220,8 +220,8 @@ def _join_inputs(whole: InputFile, part: InputFile) -> None:
     whole.skipped = whole.skipped or part.skipped
 
 
-def _shift(part: ParsedLog, years: int, lines: int, size: int) -> None:
-    """Shift the content of a part by the lines, bytes and years before it."""
+def _shift(part: ParsedLog, rollovers: int, lines: int, size: int) -> None:
+    """Shift the content of a part by the lines, bytes and rollovers before it."""
     part.lines = [line + lines for line in part.lines]
     part.sudo_lines = [(line + lines, text) for line, text in part.sudo_lines]
     part.begins = array("q", (begin + size for begin in part.begins))
@@ -230,18 +230,21 @@ def _shift(part: ParsedLog, years: int, lines: int, size: int) -> None:
         (index, record._replace(source=Source(record.source.file, record.source.line + lines)), time_in_message)
         for index, record, time_in_message in part.records
     ]
-    if not years:
+    if not rollovers:
         return
     part.times = [
-        time_us if time_us is None or dated else add_years(time_us, years)
+        time_us if time_us is None or dated else add_rollovers(time_us, rollovers)
         for time_us, dated in zip(part.times, part.dated, strict=True)
     ]
     part.records = [
         (index, record if time_in_message else record._replace(time_us=part.times[index]), time_in_message)
         for index, record, time_in_message in part.records
     ]
-    part.samples = [moment.in_year(years) for moment in part.samples]
-    part.first, part.last = part.first and part.first.in_year(years), part.last and part.last.in_year(years)
+    part.samples = [moment.after_rollovers(rollovers) for moment in part.samples]
+    part.first, part.last = (
+        part.first and part.first.after_rollovers(rollovers),
+        part.last and part.last.after_rollovers(rollovers),
+    )
 
 
 def _reclassify_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -> None:

@@ -1,14 +1,14 @@
 """Reads the times of log lines, which often lack the year and nearly always the zone.
 
 While a file is read, its times are `naive`: microseconds since 1970, as if the wall clock showed UTC.  Times without a
-year count from the year 2000, and year rollovers between the lines are counted.  When all files are read,
+year get a provisional one: 2000, and the next leap year after each year rollover, so that 29 February always exists.  When all files are read,
 parsers.choose_year_and_zone moves the times to the true year and zone, which other files of the node may show.
 """
 
 import calendar
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, timezone, tzinfo
+from datetime import timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -20,8 +20,7 @@ from parsers.logs.line_headers import LineHeader, LineReader, microseconds, pars
 DAY = 86_400 * SECOND
 _MAX_ZONE_DIFFERENCE_S = 26 * 3600  # from UTC-12 to UTC+14
 HALF_A_YEAR = 6  # months
-_BASE_YEAR = 2000  # a leap year, so that Feb 29 exists until the true year is known
-LEAP_DAY = datetime(_BASE_YEAR, 2, 29, tzinfo=timezone.utc)  # as a line without a year is read
+_BASE_YEAR, _YEARS_PER_ROLLOVER = 2000, 4  # of the provisional years
 _SLACK = DAY  # clocks and zones differ, so a line may appear this much newer than its file
 
 
@@ -40,10 +39,16 @@ class LineTime(NamedTuple):
     dated: bool  # its year is known
 
     def in_year(self, years: int) -> "LineTime":
-        """Return this time shifted by whole years, unless its year is known."""
+        """Return this time with `years` added to a provisional year."""
         if self.dated:
             return self
         return self._replace(time_us=add_years(self.time_us, years))
+
+    def after_rollovers(self, rollovers: int) -> "LineTime":
+        """Return this time as it is read after `rollovers` more year rollovers."""
+        if self.dated:
+            return self
+        return self._replace(time_us=add_rollovers(self.time_us, rollovers))
 
 
 _Hour = tuple[int, int, int]  # year (0: unknown), month, first microsecond
@@ -111,7 +116,7 @@ class FileClock:
         if self.last_month is None:
             self.first_month = month
         self.move_to((month, self.rollovers + rollovers_between(month - (self.last_month or month))))
-        return _BASE_YEAR + self.rollovers
+        return _BASE_YEAR + _YEARS_PER_ROLLOVER * self.rollovers
 
     @property
     def position(self) -> tuple[int | None, int]:
@@ -125,7 +130,7 @@ class FileClock:
         self.last_month, self.rollovers = position
 
     def continue_from(self, previous: "FileClock") -> int:
-        """Merge the state of the clock of the file's preceding part; return the years to add to this part."""
+        """Merge the state of the clock of the file's preceding part; return the year rollovers before this part."""
         rollovers = previous.rollovers
         if previous.last_month is not None and self.first_month is not None:
             rollovers += rollovers_between(self.first_month - previous.last_month)
@@ -159,19 +164,33 @@ def rollovers_between(months: int) -> int:
 
 def rollovers_before(moment: LineTime) -> int:
     """Return how many year rollovers lie between the first line of the file and `moment`; 0 where lines have a year."""
-    return 0 if moment.dated else instant(moment.time_us).year - _BASE_YEAR
+    return 0 if moment.dated else counted_year(moment.time_us) - _BASE_YEAR
 
 
-def add_years(naive_us: int, years: int) -> int:
-    """Return `naive_us` moved by whole years, on the same day of the calendar."""
+def counted_year(provisional_us: int) -> int:
+    """Return the year of `provisional_us` if its file began in 2000."""
+    return _BASE_YEAR + (instant(provisional_us).year - _BASE_YEAR) // _YEARS_PER_ROLLOVER
+
+
+def add_years(provisional_us: int, years: int) -> int:
+    """Return the true naive time for `provisional_us`, in a file that began `years` after 2000."""
+    return _in_year(provisional_us, counted_year(provisional_us) + years)
+
+
+def add_rollovers(provisional_us: int, rollovers: int) -> int:
+    """Return `provisional_us` as it is read after `rollovers` more year rollovers."""
+    return _in_year(provisional_us, instant(provisional_us).year + _YEARS_PER_ROLLOVER * rollovers)
+
+
+def _in_year(naive_us: int, year: int) -> int:
     date = instant(naive_us)
-    return _day_us(date.year + years, date.month, date.day) + naive_us % DAY
+    return _day_us(year, date.month, date.day) + naive_us % DAY
 
 
 def in_nearest_year(naive_us: int, near_us: int) -> int:
     """Return `naive_us` in the year that brings it nearest to `near_us`."""
     years = round((near_us - naive_us) / (365.2425 * DAY))
-    return add_years(naive_us, years)
+    return _in_year(naive_us, instant(naive_us).year + years)
 
 
 def zone_difference_s(difference_us: int, lag_s: int) -> int | None:
@@ -188,7 +207,7 @@ def years_to_add(last_naive_us: int, collected_us: int) -> int:
 
     The last line becomes as late as possible, but not later than `collected_us`.
     """
-    years = instant(collected_us).year - instant(last_naive_us).year
+    years = instant(collected_us).year - counted_year(last_naive_us)
     if add_years(last_naive_us, years) <= collected_us + _SLACK:
         return years
     return years - 1

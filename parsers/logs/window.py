@@ -69,8 +69,8 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
     return LogSection(
         begin,
         max(begin, end),
-        probes[0].moment.in_year(-rollovers),
-        last.in_year(-rollovers),
+        probes[0].moment.after_rollovers(-rollovers),
+        last.after_rollovers(-rollovers),
         None if dated else years + rollovers,
     )
 

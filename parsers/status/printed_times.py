@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ha_report.cluster.time_tolerances import OFFSET_HOLDS_FOR
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MONTH_NAMES, microseconds
+from parsers.logs.formats import YEARS
 from parsers.text.dates import latest_date, offset_s
 
 # The weekday is not read, as it is often wrong where somebody changed the dates.
@@ -38,8 +39,8 @@ def read_time(text: str | None, zone: tzinfo) -> int | None:
         return None
     try:
         moment = _ctime(match, zone) if match["month"] else _iso(match, zone)
-        return microseconds(moment)
-    except (ValueError, OverflowError):  # the 31st of June, or the last hour of the year 9999
+        return microseconds(moment) if moment.year in YEARS else None
+    except (ValueError, OverflowError):  # the 31st of June
         return None
 
 

@@ -7,7 +7,7 @@ import calendar
 import time
 
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND
+from ha_report.common.times import SECOND, ZONE_OFFSETS_S
 
 # Month numbers by abbreviation, as strftime's %b writes them (`abmon` in glibc's localedata/locales).  For lip, srp and
 # lis, which mean other months in Croatian, the Polish and Czech meaning is used.
@@ -56,13 +56,6 @@ _JOURNAL_HEADER = lazy_compile(
 _MINUTES_AND_SECONDS = lazy_compile(r":\d\d:\d\d.*")  # with the rest of the line
 _NOON = 12
 
-# Abbreviations that mean one zone everywhere; CST, IST, BST and the like mean several.
-_ZONES = {
-    "UTC": 0, "GMT": 0, "Z": 0, "JST": 9 * 3600, "KST": 9 * 3600, "CET": 3600, "CEST": 7200, "EET": 7200, "EEST": 10800,
-    "WET": 0, "WEST": 3600, "MSK": 10800, "EST": -18000, "EDT": -14400, "PST": -28800, "PDT": -25200, "MDT": -21600,
-    "AEST": 36000, "AEDT": 39600, "NZST": 43200, "NZDT": 46800, "HKT": 28800, "SGT": 28800,
-}  # fmt: skip
-
 
 def latest_date(text: str) -> int | None:
     """Return the latest time with a year in `text`, naive microseconds; None if there is none.
@@ -83,7 +76,7 @@ def end_of_journal(text: str) -> tuple[int | None, int | None]:
     match = _JOURNAL_HEADER.search(text) if "-- " in text else None
     if match is None:
         return None, None
-    return latest_date(match[1]), _ZONES.get(match[2], offset_s(match[2]))
+    return latest_date(match[1]), ZONE_OFFSETS_S.get(match[2], offset_s(match[2]))
 
 
 def _dates(text: str) -> list[tuple[int, int | None]]:
@@ -95,16 +88,18 @@ def _dates(text: str) -> list[tuple[int, int | None]]:
         return dates
     for mon, day, hour, minute, second, meridiem, zone, year in _CTIME.findall(text):
         if mon in MONTHS:
-            dates.append((_naive_us(year, MONTHS[mon], day, _hour(hour, meridiem), minute, second), _ZONES.get(zone)))
+            dates.append(
+                (_naive_us(year, MONTHS[mon], day, _hour(hour, meridiem), minute, second), ZONE_OFFSETS_S.get(zone))
+            )
     for year, month, day, hour, minute, second, zone in _ISO.findall(text):
         dates.append((_naive_us(year, month, day, hour, minute, second), offset_s(zone)))
     if not text.isascii():
         for year, month, day, hour, minute, second, zone in _JAPANESE.findall(text):
-            dates.append((_naive_us(year, month, day, hour, minute, second), _ZONES.get(zone)))
+            dates.append((_naive_us(year, month, day, hour, minute, second), ZONE_OFFSETS_S.get(zone)))
     for day, name, early_year, hour, minute, second, meridiem, zone, late_year in _DAY_FIRST.findall(text):
         month, year = MONTHS.get(name) or MONTHS.get(name[:3]), early_year or late_year
         if month and year:
-            offset = _ZONES.get(zone, offset_s(zone))
+            offset = ZONE_OFFSETS_S.get(zone, offset_s(zone))
             dates.append((_naive_us(year, month, day, _hour(hour, meridiem), minute, second), offset))
     return dates
 
@@ -120,8 +115,8 @@ def _hour(hour: str, meridiem: str) -> int:
 
 def _naive_us(*parts: str | int) -> int:
     year, month, day, hour, minute, second = (int(part) for part in parts)
-    last_day = 28 if month == 2 else 30  # noqa: PLR2004 - the exact day does not matter for finding the year
-    month, day = min(max(month, 1), 12), min(max(day, 1), last_day)
+    month = min(max(month, 1), 12)
+    day = min(max(day, 1), calendar.monthrange(year, month)[1])
     return calendar.timegm((year, month, day, hour, minute, second)) * SECOND
 
 

@@ -148,11 +148,13 @@ def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], tex
         lines = _numbered(lines_of(_blocks(file, text.size), encoding), text.size)
         for form in forms:
             lines = _undo_form(form, lines, text.export)
+        number = 0
         for number, line in lines:
             data = _as_bytes(line)
             output.write(data + b"\n")
             for _ in range(data.count(b"\n") + 1):
                 text.lines.add(number)
+        text.size.lines = max(text.size.lines, number)  # carriage returns may end lines, too
 
 
 def _blocks(file: BufferedIOBase, size: ReadProgress) -> Iterator[bytes]:

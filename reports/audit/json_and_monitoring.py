@@ -2,6 +2,7 @@
 
 import json
 from collections import Counter
+from collections.abc import Sequence
 from enum import Enum
 from typing import Any
 
@@ -101,26 +102,27 @@ def _impact_entry(impact: ServiceImpact) -> dict[str, Any]:
     }
 
 
-def status_of(audit: Audit) -> PluginStatus:
-    """Return the status of the worst unaccepted problem; OK requires that all failure scenarios were simulated."""
-    without_problems = PluginStatus.OK if audit.scenarios and not audit.is_incomplete else PluginStatus.UNKNOWN
+def status_of(audit: Audit, unread: Sequence[str] = ()) -> PluginStatus:
+    """Return the status of the worst unaccepted problem; OK requires that all was simulated, and nothing is `unread`."""
+    is_complete = audit.scenarios and not (audit.is_incomplete or unread)
+    without_problems = PluginStatus.OK if is_complete else PluginStatus.UNKNOWN
     return _STATUSES.get(sentences.worst_level(audit) or CheckLevel.ADVICE, without_problems)
 
 
-def nagios(audit: Audit) -> str:
+def nagios(audit: Audit, unread: Sequence[str] = ()) -> str:
     """Return whether the next failover will work, with the worst problem."""
     worst = [problem.sentence for problem in audit.problems[:1] if problem.level in _STATUSES]
     counts = {level.name.lower(): len(audit.of_level(level)) for level in CheckLevel}
-    return plugin_line(status_of(audit), [sentences.headline(audit), *worst], counts)
+    return plugin_line(status_of(audit, unread), [sentences.headline(audit), *worst, *unread], counts)
 
 
-def prometheus(audit: Audit) -> str:
+def prometheus(audit: Audit, unread: Sequence[str] = ()) -> str:
     """Return the metrics of an audit."""
     by_level = [({"level": level.value}, len(audit.of_level(level))) for level in CheckLevel]
     counts = Counter((problem.rule, problem.level.value) for problem in audit.problems)
     by_check = [({"check": check, "level": level}, count) for (check, level), count in counts.items()]
     gauges = [
-        Gauge("audit_status", AUDIT_STATUS_HELP, [({}, status_of(audit).value)]),
+        Gauge("audit_status", AUDIT_STATUS_HELP, [({}, status_of(audit, unread).value)]),
         Gauge("audit_problems", "The number of problems that are not accepted.", by_level),
         Gauge("audit_check_problems", "The same for each check that found one.", by_check),
         Gauge("audit_accepted_problems", "The number of accepted problems.", [({}, len(audit.accepted))]),

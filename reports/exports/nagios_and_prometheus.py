@@ -57,6 +57,12 @@ def status_of(state: ServiceState) -> PluginStatus:
     return PluginStatus.UNKNOWN if is_state_unknown(state) else PluginStatus.OK
 
 
+def summary_status(summary: Summary) -> PluginStatus:
+    """Return the status of the cluster in `summary`; OK requires that all of the input could be read."""
+    status = status_of(summary.state)
+    return PluginStatus.UNKNOWN if summary.unread and status is PluginStatus.OK else status
+
+
 def plugin_line(status: PluginStatus, texts: Iterable[str], numbers: Mapping[str, int] | None = None) -> str:
     """Return the output of a plugin: the texts that fit into its first line, and the others in a line each.
 
@@ -80,11 +86,13 @@ def _truncate(text: str, most: int) -> str:
 def nagios(summary: Summary) -> str:
     """Return what is down, then why, then the counts and the time."""
     summary = summary.in_local_time
-    state, status = summary.state, status_of(summary.state)
+    state, status = summary.state, summary_status(summary)
     alerts = [part.short_text for part in summary.state_lines if part.kind in _ALERT_KINDS]
     rest = [part.full_text for part in summary.state_lines if part.kind not in _ALERT_KINDS and not part.lists_checks]
     why = _current_causes(summary.answer) if status in (PluginStatus.WARNING, PluginStatus.CRITICAL) else []
-    return plugin_line(status, [*alerts, *why, *rest], _counts(state))
+    if status is PluginStatus.UNKNOWN:
+        return plugin_line(status, [*summary.unread, *alerts, *rest], _counts(state))
+    return plugin_line(status, [*alerts, *why, *rest, *summary.unread], _counts(state))
 
 
 def _current_causes(answer: Answer) -> list[str]:
@@ -123,7 +131,7 @@ def unknown_status_metrics(command: str | None) -> str:
 
 def _gauges(summary: Summary) -> Iterator[Gauge]:
     state, finding = summary.state, summary.answer.leading_finding
-    yield Gauge("status", STATE_HELP, [({}, status_of(state).value)])
+    yield Gauge("status", STATE_HELP, [({}, summary_status(summary).value)])
     if state.time_us is not None:
         yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
     for name, count in _counts(state).items():

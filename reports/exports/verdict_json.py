@@ -6,7 +6,7 @@ from typing import Any
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose
 from reports.exports.json_values import iso_or_none
-from reports.exports.nagios_and_prometheus import status_of
+from reports.exports.nagios_and_prometheus import summary_status
 from reports.exports.plan_json import plan_entries
 from reports.exports.report_json import json_list, state_entry
 from reports.findings.labelled_parts import short_title
@@ -31,7 +31,7 @@ def render(summary: Summary) -> str:
         "schema": SCHEMA,
         "version": summary.version,
         "cluster": summary.cluster.name,
-        "status": status_of(summary.state).name.lower(),
+        "status": summary_status(summary).name.lower(),
         "summary": "; ".join(part.full_text for part in summary.state_lines),
         "summary_facts": list(dict.fromkeys(fact for part in summary.state_lines for fact in part.facts)),
         "headline": short_title(answer.from_first_fault.headline.sentence),

@@ -85,6 +85,7 @@ class Summary:
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or headline
     running_by_resource: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
+    unread: tuple[str, ...] = ()  # a message for each part of the input that could not be read
 
     @property
     def headline(self) -> Headline:

@@ -61,7 +61,12 @@ def _apply_overwrites(text: str) -> str:
 
 
 def _with_returns_as_newlines(lines: Lines) -> Iterator[tuple[int, str]]:
-    return ((number, part) for number, text in lines for part in text.removesuffix("\r").split("\r"))
+    """Split `lines` at carriage returns, and number the parts as an editor does."""
+    returns_above = 0
+    for number, text in lines:
+        parts = text.removesuffix("\r").split("\r")
+        yield from enumerate(parts, number + returns_above)
+        returns_above += len(parts) - 1
 
 
 def _ends_lines_with_returns(head: str) -> bool:

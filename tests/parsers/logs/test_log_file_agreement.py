@@ -13,7 +13,7 @@ from ha_report.cluster.model.core import InputFile
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, rollovers_before
+from parsers.logs.timestamps_and_year_rollover import LineTime, add_rollovers, rollovers_before
 from parsers.recognise import is_binary
 from tests.parsers.logs.slow_reader import ANCHORS, Slow, matches_of, read_candidates
 from tests.support.outside import outside_cases
@@ -85,7 +85,9 @@ def without_years(slow):
 
 def in_2000(time_us, dated):
     return (
-        time_us if dated or time_us is None else add_years(time_us, -rollovers_before(LineTime(time_us, False, False)))
+        time_us
+        if dated or time_us is None
+        else add_rollovers(time_us, -rollovers_before(LineTime(time_us, False, False)))
     )
 
 

@@ -72,7 +72,7 @@ def test_characters_that_a_program_changed_are_restored(tmp_path, saved, form, m
 
 @pytest.mark.parametrize("end", ["", "\n"])
 def test_carriage_returns_end_lines_if_newlines_are_rare(tmp_path, end):
-    assert restored_in(tmp_path, "\r".join(LINES) + end) == (("text with Mac line endings",), LINES, [1, 1, 1, 1])
+    assert restored_in(tmp_path, "\r".join(LINES) + end) == (("text with Mac line endings",), LINES, [1, 2, 3, 4])
 
 
 def test_escaped_newlines_end_lines_in_a_text_of_one_line(tmp_path):
