@@ -24,6 +24,7 @@ from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount
 from ha_report.incidents.course import course_of
 from ha_report.incidents.present_state import present_state
+from ha_report.plan.request import PlanRequest
 from ha_report.results.finding import Finding
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.answer_data import Answer, StateLine
@@ -49,16 +50,13 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     """Return the answer with its events and its plan.  `findings` are those of all incidents."""
     from ha_report.plan.planner import plan_of  # noqa: PLC0415 - a plugin needs no planner
 
-    causes, subject = causes_of(data, choice, findings, state), choice.subject
-    incident = subject.incident
-    account = account_of(data, incident, subject.findings, course_of(data, incident)) if incident else None
-    warnings = data_at_risk.warnings_for(data, incident) if replicated_resources(data) else []
+    causes, incident = causes_of(data, choice, findings, state), choice.subject.incident
+    request = plan_request(data, choice, causes, findings)
+    account, warnings = request.account, request.warnings
     data_warnings = _data_warnings(data, causes, warnings)
     state_lines = _state_lines(data, choice, causes, state)
     risk_lines = _risk_lines(data, choice, causes, state)
-    only_resources = subject.down_resources if choice.is_chosen else None
-    with_steps = _findings_with_steps(causes, subject)
-    plan = plan_of(data, account, with_steps, causes.other_troubles, findings, only_resources, warnings)
+    plan = plan_of(request)
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
     events = events_of_answer(data, choice, causes, account, state_lines, blocks)
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events.rows))
@@ -88,6 +86,20 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         maintenance=maintenance_sentence(data, causes.headline.finding, events.rows) if is_only_trouble else None,
         omits_outages=omits_outages,
         is_of_excerpt=news.is_of_excerpt,
+    )
+
+
+def plan_request(data: ClusterData, choice: Choice, causes: Causes, findings: Sequence[Finding]) -> PlanRequest:
+    """Return what the plan for `choice` is made from.  `findings` are those of all incidents."""
+    subject, incident = choice.subject, choice.subject.incident
+    return PlanRequest(
+        data=data,
+        account=account_of(data, incident, subject.findings, course_of(data, incident)) if incident else None,
+        own=_findings_with_steps(causes, subject),
+        others=causes.other_troubles,
+        findings=findings,
+        only=subject.down_resources if choice.is_chosen else None,
+        warnings=data_at_risk.warnings_for(data, incident) if replicated_resources(data) else [],
     )
 
 
@@ -147,11 +159,11 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
 
 
 def _notes(
-    account: IncidentAccount, causes: Causes, warnings: list[DataWarning], events: Sequence[AccountLink]
+    account: IncidentAccount, causes: Causes, warnings: Sequence[DataWarning], events: Sequence[AccountLink]
 ) -> tuple[tuple[str, str], ...]:
     """Return what took the time, and how the replicas fared unless a warning or a finding tells that."""
     course = account.course
     has_finding_on_replicas = any(finding.claim.scope.is_about_replicas for finding in causes.findings)
-    if has_finding_on_replicas or data_at_risk.warns_of_lost_writes(warnings):
+    if has_finding_on_replicas or data_at_risk.warns_of_lost_writes([*warnings]):
         course = course._replace(replication=())
     return recovery_notes(course, events)

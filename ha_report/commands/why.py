@@ -51,6 +51,7 @@ from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.plan.planner import plan_of
+from ha_report.plan.request import PlanRequest
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
@@ -224,7 +225,8 @@ class _Question(NamedTuple):
         diagnosed = findings_of(self.data)
         findings = [finding for finding in diagnosed if resource in affected_resources(self.data, finding)]
         if findings:
-            plan = plan_of(self.data, None, findings, (), diagnosed, {resource, *primitives_in(self.data, resource)})
+            names = {resource, *primitives_in(self.data, resource)}
+            plan = plan_of(PlanRequest(self.data, None, findings, (), diagnosed, only=names))
             return self.formatter.findings(resource, *self.mask((findings, plan)))
         unknown = Phrase("ha-report could not tell from these files why {resource} is where it is.", resource=resource)
         if is_named:

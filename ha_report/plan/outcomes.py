@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL
@@ -18,11 +19,12 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.possible_stops import possible_stops
-from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
+from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster, primitives_of
 from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import is_in_motion, starting_state
+from ha_report.plan.unpredicted import is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
-from ha_report.results.step import Outcome, Step, Steps, Transition
+from ha_report.results.step import Outcome, Step, Steps, Transition, commands_in
 
 _MAX_REHEARSED_STEPS = 40  # each runs the scheduler
 _KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are told
@@ -31,16 +33,22 @@ _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
 
 
 def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
-    """Yield the steps that change something.
+    """Yield the `steps` that change something, each with what the cluster does after it, or may do.
 
-    While the cluster is in motion, and after a step that cannot be rehearsed, nothing is promised: the steps only warn
-    of what they may interrupt.
+    While the cluster is in motion, nothing is promised: the steps only warn of what they may interrupt.  Without a
+    current CIB, and from a step on that cannot be rehearsed, any command that changes the placement may interrupt.
     """
-    state, can_promise = starting_state(data), not is_in_motion(data)
-    if state is None:
+    if not any(affects_placement(command.action) for command in commands_in(steps)):
         yield from steps
         return
-    for step in steps[:_MAX_REHEARSED_STEPS]:
+    state, can_promise, is_modelled = starting_state(data), not is_in_motion(data), True
+    restored: set[str] = set()
+    for number, step in enumerate(steps):
+        running = restored.difference(step.restores)
+        restored.update(step.restores)
+        if state is None or number >= _MAX_REHEARSED_STEPS:
+            yield with_unpredicted_risks(data, step, running)
+            continue
         choices = [each for each in (step, *step.alternatives) if not (can_promise and _is_void(state, each))]
         if not choices:
             continue
@@ -49,12 +57,22 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
         after = state.after_each(first.actions)
         is_decisive = state.is_certain or any(action.settles_fencing for action in first.actions)
         if can_promise and is_decisive and after and after.is_certain:
-            yield _with_outcome(data, first, state, after)
+            told = _with_outcome(data, first, state, after)
         else:
-            yield _with_possible_interruptions(data, first, state)
+            told = _with_possible_interruptions(data, first, state)
+        is_modelled = is_modelled and after is not None
+        is_predicted = is_modelled and not _has_competition(data, state)
+        yield told if is_predicted else with_unpredicted_risks(data, told, running)
         can_promise = can_promise and after is not None and (is_decisive or not after.is_certain)
         state = _without_lost_scores(data, state, after) if after else state
-    yield from steps[_MAX_REHEARSED_STEPS:]
+
+
+def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
+    """Say whether services compete for nodes, by capacity or anti-colocation.  Versions settle that differently."""
+    if is_capacity_limited(data):
+        return True
+    apart = (each for resource in state.cluster.by_id.values() for each in resource.this_with if each.score < 0)
+    return any(service_of(data, base_name(part.id)) for each in apart for part in primitives_of(each.dependent))
 
 
 def _without_lost_scores(data: ClusterData, before: SettledCluster, after: SettledCluster) -> SettledCluster:
@@ -96,7 +114,8 @@ def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
         return step
     resources = listed(collapse_groups(data, dict.fromkeys(names)))
     warning = Phrase("This may interrupt {resources}.", resources=resources)
-    return _as_interrupting(step, Interruption(warning, Phrase("can interrupt {resources}", resources=resources)))
+    label = Phrase("may interrupt {resources}", resources=resources)
+    return _as_interrupting(step, Interruption(warning, label, is_certain=False))
 
 
 def _running_among(data: ClusterData, names: Sequence[str], state: SettledCluster) -> list[str]:
@@ -152,6 +171,8 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
         step = _as_interrupting(step, Interruption(warning, Phrase("interrupts {resources}", resources=names)))
     elif _is_whole_story(data, step, before, after):
         sentences.append(Phrase("No running service is interrupted."))
+    if _has_competition(data, before):
+        sentences.append(Phrase("With capacity limits or anti-colocation, the result can differ."))
     return replace(step, outcome=Outcome(Phrase.joined(sentences), tuple(transitions)))
 
 
@@ -172,7 +193,8 @@ def _is_whole_story(data: ClusterData, step: Step, before: SettledCluster, after
         if operation.resource in setters or (resource and resource.top.promotable):
             return False
     is_mild = all(command.effect == "changes" and affects_placement(command.action) for command in step.commands)
-    return is_mild and before.is_certain and any(service_of(data, name) for name in before.places)
+    is_predicted = before.is_certain and not _has_competition(data, before)
+    return is_mild and is_predicted and any(service_of(data, name) for name in before.places)
 
 
 def _transitions(data: ClusterData, before: SettledCluster, after: SettledCluster) -> Iterator[Transition]:

@@ -7,10 +7,9 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import multi_node_resources
-from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.phrases import abbreviated_list
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
-from ha_report.facts.model import FactKind
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.incidents.present_state import present_state
@@ -18,7 +17,6 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.lasting_causes import nodes_banned_by_failures, with_shared_causes
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.procedures import clean_ups_of, procedure_for
-from ha_report.results.command import Command, Interruption
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 
@@ -127,37 +125,3 @@ def with_reopening_marked(data: ClusterData, steps: Sequence[Step], services: Se
         nodes = {ban.node for ban in bans if is_plain_clean_up and lifts(data, step.actions, ban)}
         marked.append(replace(step, spares=tuple(sorted(nodes))) if nodes else step)
     return marked
-
-
-def with_possible_moves(data: ClusterData, steps: Steps) -> Steps:
-    """Warn of the clean-ups that open a node to a running service, where no rehearsal can tell whether it moves there."""
-    restored: set[str] = set()
-    warned = []
-    for step in steps:
-        if step.purpose is Purpose.RESTORE or not step.is_clean_up:
-            warned.append(step)
-        else:
-            commands = tuple(_with_possible_move(data, command, restored) for command in step.commands)
-            warned.append(replace(step, commands=commands))
-        restored.update(step.restores)
-    return tuple(warned)
-
-
-def _with_possible_move(data: ClusterData, command: Command, restored: Collection[str]) -> Command:
-    resource, present = command.action.resource, present_state(data)
-    service = service_of(data, resource) if resource else None
-    if resource is None or service is None or command.effect != "changes":
-        return command
-    if resource not in restored and not present.location(resource).running:
-        return command
-    nodes = []
-    for ban in failure_bans(data, [service]):
-        is_in_standby = bool(present.facts_of_nodes([ban.node], FactKind.STANDBY))
-        if lifts(data, command.actions, ban) and not is_in_standby:
-            nodes.append(ban.node)
-    if not nodes:
-        return command
-    warning = Phrase(
-        "This may move {service} to {nodes}, which interrupts it.", service=service.name, nodes=listed(nodes)
-    )
-    return command.with_interruption(Interruption(warning, Phrase("can move {service}", service=service.name)))

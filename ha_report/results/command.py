@@ -6,9 +6,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from ha_report.common.translation import Phrase
 from ha_report.knowledge.actions import CLUSTER_TOOLS, READ, Action, Effect, Place, Tool, Verb
 
 Where = str | Iterable[str] | Place | None  # a node, several nodes, or a description; None: not decided here
+MAY_INTERRUPT = Phrase("may interrupt a service")
 
 
 class Blank(str):
@@ -28,6 +30,7 @@ class Interruption(NamedTuple):
 
     warning: str  # "This interrupts web."
     label: str | None = None  # "interrupts web", if that says as much
+    is_certain: bool = True
 
 
 @dataclass(frozen=True)
@@ -53,6 +56,11 @@ class Command:
     def line(self) -> str:
         """The command as `remedy` and `verify` list it."""
         return f"$ {self.text}"
+
+    @property
+    def is_effect_certain(self) -> bool:
+        """False if it only may interrupt a service."""
+        return self.effect != "interrupts" or self.interruption is None or self.interruption.is_certain
 
     @property
     def has_machine(self) -> bool:

@@ -86,6 +86,7 @@ class Step:
     is_outline: bool = field(default=False, repr=False)  # it has data replaced by hand, so no command shows the risk
     precedes_start: bool = field(default=False, repr=False)  # of a check: it tells whether a start can succeed
     quoted: QuotedMessage | None = field(default=None, repr=False, compare=False)
+    stands_for: tuple[Step, ...] = field(default=(), repr=False, compare=False)  # in a plan: one for each of its nodes
     name: tuple[str, ...] = field(default=(), repr=False)  # see `named`
 
     @classmethod

@@ -34,6 +34,7 @@ def _choice_entry(step: Step) -> dict[str, Any]:
             "nodes": list(command.nodes),
             "place": None if command.nodes else (command.place or Place.UNKNOWN).value,
             "effect": command.effect,
+            "effect_is_certain": command.is_effect_certain,
             "action": command.action._asdict() | {"verb": command.action.verb.value},
         }
         for command, shown in zip(step.commands, labelled_commands(step), strict=True)

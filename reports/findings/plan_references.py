@@ -101,7 +101,7 @@ def _goal_of(step: Step) -> Hashable | None:
 
 def _work_in(step: Step) -> Iterator[Hashable]:
     """Yield what identifies the work of `step` and its alternatives, however the planner has merged or reworded them."""
-    for choice in (step, *step.alternatives):
+    for choice in (step, *step.alternatives, *step.stands_for):
         if not choice.is_done_by_commands:
             yield choice.key
         for command in choice.commands:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.common.translation import Phrase, with_full_stop
 from ha_report.knowledge.actions import SHELLS, Effect, Place
-from ha_report.results.command import Command
+from ha_report.results.command import MAY_INTERRUPT, Command
 from ha_report.results.step import Purpose, Step, StepKind, without_void
 from reports.findings.scripts import Script, script_of
 from reports.text.formatting import list_text
@@ -53,6 +53,7 @@ class StepCommand(NamedTuple):
     nodes: tuple[str, ...] = ()  # those that `machine` names
     interruption: str | None = None  # "interrupts web"
     neutral_text: str | None = None  # the same with Pacemaker's own tool
+    is_certain: bool = True  # false if it only may interrupt a service
 
     @property
     def guesses(self) -> tuple[str, ...]:
@@ -72,7 +73,7 @@ class StepCommand(NamedTuple):
     @property
     def inline_labels(self) -> tuple[str, ...]:
         """The labels for a single line of text."""
-        return self.labels_with(EFFECTS.get(self.effect, self.side_effect))
+        return self.labels_with(EFFECTS.get(self.effect, self.side_effect) if self.is_certain else MAY_INTERRUPT)
 
     def labels_with(self, effect: str | None) -> tuple[str, ...]:
         """Return the labels for a single line.  Machine and effect form one phrase, to be translated together."""
@@ -241,6 +242,7 @@ def labelled_commands(step: Step) -> tuple[StepCommand, ...]:
             nodes=command.nodes,
             interruption=_interruption_label(command),
             neutral_text=command.neutral_text,
+            is_certain=command.is_effect_certain,
         )
         for command, script in zip(step.commands, map(script_of, step.commands), strict=True)
     )

@@ -97,7 +97,7 @@ def test_the_node_that_needs_no_repair_restores_the_service_and_the_other_is_the
     story = card("25")
     assert commands(story, "restore") == ["crm_resource --cleanup --resource vip --node node02"]
     assert commands(story, "repair")[-1] == "crm_resource --cleanup --resource vip --node node01"
-    assert "can move vip" in story.text.partition("To get the spare back")[2]
+    assert "may interrupt vip" in story.text.partition("To get the spare back")[2]
 
 
 def test_a_lost_node_that_the_service_had_survived_is_an_obstacle_but_not_the_headline():

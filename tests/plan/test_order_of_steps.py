@@ -9,9 +9,10 @@ from ha_report.diagnosis.checks.fence_winner import delay_advice
 from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.planner import plan_of
+from ha_report.plan.request import PlanRequest
 from ha_report.results.command import Command
 from ha_report.results.finding import Basis, Claim, ClaimLinks, Finding, Reasoning, Topic
-from ha_report.results.step import Purpose, Step, lines_of
+from ha_report.results.step import Purpose, Step, commands_in, lines_of
 from tests.support.timed_logs import logs
 
 STATUS = [
@@ -40,12 +41,16 @@ def failure(data, node, *steps, basis=Basis.CONFIRMED, purpose=Purpose.RESTORE):
     return Finding(resource="db", node=node, steps=(*steps, clean_up), claim=claim)
 
 
-def commands(data, *findings, others=()):
-    """Return the purpose and the last word of each command."""
+def planned(data, *findings, others=()):
     numbered = [
         each.with_links(each.claim.links._replace(number=number)) for number, each in enumerate((*findings, *others))
     ]
-    plan = plan_of(data, None, numbered[: len(findings)], numbered[len(findings) :], ())
+    return plan_of(PlanRequest(data, None, numbered[: len(findings)], numbered[len(findings) :], ()))
+
+
+def commands(data, *findings, others=()):
+    """Return the purpose and the last word of each command."""
+    plan = planned(data, *findings, others=others)
     assert not any(step.outcome for step in plan)
     return [f"{step.purpose.value} {command.text.split()[-1]}" for step in plan for command in step.commands]
 
@@ -55,10 +60,16 @@ def test_every_cause_is_removed_before_any_failure_is_cleared(data):
     assert commands(data, *findings) == ["restore disk", "restore port", "restore a", "restore b"]
 
 
-@pytest.mark.parametrize(("node", "count"), [("a", 1), ("b", 2)])
-def test_a_shared_step_appears_once_per_node(data, node, count):
+@pytest.mark.parametrize(("node", "nodes"), [("a", ("a",)), ("b", ("a", "b"))])
+def test_a_shared_step_appears_once_for_all_its_nodes(data, node, nodes):
     findings = failure(data, "a", change("disk")), failure(data, node, change("disk", node))
-    assert commands(data, *findings).count("restore disk") == count
+    assert [each.nodes for each in commands_in(planned(data, *findings)) if each.text.endswith("disk")] == [nodes]
+
+
+def test_a_step_that_interrupts_is_done_on_one_node_after_the_other(data):
+    restarts = {node: change("disk", node).with_commands(lambda each: each.with_effect("interrupts")) for node in "ab"}
+    findings = (failure(data, node, step) for node, step in restarts.items())
+    assert commands(data, *findings).count("restore disk") == 2
 
 
 def test_a_full_disk_that_another_finding_reports_is_emptied_before_the_clean_up(data):

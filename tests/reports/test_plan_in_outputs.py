@@ -110,6 +110,7 @@ def test_programs_get_the_plan_as_data(render, name):
             "nodes": [],
             "place": "any node",
             "effect": "changes",
+            "effect_is_certain": True,
             "action": {"verb": "set parameter", "resource": "vip", "node": None, "name": "ip", "value": "ADDRESS"},
         }
     ]

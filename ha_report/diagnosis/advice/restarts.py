@@ -70,7 +70,7 @@ def restart_interruption(data: ClusterData, resource: str) -> Interruption | Non
         return None
     if graph is None and _has_only_failed_to_start(data, name):
         warning = Phrase("This interrupts {resource} only if it runs elsewhere.", resource=name)
-        return Interruption(warning, Phrase("can interrupt {resources}", resources=name))
+        return Interruption(warning, Phrase("may interrupt {resources}", resources=name), is_certain=False)
     is_in_graph = graph is not None and name in graph.primitives
     dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(data, name)
     others = list(islice(dependents, _MAX_NAMED + 1))

@@ -34,7 +34,7 @@ SAYS_HOW_IT_FENCES = re.compile(r"powers|off from the shared disks")
 UNSAFE_SETTING = re.compile(r"(?:stonith|fencing)-enabled[= ](?:false|off|no|0)\b|no-quorum-policy[= ]ignore")
 CONFIRMS_OFF = re.compile(r"stonith_admin .*--confirm|--replace .*<node_state|pcs stonith confirm")
 CONDITION = re.compile(r"(?i)\b(?:if|only (?:once|while|then))\b")
-LEAVES_STOPPED = re.compile(r" (?:stop|disable|Stopped|standby|down|del|umount)\b")
+LEAVES_STOPPED = re.compile(r" (?:stop|disable|Stopped|standby(?!.* --delete)|down|del|umount)\b")
 # A recursive chown or chmod wipes out the differences within a tree; with --from, it changes only the files of one owner.
 DESTROYS = re.compile(
     r"""stonith_admin\ .*--confirm|--replace\ .*<node_state|crm_ticket\ .*--grant|\ >\ |\bch(?:own(?![^;&|]*\ --from=)|mod)\b.*\ (?:-\w*R|--recursive)|\brm\b|\bfsck\b(?!.*\ -n\b)

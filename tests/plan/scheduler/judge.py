@@ -45,6 +45,15 @@ def flaws_with(outage, plan, shell):
         yield f"{PROMOTABLE} is promoted nowhere"
 
 
+def has_competition(cluster):
+    """Say whether a CIB has capacity limits or an anti-colocation."""
+    for tag, attributes in cluster.content():
+        is_apart = tag == "rsc_colocation" and attributes["score"].startswith("-")
+        if is_apart or attributes.get("name") == "placement-strategy":
+            return True
+    return False
+
+
 def flaws_of_step(outage, cluster, step, shell):
     before, content, ended = dict(cluster.places), cluster.content(), set()
     commands = [
@@ -64,8 +73,10 @@ def flaws_of_step(outage, cluster, step, shell):
     effects = {command["effect"] for command in commands}
     if interrupted and effects == {"changes"}:
         yield f"interrupts {', '.join(interrupted)} without saying so"
-    if "interrupts" in effects and not interrupted:
+    if any(each["effect"] == "interrupts" and each["effect_is_certain"] for each in commands) and not interrupted:
         yield "interrupts nothing, although it says so"
+    elif "interrupts" in effects and not (interrupted or has_competition(cluster)):
+        yield "may interrupt, although its result can be predicted"
     if commands and cluster.content() == content:
         yield "changes nothing"
     places, named = predicted(outage, before, step)

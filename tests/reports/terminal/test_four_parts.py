@@ -67,7 +67,7 @@ def test_another_incident_is_told_once_and_last(typo):
 def test_open_choices_leave_their_commands_to_all(tmp_path):
     (tmp_path / "paste").write_text(BARE_ERROR)
     text, whole = unwrapped(printed("show", tmp_path)), unwrapped(printed("show", "--all", tmp_path))
-    assert "--all has the commands [can interrupt res_IPaddr2] a. If the interface" in text
+    assert "--all has the commands [may interrupt res_IPaddr2] a. If the interface" in text
     assert "$ #" not in text
     assert "[on red, reads only] $ crm_resource --resource res_IPaddr2 --query-xml $ ip address show" in text
     assert text.endswith("On a node, ha-report status can narrow this down.")

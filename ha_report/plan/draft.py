@@ -1,0 +1,273 @@
+"""Drafts a plan: restore each service, get the nodes and spares back, and repair what is still broken."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
+from ha_report.diagnosis import advice
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.incidents.account.model import IncidentAccount
+from ha_report.incidents.client_services import ClientService, service_of, services_of
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.survived_troubles import was_survived
+from ha_report.knowledge.actions import Action
+from ha_report.plan.lasting_causes import (
+    is_given_up,
+    lost_nodes_of,
+    needs_no_repair,
+    steps_against_failed_stop,
+    with_shared_causes,
+)
+from ha_report.plan.lost_nodes import is_down_unfenced, steps_to_bring_back, with_unfenced_nodes_checked
+from ha_report.plan.obstacles import Removals
+from ha_report.plan.procedures import (
+    distinct,
+    divided,
+    follow_up_of,
+    joined,
+    repairs_of,
+    started_nodes,
+)
+from ha_report.plan.request import PlanRequest
+from ha_report.plan.restoration import Restoration
+from ha_report.plan.spares import (
+    FailureBan,
+    failure_bans,
+    findings_behind,
+    for_service,
+    for_spares,
+    lifts,
+    search_for_obstacle,
+    step_for_other_bans,
+    steps_to_reopen,
+)
+from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler
+from ha_report.plan.steps_from_account import undoing_steps, with_undoing
+from ha_report.results.finding import Basis, Finding, Topic
+from ha_report.results.step import Purpose, Step, Steps, commands_in
+
+_MAX_FINDINGS_TO_REPAIR = 6  # an incident can have hundreds
+
+
+class Draft(NamedTuple):
+    """A plan before its passes."""
+
+    steps: Steps
+    preventions: Steps  # they are to follow all other steps
+    services: list[ClientService]  # whose spare nodes it repairs
+
+
+def draft_of(request: PlanRequest) -> Draft:
+    """Return the draft for `request`."""
+    data, account, own, others, findings, only, _ = request
+    undoing = undoing_steps(data, account, own) if account else ()
+    planner = _Planner(data, own, others, findings, undoing, only)
+    services = _services_concerned(data, account, own, only)
+    steps = (*planner.restoring(), *planner.rejoining(services), *planner.spares(services), *planner.repairs())
+    return Draft(steps, tuple(planner.preventions()), services)
+
+
+def _services_concerned(
+    data: ClusterData, account: IncidentAccount | None, own: Sequence[Finding], only: Collection[str] | None
+) -> list[ClientService]:
+    """Return the services whose spare nodes the plan repairs: those that are down, and those of the incident."""
+    names: list[str | None] = []
+    for down in down_services(data):
+        names += down.resources
+    if only is not None:
+        names = [name for name in names if name in only]
+    else:
+        names += [finding.resource for finding in own if finding.claim.failures]
+        if account:
+            for link in account.links:
+                names += [fact_with_id(data, fact_id).resource for fact_id in link.statement.facts]
+    services = []
+    for name in names:
+        service = service_of(data, name) if name else None
+        if service:
+            services.append(service)
+    return list(dict.fromkeys(services))
+
+
+class _Planner:
+    """Makes the parts of one plan.  Each public method builds on what those before it have achieved."""
+
+    def __init__(
+        self,
+        data: ClusterData,
+        own: Sequence[Finding],
+        others: Sequence[Finding],
+        findings: Sequence[Finding],
+        undoing: Steps,
+        only: Collection[str] | None,
+    ) -> None:
+        self._data, self._own, self._others, self._undoing = data, own, others, undoing
+        self._shown = [*own, *others]
+        leading = set(own[0].claim.outages) if own else set()
+        services = down_services(data)
+        if not self._shown:
+            services = [each for each in services if is_stopped_by_scheduler(data, each)]
+        if only is not None:
+            services = [service for service in services if not set(service.resources).isdisjoint(only)]
+        self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
+        self._findings = distinct([*findings, *self._shown])
+        # The failure that still bans a node may belong to an incident that is over.
+        standing = findings_behind(data, failure_bans(data, self._down), self._findings)
+        self._ways = Restoration(data, Removals(data, self._findings, undoing), distinct([*self._shown, *standing]))
+        # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
+        self._path_repairs: list[Step] = []
+        for finding in self._shown:
+            if present_state(data).unreachable.isdisjoint(finding.claim.outages):
+                continue
+            for step in finding.steps:
+                if any(only is None or name in only for name in step.restores):
+                    self._path_repairs.append(step)
+        self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
+        self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
+
+    def restoring(self) -> list[Step]:
+        """Return a way for each service that is down."""
+        self._ways.restore(self._down)
+        self._repaired |= self._ways.repaired
+        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._path_repairs]
+        if not steps and self._down and all(was_survived(self._data, each) for each in self._shown):
+            return [search_for_obstacle(self._data, self._down[0])]
+        return steps
+
+    @property
+    def _is_service_up(self) -> bool:
+        """Whether the restoring steps, if any are needed, have left something that could use a spare."""
+        return not self._down or bool(self._ways.restored)
+
+    def rejoining(self, services: Sequence[ClientService]) -> Steps:
+        """Return the steps that bring back the nodes that no service is waiting for."""
+        findings = self._absences(services)
+        self._repaired |= {each.number: each for each in findings}
+        steps = steps_to_bring_back(self._data, findings, self._shown)
+        fenced = sorted(_fenced_nodes(self._ways.steps))
+        for node in fenced:
+            steps += tuple(advice.lost_node_steps(self._data, node, None, fenced=True))
+        if not (self._is_service_up and services_of(self._data)):
+            return for_purpose(Purpose.REJOIN, steps)
+        nodes = {node for finding in findings for node in lost_nodes_of(finding)}
+        return for_spares(steps, Purpose.REJOIN, sorted({*nodes, *fenced}))
+
+    def _absences(self, services: Sequence[ClientService]) -> list[Finding]:
+        """Return the findings on the nodes that are still to rejoin.  An earlier loss has cost the `services` a spare."""
+        candidates = self._shown
+        if services:
+            losses = [each for each in self._findings if each.severity == "error" and is_given_up(self._data, each)]
+            candidates = distinct([*self._shown, *losses])
+        handled = {*started_nodes(self._ways.steps), *_fenced_nodes(self._ways.steps)}
+        # A fencing that has failed or hit the wrong node comes before any node's return.
+        has_fencing_trouble = any(each.claim.topic is Topic.FENCING for each in self._shown)
+        can_rejoin_unfenced = self._is_service_up and not has_fencing_trouble
+        absences = []
+        for finding in candidates:
+            if finding.number in self._repaired:
+                continue
+            is_unfenced = can_rejoin_unfenced and finding.node not in handled and is_down_unfenced(self._data, finding)
+            if is_unfenced or _is_about_absent_node(finding):
+                absences.append(finding)
+        return absences
+
+    def _remaining_bans(self, services: Sequence[ClientService]) -> list[FailureBan]:
+        """Return the bans after failures that the plan does not lift, for the services that run once it is done."""
+        still_down: set[str] = set()
+        for service in self._down:
+            still_down.update(service.resources)
+        still_down -= self._ways.restored
+        running = [service for service in services if still_down.isdisjoint(service.resources)]
+        done: list[Action] = []
+        for step in self._ways.steps:
+            done += step.actions
+        return [ban for ban in failure_bans(self._data, running) if not lifts(self._data, done, ban)]
+
+    def spares(self, services: Sequence[ClientService]) -> Steps:
+        """Return a repair and a clean-up for each node that failures would still keep closed to one of the services."""
+        bans = self._remaining_bans(services)
+        steps: list[Step] = []
+        for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
+            causes = findings_behind(self._data, local, self._findings)
+            is_leading = bool(self._own) and any(each.number == self._own[0].number for each in causes)
+            if is_leading and not self._down:  # its repair is what the answer is about
+                continue
+            reopening = steps_to_reopen(self._data, local, causes, self._findings)
+            if is_leading:
+                reopening = with_undoing(self._undoing, self._own[:1], reopening)
+                self._undoing = ()
+            self._reopened |= {each.number: each for each in causes}
+            if self._down and not self._ways.steps:  # no other node is known to be open
+                steps += for_service(reopening, self._down[0])
+            else:
+                steps += for_spares(reopening, Purpose.REPAIR, [node])
+        for finding in self._shown:
+            if finding.claim.scope.lacks_obstacle and finding.number not in self._repaired:
+                self._reopened[finding.number] = finding
+                steps += for_spares(finding.steps, Purpose.REPAIR, [str(finding.node)])
+        if steps and len(bans) > _MAX_FINDINGS_TO_REPAIR:
+            steps.append(step_for_other_bans(bans[_MAX_FINDINGS_TO_REPAIR:]))
+        return tuple(steps)
+
+    def repairs(self) -> Steps:
+        """Return the steps against what is still broken: first what is not over, and what has a known cause."""
+        broken = [*self._own, *filter(self._is_bypassed, self._others)]
+        if self._down:  # a fault that has passed, and left no failure, can wait
+            broken = [each for each in broken if each.claim.over_us is None or each.claim.failures] or broken
+        findings = sorted(
+            with_shared_causes(self._data, broken[:_MAX_FINDINGS_TO_REPAIR]),
+            key=lambda finding: (finding.claim.over_us is not None, finding.basis is Basis.NONE),
+        )
+        procedures = []
+        for finding in findings:
+            remaining = follow_up_of(finding) if self._is_out_of_the_way(finding) else repairs_of(finding)
+            procedures.append(divided(remaining))
+        steps = tuple(step for step in joined(procedures).steps if step not in self._path_repairs)
+        is_failure_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
+        if not is_failure_repaired:
+            steps = with_undoing(self._undoing, self._own[:1], steps)
+        return for_purpose(Purpose.REPAIR, steps)
+
+    def _is_bypassed(self, finding: Finding) -> bool:
+        """Say whether a service is back on another node than the one with this known fault."""
+        is_left = finding.claim.over_us is None and finding.number not in self._repaired
+        is_known_fault = finding.basis.names_cause and bool(finding.claim.failures)
+        return is_left and is_known_fault and finding.resource in self._ways.restored
+
+    def _is_out_of_the_way(self, finding: Finding) -> bool:
+        """Say whether the earlier steps deal with what a finding is about: its node, its outage or its failures."""
+        claim, ways = finding.claim, self._ways
+        if finding.number in self._repaired or finding.number in self._reopened:
+            return True
+        if claim.topic is Topic.LOST_NODE:
+            return finding.node in {*_fenced_nodes(ways.steps), *started_nodes(ways.steps)}
+        if claim.topic is Topic.HELD_BACK:
+            return not ways.restored.isdisjoint(claim.outages)
+        if finding.basis.names_cause or not claim.failures:
+            return False
+        known = (each for each in self._repaired.values() if each.basis.names_cause)
+        return any(set(claim.failures) <= set(each.claim.failures) for each in known)
+
+    def preventions(self) -> Iterator[Step]:
+        """Yield the advice against a repeat, also for an earlier failure that the plan can only clean up."""
+        cleaned_up = (*self._ways.repaired.values(), *self._reopened.values())
+        earlier = [each for each in cleaned_up if needs_no_repair(self._data, each)]
+        for finding in distinct([*self._own[:_MAX_FINDINGS_TO_REPAIR], *earlier]):
+            yield from (step for step in finding.steps if step.purpose is Purpose.PREVENT)
+            yield from steps_against_failed_stop(self._data, finding)
+
+
+def _fenced_nodes(steps: Iterable[Step]) -> set[str]:
+    actions = (command.action for command in commands_in(steps))
+    return {action.node for action in actions if action.settles_fencing and action.node}
+
+
+def _is_about_absent_node(finding: Finding) -> bool:
+    is_lost = finding.claim.topic is Topic.LOST_NODE and finding.restores_service
+    return finding.restores_only_nodes or (is_lost and finding.node in started_nodes(finding.steps))
+
+
+def for_purpose(purpose: Purpose, steps: Iterable[Step]) -> Steps:
+    """Return `steps`, each with `purpose`."""
+    return tuple(step.with_purpose(purpose) for step in steps)

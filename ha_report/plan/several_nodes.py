@@ -1,0 +1,77 @@
+"""Makes one step of those that ask for the same on different nodes."""
+
+from dataclasses import replace
+
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.causes.shared_fixes import for_nodes
+from ha_report.knowledge.actions import MILD_EFFECTS
+from ha_report.results.step import Step, Steps
+
+_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )\{node[|}]")  # "{node} is ..." would not do for several
+
+
+def once_for_all_nodes(steps: Steps) -> Steps:
+    """Return `steps`, with each that repeats an earlier one on another node joined to that one."""
+    plan: list[Step] = []
+    for step in steps:
+        index = _earlier_twin(plan, step)
+        if index is None:
+            plan.append(step)
+        else:
+            plan[index] = _joined(plan[index], step)
+    return tuple(plan)
+
+
+def _earlier_twin(plan: list[Step], step: Step) -> int | None:
+    """Return the index of the same step for other nodes.  `step` may only move up past the clean-ups of other nodes."""
+    nodes = _nodes_of(step)
+    if not (nodes and _can_be_joined(step)):
+        return None
+    for index in reversed(range(len(plan))):
+        earlier = plan[index]
+        others = _nodes_of(earlier)
+        if others and set(others).isdisjoint(nodes) and _has_same_goal(earlier, step):
+            both = [*others, *nodes]
+            if _work_of(for_nodes(earlier, others, both)) == _work_of(for_nodes(step, nodes, both)):
+                return index
+        if not earlier.is_clean_up or any(action.node in (None, *nodes) for action in earlier.actions):
+            return None
+    return None
+
+
+def _can_be_joined(step: Step) -> bool:
+    """Say whether `step` may be done on all its nodes at once, unlike a restart or a part of a recipe."""
+    for choice in (step, *step.alternatives):
+        template = choice.sentence.template if isinstance(choice.sentence, Phrase) else None
+        if choice.rejoin or choice.has_site_command or _NODE_AS_SUBJECT.search(template or ""):
+            return False
+    return all(command.effect in MILD_EFFECTS for command in step.all_commands)
+
+
+def _has_same_goal(step: Step, other: Step) -> bool:
+    return (step.purpose, step.restores, bool(step.spares)) == (other.purpose, other.restores, bool(other.spares))
+
+
+def _work_of(step: Step) -> object:
+    return step.kind, [(choice.sentence, choice.commands) for choice in (step, *step.alternatives)]
+
+
+def _nodes_of(step: Step) -> list[str]:
+    """Return the nodes on which the commands of `step` run, or else the one that its sentence names."""
+    if step.stands_for:
+        return [node for original in step.stands_for for node in _nodes_of(original)]
+    if nodes := dict.fromkeys(node for command in step.all_commands for node in command.nodes):
+        return list(nodes)
+    words = step.sentence.words if isinstance(step.sentence, Phrase) else {}
+    node = words.get("node") or words.get("nodes")
+    return [node] if node and not isinstance(node, Phrase) else []
+
+
+def _joined(first: Step, second: Step) -> Step:
+    nodes = _nodes_of(first)
+    return replace(
+        for_nodes(first, nodes, [*nodes, *_nodes_of(second)]),
+        spares=tuple(sorted({*first.spares, *second.spares})),
+        stands_for=(*(first.stands_for or (first,)), second),
+    )

@@ -1,0 +1,92 @@
+"""Labels the commands that may move or stop a resource, where no rehearsal can tell whether they will."""
+
+from collections.abc import Collection
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import configurations, primitives_in, properties_of
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.history.last_state import cluster_nodes
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.incidents.client_services import family_of, service_of, services_of
+from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.plan.lasting_causes import nodes_banned_by_failures
+from ha_report.results.command import MAY_INTERRUPT, Command, Interruption
+from ha_report.results.step import Step
+
+_PLACING_VERBS = (
+    Verb.ACTIVATE_TICKET,
+    Verb.ADD_COLOCATION,
+    Verb.ADD_ORDER,
+    Verb.BAN,
+    Verb.DELETE_TRANSIENT_ATTRIBUTE,
+    Verb.GRANT_TICKET,
+    Verb.MOVE_IN_GROUP,
+    Verb.REMOVE_CONSTRAINT,
+    Verb.SET_CONSTRAINT_NODE,
+    Verb.SET_NODE_ATTRIBUTE,
+    Verb.SET_UTILIZATION,
+)
+
+
+def with_unpredicted_risks(data: ClusterData, step: Step, restored: Collection[str]) -> Step:
+    """Label each command of `step` that can reach a running resource.  Earlier steps have `restored` some primitives."""
+
+    def labelled(command: Command) -> Command:
+        if command.effect != "changes" or not any(_can_interrupt(data, each, restored) for each in command.actions):
+            return command
+        return command.with_interruption(_interruption(data, command.action, restored))
+
+    return step.with_commands(labelled)
+
+
+def _interruption(data: ClusterData, action: Action, restored: Collection[str]) -> Interruption:
+    """Name the service to which a clean-up opens a node."""
+    name = action.resource or ""
+    service = service_of(data, name) if action.verb is Verb.CLEAR_FAILURES else None
+    runs = service is not None and (name in restored or present_state(data).location(name).running)
+    nodes = [node for node in nodes_banned_by_failures(data, name) if action.node in (None, node)] if runs else []
+    if not (service and nodes):
+        return Interruption(Phrase("This may interrupt a service."), MAY_INTERRUPT, is_certain=False)
+    words = {"service": service.name, "nodes": listed(nodes)}
+    warning = Phrase("This may move {service} to {nodes}, which interrupts it.", **words)
+    return Interruption(warning, Phrase("may interrupt {resources}", resources=service.name), is_certain=False)
+
+
+def _can_interrupt(data: ClusterData, action: Action, restored: Collection[str]) -> bool:
+    if not (action.resumes or action.verb in _PLACING_VERBS) or _only_forgets_failures(data, action):
+        return False
+    running = {*restored, *_possibly_running(data)}
+    if not (data.resources or _is_configuration_whole(data)):
+        return True  # the logs name only the resources that something happened to
+    if action.resource and _is_configuration_whole(data) and not is_capacity_limited(data):
+        families = {family_of(data, name) for name in primitives_in(data, action.resource)}
+        return any(family_of(data, name) in families for name in running)
+    return bool(running)
+
+
+def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
+    """Say whether `action` clears a resource only on nodes where it runs: its failures keep it from none."""
+    if action.verb is not Verb.CLEAR_FAILURES or action.resource is None:
+        return False
+    name, present = action.resource, present_state(data)
+    nodes = {action.node} if action.node else {node for node in cluster_nodes(data) if failures_at(data, name, node)}
+    return bool(nodes) and nodes.issubset(present.location(name).running)
+
+
+@per_cluster
+def _possibly_running(data: ClusterData) -> list[str]:
+    names = (name for service in services_of(data) for name in service.resources)
+    present = present_state(data)
+    return [name for name in names if present.location(name).runs or present.is_down(name) is not True]
+
+
+def _is_configuration_whole(data: ClusterData) -> bool:
+    configuration = next(configurations(data), None)
+    return configuration is not None and configuration.is_whole
+
+
+def is_capacity_limited(data: ClusterData) -> bool:
+    """Say whether the scheduler heeds the utilization of resources."""
+    return properties_of(data).get("placement-strategy", "default") != "default"
