@@ -23,6 +23,7 @@ MAX_SEARCHED_LENGTH = 2048  # characters of a message: longer than a stack trace
 _SHELL_ERROR = lazy_compile(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
 _WILDCARD = lazy_compile(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters; with an unknown agent, a shorter match could come from any program
+_FILE_AND_LINE = lazy_compile(r"/\S+(?::| line )\d+: ")
 _STEM = lazy_compile(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
 GROUP_NUMBER = lazy_compile(r"_\d+$")  # suffix of regex groups that are alternatives for one value
@@ -127,12 +128,17 @@ def _find_symptom(
 def _may_apply(symptom: Symptom, match: re.Match[str], resource: str | None) -> bool:
     """Say whether a symptom can apply to a resource with an unknown agent.
 
-    A name such as "p_rabbitmq" rules out iSCSI.
+    A name such as "p_rabbitmq" rules out iSCSI.  Any program can report an error as "FILE:LINE: text", so such a
+    message must name the symptom's program, or else the resource must.
     """
     named = [stem for stem in _agent_name_stems() if resource and stem in resource.lower()]
     if "ocf:*" not in symptom.agents and (len(match[0]) < _SHORTEST_MATCH or is_generic_match(match)):
         return False
-    if not named or symptom.breadth != BREADTH_ONE_AGENT:
+    if symptom.breadth != BREADTH_ONE_AGENT:
+        return True
+    if _FILE_AND_LINE.match(match[0]) and not symptom.is_site_specific:
+        return any(stem in f"{resource or ''} {match.string}".lower() for stem in _stems_of(symptom))
+    if not named:
         return True
     return any(stem.startswith(name) or name.startswith(stem) for name in named for stem in _stems_of(symptom))
 

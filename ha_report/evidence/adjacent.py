@@ -5,12 +5,15 @@ from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Event, Evidence, Source
-from ha_report.cluster.time_tolerances import LOG_LAG
+from ha_report.cluster.time_tolerances import LOG_LAG, LONG_TIMEOUT, SIGN_TO_FAILURE
 from ha_report.common.message_clarity import clarity
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.history.operations.agent_log import agent_line_message
-from ha_report.logs.lines.timestamps import stamp_of
+from ha_report.history.operations.agent_log import agent_lines_before_result, is_line_of_agent
+from ha_report.history.operations.failed_and_healthy_periods import timed_out_run
+from ha_report.history.operations.folded_failures import is_result_logged, sources_of
+from ha_report.history.operations.model import Failure
+from ha_report.logs.lines.timestamps import stamp_at, stamp_of
 from ha_report.logs.reader.positions import first_lines, lines_from, lines_upwards
 
 _SCRIPT_OUTPUT_LINES = 4
@@ -43,7 +46,27 @@ def kernel_trace(data: ClusterData, report: Event) -> list[Evidence]:
 def agent_lines_since(data: ClusterData, start: Event) -> list[Evidence]:
     """Return what a resource's agent has logged since an operation began."""
     lines = lines_from(data, Source(start.file, start.line), _LINES_SEARCHED_AFTER_START)
-    return [line for line in lines if f"({start.base_resource})[" in line.text and agent_line_message(line)]
+    return [line for line in lines if is_line_of_agent(data, line, start.base_resource, start.node or start.writer)]
+
+
+def agent_lines_until_timeout(data: ClusterData, failure: Failure) -> tuple[Evidence, ...]:
+    """Return what the agent logged in the first run of `failure`, which timed out."""
+    if not (reports := sources_of(failure)):
+        return ()
+    run = timed_out_run(data, failure)
+    length_us = run.end_us - run.begin_us if run else LONG_TIMEOUT
+    if run is None or is_result_logged(data, failure):
+        end = stamp_of(data.quotes.evidence(reports[0]).text)
+    else:  # a status has the time of the start, and may be printed much later
+        end, length_us = stamp_at(run.end_us + length_us, data.zone), 2 * length_us
+    return agent_lines_before_result(data, failure.first, reports[0], end, length_us)
+
+
+def agent_lines_until_error(data: ClusterData, failure: Failure, error: Event) -> tuple[Evidence, ...]:
+    """Return what the agent logged in the first run of `failure`, up to the line of `error`."""
+    report = Source(error.file, error.line)
+    end = stamp_of(data.quotes.evidence(report).text)
+    return agent_lines_before_result(data, failure.first, report, end, SIGN_TO_FAILURE)
 
 
 def script_output(data: ClusterData, result: Event) -> list[str]:

@@ -23,13 +23,13 @@ from ha_report.diagnosis.messages.pasted_lines import (
     pasted_lines,
     unresolved_lines,
 )
-from ha_report.evidence.adjacent import logged_just_before
+from ha_report.evidence.adjacent import agent_lines_until_error, logged_just_before
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.said import collected_lines, in_own_logs
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.troubles.timestamps import stamps_of
 from ha_report.evidence.validity.attempts import is_of_recovery
-from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.history.operations.failed_and_healthy_periods import texts_of_good_starts
 from ha_report.history.operations.folded_failures import failures, failures_at, is_noise, is_result_logged
 from ha_report.knowledge.model import CLUSTER_DAEMONS
@@ -213,11 +213,11 @@ def _reasons_before_vague_error(data: ClusterData, trouble: Trouble) -> Iterator
     first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
     if (
         first is None
-        or not trouble.resource
+        or trouble.failure is None
         or any(clarity(agent_message(event)) >= Clarity.EVENT for event in trouble.reports)
     ):
         return
-    for line in agent_lines_before_result(data, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
+    for line in agent_lines_until_error(data, trouble.failure, first)[-_LINES_OF_INFO:]:
         words = bare_message(clause_of(agent_line_message(line)))
         is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _PID_FILE.search(words)
         if level_of(line.text) is LogLevel.LOW and is_reason:

@@ -1,17 +1,26 @@
 """Finds the lines that an agent logged, at any level, while its operation ran."""
 
 import re
+from bisect import bisect_left, bisect_right
+from itertools import takewhile
+from operator import attrgetter
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.canonical_names import short_host_name
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import events_about, timed_between
-from ha_report.cluster.model.core import Evidence, FailedOperation, Source, base_name
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Event, Evidence, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LOG_LAG, LONG_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
+from ha_report.logs.lines.timestamps import PartialTimestamp, stamp_of
 from ha_report.logs.reader.positions import lines_from, lines_upwards
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
 _LEVEL_PREFIX = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
+_LINE = attrgetter("line")
 
 
 def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> int | None:
@@ -29,15 +38,83 @@ def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> 
     return None
 
 
-def agent_lines_before_result(data: ClusterData, resource: str, result: Source) -> tuple[Evidence, ...]:
-    """Return what the agent of `resource` logged before the line with the result, each text once, in order."""
-    written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
+def agent_lines_before_result(
+    data: ClusterData, operation: FailedOperation, report: Source, end: PartialTimestamp | None, length_us: int
+) -> tuple[Evidence, ...]:
+    """Return what the agent logged in a run of `operation`, up to the line `report`: each text once, in order.
+
+    The run lasted `length_us`, until `end` as the log writes that time.  A line without a time is judged by its place.
+    """
+    previous = _previous_result(data, operation, report)
+    first_line = previous.line + 1 if previous else 1
+    above = takewhile(lambda line: line.line >= first_line, lines_upwards(data, report, _LINES_BEFORE))
     by_message: dict[str, Evidence] = {}
-    for line in reversed([*lines_from(data, result, 0), *lines_upwards(data, result, _LINES_BEFORE)]):
-        if resource in line.text and written_by_agent.search(line.text) and (message := agent_line_message(line)):
-            by_message.pop(message, None)
-            by_message[message] = line
+    for line in reversed([*lines_from(data, report, 0), *above]):
+        if not is_line_of_agent(data, line, operation.resource, operation.node):
+            continue
+        written = stamp_of(line.text)
+        if end is None or written is None or written.is_near(end, length_us // SECOND + 1, LOG_LAG // SECOND):
+            by_message.pop(agent_line_message(line), None)
+            by_message[agent_line_message(line)] = line
     return tuple(by_message.values())
+
+
+def is_of_other_operation(data: ClusterData, message: Event, operation: FailedOperation) -> bool:
+    """Say whether the log of an agent's `message` has another operation between that line and the result of `operation`.
+
+    The complaints of a start count for the monitor after it: such a start may only have seemed to work.
+    """
+    steps = _local_steps(data, base_name(operation.resource)).get((operation.node, message.file), [])
+    reports = (Source(*source) for source in operation.sources)
+    report = min((each for each in reports if each.file == message.file and _has_line(steps, each.line)), default=None)
+    if report is None or message.operation is not None:
+        return False
+    if message.line < report.line:
+        previous = _previous_result(data, operation, report)
+        if previous is None or previous.line < message.line:
+            return False
+        return (operation.operation, previous.operation, previous.rc) != ("monitor", "start", OcfRc.OK)
+    later = steps[bisect_right(steps, report.line, key=_LINE) : bisect_left(steps, message.line, key=_LINE)]
+    return any(step.operation != operation.operation for step in later)
+
+
+def _has_line(steps: list[Event], line: int) -> bool:
+    return bisect_left(steps, line, key=_LINE) < bisect_right(steps, line, key=_LINE)
+
+
+def _previous_result(data: ClusterData, operation: FailedOperation, report: Source) -> Event | None:
+    """Return the line above `report` in which the node logged the result of the resource's previous operation."""
+    steps = _local_steps(data, base_name(operation.resource)).get((operation.node, report.file), [])
+    for index in reversed(range(bisect_left(steps, report.line, key=_LINE))):
+        step = steps[index]
+        if step.rc is not None and Source(step.file, step.line) not in operation.sources:
+            return step
+    return None
+
+
+@per_cluster
+def _local_steps(data: ClusterData, resource: str) -> dict[tuple[str | None, str], list[Event]]:
+    """Return the requests and results of `resource` that each node logged itself, by node and file, in that file's order."""
+    local = (event for event in events_about(data, [resource], *_RUN_EVENTS) if event.writer == event.node)
+    return grouped(sorted(local, key=_LINE), attrgetter("node", "file"))
+
+
+def is_line_of_agent(data: ClusterData, line: Evidence, resource: str, node: str | None) -> bool:
+    """Say whether the agent of `resource` logged a message in `line`, and not on another node than `node`.
+
+    A host that is none of the cluster's nodes counts, as people disguise the names in only a part of what they paste.
+    """
+    name = base_name(resource)
+    if name not in line.text or not re.search(rf"\({re.escape(name)}(?::\d+)?\)\[\d+\]: ", line.text):
+        return False
+    host = data.fields_of(line.text).node or _node_of_file(data).get(line.file) or ""
+    writers = [other for other in known_nodes(data) if short_host_name(other) == short_host_name(host)]
+    return bool(agent_line_message(line)) and (not writers or node in (*writers, None))
+
+
+@per_cluster
+def _node_of_file(data: ClusterData) -> dict[str, str | None]:
+    return {file.path: file.node for file in data.inputs}
 
 
 def agent_line_message(line: Evidence) -> str:

@@ -28,7 +28,7 @@ from ha_report.cluster.time_tolerances import ONE_MOMENT, PROCESS_REACTION, SIGN
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds
-from ha_report.history.operations.agent_log import begin_of_run
+from ha_report.history.operations.agent_log import begin_of_run, is_of_other_operation
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.operations.reported_failures import has_result, inferred_failed_operations
@@ -167,7 +167,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     near = [event for event in lines if not is_noise(event)]
     if failure.is_fence_device:
         near = [event for event in near if device_of_line(data, event) in (None, failure.resource)]
-    events = [event for event in near if _may_belong_to(event, failure)]
+    events = [event for event in near if _may_belong_to(data, event, failure)]
     if failure.timed_out and is_result_logged(
         data, failure
     ):  # the agent was killed: later lines are the next operation's
@@ -200,7 +200,7 @@ def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
         events = [event for event in events if not (failure.timed_out and _is_logged_by_agent_after(event, failed_us))]
-    matching = tuple(event for event in events if _may_belong_to(event, failure))
+    matching = tuple(event for event in events if _may_belong_to(data, event, failure))
     return matching or _output_under_other_name(data, failure)
 
 
@@ -234,7 +234,7 @@ def _agent_lines_by_position(data: ClusterData, failure: Failure) -> tuple[Event
         for event in map(_with_printed_level, events_of(data, *_AGENT_KINDS))
         if event.file in last_lines
         and (Source(event.file, event.line) in sources or 0 <= last_lines[event.file] - event.line <= _LINES_BEFORE)
-        and _may_belong_to(event, failure)
+        and _may_belong_to(data, event, failure)
         and not is_noise(event)
     )
     return (*before, *_manual_run_output(data, last_lines))
@@ -273,7 +273,7 @@ def _with_printed_level(event: Event) -> Event:
     return event._replace(kind=_KIND_BY_LEVEL[match[1]], value=match[2], program=None)
 
 
-def _may_belong_to(event: Event, failure: Failure) -> bool:
+def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
     """Say whether an agent's line can belong to this operation."""
     if event.node not in (failure.node, None) and event.writer != failure.node:
         return False
@@ -288,6 +288,8 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
     if event.resource is not None and base_name(event.resource) != failure.resource:
         return False
     if failure.knows_operation and event.operation not in (failure.operation, None):
+        return False
+    if failure.knows_operation and is_of_other_operation(data, event, failure.first):
         return False
     intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
     return len(intervals) <= 1 or failure.operation != "monitor"

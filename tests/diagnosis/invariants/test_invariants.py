@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 import pytest
 
+from ha_report.cluster.model.core import Source
 from ha_report.common import translation
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -28,12 +29,13 @@ from tests.diagnosis.invariants.names_and_wording import (
     plan_rows,
     reworded,
 )
+from tests.diagnosis.invariants.own_quotations import foreign_in_cuts, foreign_quotations
 from tests.diagnosis.invariants.padding import PADDINGS
 from tests.diagnosis.invariants.present_tense import disagreeing_outputs, lasting_after_recovery
 from tests.diagnosis.invariants.quotations import misquotations
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redaction
 from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
-from tests.support.all_cases import FIELD, LAB, OWN, each_case, sampled_cases
+from tests.support.all_cases import FIELD, LAB, OWN, each_case, sampled_cases, staged
 from tests.support.cluster_data import diagnosed
 from tests.support.exceptions import excepted_cases, hold_all_to_list, hold_to_list
 from tests.support.outside import LISTED
@@ -65,12 +67,12 @@ class Invariant(NamedTuple):
 
 INVARIANTS = {
     "agree": Invariant(disagreeing_outputs),
-    "quotes": Invariant(misquotations),
+    "quotes": Invariant(lambda case: [*misquotations(case), *foreign_quotations(case)]),
     "wording": Invariant(changed_by_wording),
     "names": Invariant(changed_by_names),
     "redact": Invariant(changed_by_redaction, lambda case: case.name not in LAB and case.name not in LAB_BUNDLES),
     "heal": Invariant(lasting_after_recovery, is_small_and_unpacked),
-    "cut": Invariant(reversed_by_cuts, is_small),
+    "cut": Invariant(lambda case: [*reversed_by_cuts(case), *foreign_in_cuts(case)], is_small),
     **{padding: Invariant(partial(changed_by_padding, padding), is_small) for padding in PADDINGS},
 }
 AS_STORED = {"agree", "quotes"}  # the others diagnose the case again, which is costly
@@ -133,6 +135,26 @@ def test_an_invented_quotation_in_a_title_is_noticed(case):
     forged = SimpleNamespace(data=case.data, findings=[case.findings[0]._replace(title=title)])
     [violation] = misquotations(forged)
     assert "the moon has set" in violation
+
+
+@pytest.mark.long
+@staged("typo-on-both-nodes")
+def test_the_logs_alone_blame_no_program_that_the_cluster_lacks(case):
+    assert list(foreign_in_cuts(case)) == []
+
+
+@pytest.mark.parametrize(
+    ("case", "violation"),
+    [
+        ("own_quotations: a timeout on another node does not quote the agent on the DC", "quotes blue"),
+        ("own_quotations: a timeout does not quote the stop before it", "quotes the stop"),
+    ],
+    indirect=["case"],
+)
+def test_a_line_of_another_node_or_operation_is_noticed(case, violation):
+    forged = case.findings[0]._replace(evidence=(case.data.quotes.evidence(Source("messages", 1)),))
+    [noticed] = foreign_quotations(SimpleNamespace(data=case.data, findings=[forged]))
+    assert violation in noticed
 
 
 def test_rewording_parts_equal_sentences_of_two_modules_but_not_those_of_one_place(monkeypatch):

@@ -5,7 +5,7 @@ Sources: lrmd of cluster-glue, daemons/execd and lib/services of Pacemaker: a ti
 
 import math
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -28,18 +28,17 @@ from ha_report.diagnosis.messages.deciding_line import (
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.lost_actions import lost_action_cause
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
-from ha_report.evidence.adjacent import execution_times_ms
+from ha_report.evidence.adjacent import agent_lines_until_timeout, execution_times_ms
 from ha_report.evidence.harmless_changes import timeout_before_cut
 from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import resource_at
-from ha_report.history.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.history.operations.failed_and_healthy_periods import shorter_timeout_ms, timeout_ms_in
 from ha_report.history.operations.failure_wording import (
     reported_reason,
 )
-from ha_report.history.operations.folded_failures import sources_of
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.history.operations.stale_failures import stale_failures
@@ -85,10 +84,7 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     load_events = [] if is_hung else logged_for_run(data, first, "load-high")
     load = () if is_hung else (*_overload_lines(data, failures), *quotes(data, load_events[:2]))
     progress = None if is_hung else last_sign_of_work(data, trouble)
-    sources = () if reason or has_given_up(data, trouble) else sources_of(first)[:1]
-    agent_lines = [
-        line for line_source in sources for line in agent_lines_before_result(data, first.resource, line_source)
-    ][-2:]
+    agent_lines = () if reason or has_given_up(data, trouble) else agent_lines_until_timeout(data, first)[-2:]
     has_clue = bool(reason or load_events or leads_of(data, trouble))
     progress_note = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     work_reports = set(filter(reports_progress, map(agent_line_message, agent_lines)))
@@ -166,7 +162,7 @@ def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence
     return [line for failure in failures for line in evidence_on_failure(data, failure).lines_near(_LOAD)][:2]
 
 
-def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
+def _last_messages_sentence(agent_lines: Sequence[Evidence]) -> Phrase:
     """Return the sentence about what the agent logged last before the timeout."""
     if not agent_lines:
         return Phrase("ha-report found no message from the agent in these files.")
