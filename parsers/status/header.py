@@ -2,12 +2,16 @@
 
 import re
 from datetime import tzinfo
+from typing import NamedTuple
 
 from ha_report.cluster.model.core import ClusterFacts, LastEdit
 from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
-_ORIGIN = lazy_compile(r"(?P<user>\S+)(?: via (?P<program>\S+))?(?: on (?P<node>\S+))?")
+_ORIGIN = lazy_compile(r"(?: by (?P<user>\S+))?(?: via (?P<program>\S+))?(?: on (?P<node>\S+))?$")
+# What stands for the program if the cluster itself wrote the CIB.  2.1.7 to 3.0.1 repeat the user there.
+_OWN_PROGRAMS = ("crmd", "attrd", "cib", "pacemaker-controld", "pacemaker-attrd", "pacemaker-based", "hacluster")
+_SECOND_FIELD = lazy_compile(r"\s(?=Last change:)")  # 1.1.14 and 1.1.15 print it behind "Last updated"
 _FIELD = lazy_compile(
     r"(?P<name>Stack|Current DC|Version|Last updated|Last change|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
 )
@@ -32,6 +36,13 @@ _FIRST_LINE = lazy_compile(
 )
 
 
+class _Edit(NamedTuple):
+    time_us: int
+    user: str | None
+    program: str | None
+    node: str | None
+
+
 class StatusHeader:
     """The fields of the header that were read so far."""
 
@@ -42,7 +53,7 @@ class StatusHeader:
     version: str | None = None
     time_us: int | None = None
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
-    edit: tuple[int, str] | None = None  # if somebody else made it: when, and the words after "by"
+    edit: _Edit | None = None  # if somebody else made it
     instances: int | None = None  # the number of configured resource instances
     disabled_instances: int | None = None
     node_count: int | None = None
@@ -62,9 +73,7 @@ class StatusHeader:
         """Return the last change of the configuration, if the header says when a user made it."""
         if self.edit is None or self.time_us is None:
             return None
-        edit_us, origin = self.edit
-        match = _ORIGIN.fullmatch(origin)
-        return LastEdit(self.time_us - edit_us, match["user"], match["program"], match["node"]) if match else None
+        return LastEdit(self.time_us - self.edit.time_us, self.edit.user, self.edit.program, self.edit.node)
 
     def take(self, bare: str, zone: tzinfo) -> bool:
         """Read a line; return whether it belongs to the header."""
@@ -77,12 +86,10 @@ class StatusHeader:
             self._read_dc(value)
         elif match["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
-        elif match["name"] == "Last change" and " by hacluster " in value:
-            self.own_change_us = read_time(value.partition(" by ")[0], zone)
-        elif match["name"] == "Last change" and " by " in value:
-            written_time, _, origin = value.partition(" by ")
-            edit_us = read_time(written_time, zone)
-            self.edit = (edit_us, origin) if edit_us else None
+            for second_field in _SECOND_FIELD.split(value, maxsplit=1)[1:]:
+                self.take(second_field, zone)
+        elif match["name"] == "Last change":
+            self._read_last_change(value, zone)
         elif match["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
         elif match["name"] == "Version" and value[:1].isdigit():
@@ -90,6 +97,16 @@ class StatusHeader:
         elif match["name"] == "Cluster name" and value:
             self.name = value
         return True
+
+    def _read_last_change(self, value: str, zone: tzinfo) -> None:
+        time_us, origin = read_time(value, zone), _ORIGIN.search(value)
+        if time_us is None or origin is None or not (origin["user"] or origin["program"]):
+            return
+        user, program = origin["user"], origin["program"]
+        if user in ("hacluster", None) and (program or user) in _OWN_PROGRAMS:
+            self.own_change_us = time_us
+        else:
+            self.edit = _Edit(time_us, user, None if program == user else program, origin["node"])
 
     def _read_counts(self, bare: str) -> None:
         if "onfigured" in bare:  # cheaper than the regexes, as is the test below

@@ -26,7 +26,15 @@ Active Resources:
 """
 
 
-def stopped(read, *, changed="10:05:00", origin="ann via crm_resource on red", count=2, nodes="Online: [ blue red ]"):
+def stopped(
+    read,
+    *,
+    changed="10:05:00",
+    origin="ann via crm_resource on red",
+    count=2,
+    nodes="Online: [ blue red ]",
+    rewrite=str,
+):
     """Return a cluster that stopped db and web on red at 10:05:00."""
     plans = [
         line(300.2, "red", "pacemaker-schedulerd", f"notice: Actions: Stop  {name}  ( red )  due to node availability")
@@ -35,7 +43,9 @@ def stopped(read, *, changed="10:05:00", origin="ann via crm_resource on red", c
     status = STATUS.format(changed=changed, origin=origin, count=count, nodes=nodes)
     red = start(0, "db"), start(1), *plans, stop(300.5), stop(301, "db")
     blue = result(-5, "probe", 7, "db", "blue"), result(-5, "probe", 7, "web", "blue"), controller(599, "blue", IDLE)
-    return read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "red/crm_mon.txt": status})
+    return read(
+        files={"red/messages": "".join(red), "blue/messages": "".join(blue), "red/crm_mon.txt": rewrite(status)}
+    )
 
 
 def suspicions(data):
@@ -50,6 +60,28 @@ def test_an_edit_upon_which_the_cluster_stopped_something_is_a_change(read):
 
 def test_old_versions_name_no_program(read):
     assert [change.sentence for change in changes_of(stopped(read, origin="ann"))] == ["ann changed the configuration"]
+
+
+@pytest.mark.parametrize(
+    ("header", "sentences"),
+    [
+        ("by root via root on red", ["root changed the configuration"]),
+        ("by hacluster via crm_resource on red", ["hacluster changed the configuration with crm_resource"]),
+        ("via cibadmin on red", ["Someone changed the configuration with cibadmin"]),
+        ("by hacluster via hacluster on red", []),
+        ("by hacluster via crmd on red", []),
+        ("via crmd on red", []),
+        ("", []),
+    ],
+)
+def test_each_version_has_its_own_words_for_who_made_the_last_change(read, header, sentences):
+    data = stopped(read, rewrite=lambda status: status.replace("by ann via crm_resource on red", header))
+    assert [change.sentence for change in changes_of(data)] == sentences
+
+
+def test_the_last_change_may_stand_behind_the_time_of_the_status(read):
+    data = stopped(read, rewrite=lambda status: status.replace("\n  * Last change:", "\t\tLast change:"))
+    assert [change.sentence for change in changes_of(data)] == ["ann changed the configuration with crm_resource"]
 
 
 def test_a_ban_of_resources_in_an_unknown_group_is_lifted_by_a_name_to_fill_in(read):

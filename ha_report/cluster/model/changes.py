@@ -127,7 +127,7 @@ def _edit_sentence(change: Change) -> Phrase:
     if " " in change.command_text:  # a whole command line from sudo's log, not just the name of a program
         return Phrase(SENTENCES[COMMAND, "ran"], user=change.user, command=change.command)
     program = Phrase(" with {program}", program=change.command) if change.command else ""
-    return Phrase("{user} changed the configuration{program}", user=change.user, program=program)
+    return Phrase("{user|Someone} changed the configuration{program}", user=change.user, program=program)
 
 
 def _chown_or_chmod_sentence(change: Change) -> Phrase | None:
