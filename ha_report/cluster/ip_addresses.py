@@ -82,6 +82,12 @@ def segment_of(data: ClusterData, address: str | None, parameters: Mapping[str, 
     )
 
 
+def has_invalid_netmask(parameters: Mapping[str, str]) -> bool:
+    """Say whether cidr_netmask in `parameters` is a number that is too large for a valid ip."""
+    ip, netmask = ip_of(parameters.get("ip")), parameters.get("cidr_netmask", "")
+    return ip is not None and netmask.isdecimal() and network_of(str(ip), netmask) is None
+
+
 def needs_route(parameters: Mapping[str, str]) -> bool:
     """Say whether the agent needs the routing table, because nic or cidr_netmask is not set."""
     return not (parameters.get("nic") and parameters.get("cidr_netmask"))

@@ -269,6 +269,8 @@ def filled(template: str, words: Mapping[str, Any], fallback: str = MISSING_VALU
         if not word:
             word, is_default = _placeholder_value(name, default, words, fallback)
             has_gap |= is_default and not word
+            if is_default and not word and following.startswith((", ", ": ")):
+                text = text.rstrip(" ")
         text = f"{text}{word!s}{following}"
     return _without_gaps(text) if has_gap else text
 

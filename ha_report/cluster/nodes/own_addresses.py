@@ -31,6 +31,12 @@ def owner_of_address(data: ClusterData, address: str) -> tuple[str, Address] | N
     return owner, held[owner]
 
 
+def is_only_address_in_network(data: ClusterData, node: str | None, address: str) -> bool:
+    """Say whether `node` is known to have `address`, and no other static address in that network."""
+    networks = (network for network in last_networks(data) if network.node == node and network.find_address(address))
+    return any(not _has_static_address(data, network, address) for network in networks)
+
+
 def _has_static_address(data: ClusterData, network: NodeNetwork, address: str) -> bool:
     """Say whether a node has another address in the network of `address`, which no resource has put there."""
     static = (row for row in network.addresses if ip_of(row.address) not in _addresses_of_resources(data))

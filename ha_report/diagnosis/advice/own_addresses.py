@@ -4,7 +4,9 @@ Source: `ip_stop()` in heartbeat/IPaddr2 of resource-agents, which removes the a
 """
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.nodes.own_addresses import is_only_address_in_network, owner_of_address
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.advice.resources import set_parameter
 from ha_report.incidents.present_state import present_state
 from ha_report.results.command import Blank
@@ -15,6 +17,16 @@ def own_address_clause(resource: str, address: str, owner: str) -> Phrase:
     """Return what is wrong."""
     words = {"resource": resource, "address": address, "node": owner}
     return Phrase("{address}, the ip of {resource}, is the own address of {node}", **words)
+
+
+def may_remove_address(data: ClusterData, resource: str, node: str | None, address: str) -> bool:
+    """Say whether removing `address` from `node` may be offered at all.
+
+    A node's only address in a network is its own, unless `resource` has run with that address and so may have left it.
+    """
+    if owner_of_address(data, address):
+        return False
+    return has_run_with(data, resource, "ip") or not is_only_address_in_network(data, node, address)
 
 
 def steps_to_leave_own_address(data: ClusterData, resource: str, address: str, owner: str) -> Steps:

@@ -6,11 +6,11 @@ A symptom explains a failure that may be long past, but its commands must fit th
 from collections.abc import Callable, Mapping
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import machine_facts
+from ha_report.cluster.config.lookups import agent_type, configured_resources, machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
-from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.copies.drbd_health import cluster_resource_of
 from ha_report.diagnosis.advice.log_files import may_lose_journal
+from ha_report.diagnosis.advice.own_addresses import may_remove_address
 from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.tool_versions import Form
@@ -24,7 +24,19 @@ def _is_not_running_there(data: ClusterData, names: _Names) -> bool:
 
 
 def _is_stray_address(data: ClusterData, names: _Names) -> bool:
-    return _is_not_running_there(data, names) and owner_of_address(data, names.get("ip", "")) is None
+    return _is_not_running_there(data, names) and may_remove_address(
+        data, names.get("resource", ""), names.get("node"), names.get("ip", "")
+    )
+
+
+def _is_stray_mount(data: ClusterData, names: _Names) -> bool:
+    """Say whether neither the resource nor another one can have mounted the directory."""
+    directory, resource = names.get("directory", "").rstrip("/"), names.get("resource")
+    others = (
+        each for each in configured_resources(data) if each.id != resource and agent_type(each.agent) == "Filesystem"
+    )
+    is_shared = any(each.parameters.get("directory", "").rstrip("/") == directory for each in others)
+    return _is_not_running_there(data, names) and not is_shared
 
 
 def _has_no_attached_disk(data: ClusterData, names: _Names) -> bool:
@@ -64,6 +76,6 @@ PRECONDITIONS: dict[str, Callable[[ClusterData, _Names], bool]] = {
     "storage.create_drbd_metadata": _has_no_attached_disk,
     "storage.deactivate_volume_group": _is_not_running_there,
     "storage.lvm_devices": _has_lvm_devices_file,
-    "system.unmount": _is_not_running_there,
+    "system.unmount": _is_stray_mount,
     "virtual_machines.write_machine_definition": _is_not_running_there,
 }

@@ -6,22 +6,32 @@ resource-agents; RFC 8200 for the least MTU of IPv6.
 
 from collections.abc import Iterator
 
+from ha_report.cluster.ip_addresses import has_invalid_netmask
+from ha_report.cluster.model.configuration import Address
 from ha_report.cluster.nodes.node_lookups import packages_of
-from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, network_at
+from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, network_at, network_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.own_addresses import owner_of_address
 from ha_report.common.numerals import whole_number
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import correct_address, delete_parameter, install_package, set_parameter
+from ha_report.diagnosis.advice import (
+    correct_address,
+    correct_netmask,
+    delete_parameter,
+    install_package,
+    set_parameter,
+)
+from ha_report.diagnosis.advice.doubted_values import has_run_with
 from ha_report.diagnosis.advice.interfaces import remove_address
-from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_to_leave_own_address
+from ha_report.diagnosis.advice.own_addresses import may_remove_address, own_address_clause, steps_to_leave_own_address
 from ha_report.diagnosis.advice.packages_and_files import usual_package
 from ha_report.diagnosis.probes.dead_links import dead_link_fault
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.interfaces import LEAST_IPV6_MTU, step_to_raise_mtu
 from ha_report.history.operations.address_failures import is_link_down, may_be_silent_link_check
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.results.command import Blank, Guess
 from ha_report.results.finding import Part
 from ha_report.results.step import Step
 
@@ -46,7 +56,7 @@ def address_setup_faults(inquiry: Inquiry) -> Iterator[Fault]:
     if found_no_link and "network_namespace" not in inquiry.parameters and (fault := dead_link_fault(inquiry)):
         yield fault
     is_refused = "Failed to add" in said
-    if is_refused or (_FINDIF_FAILED.search(said) and "not valid" not in said):
+    if is_refused or (_FINDIF_FAILED.search(said) and "not valid" not in said and "netmask specification" not in said):
         yield from _malformed_values(inquiry)
     if is_refused:
         yield from _broadcast_for_ipv6(inquiry)
@@ -65,7 +75,7 @@ def _faults_of_node(inquiry: Inquiry, said: str, *, is_refused: bool) -> Iterato
         yield own
     elif is_refused and network:
         if _ALREADY_THERE.search(said):
-            yield from _leftover_address(inquiry, network)
+            yield from _address_already_held(inquiry, network)
         else:
             yield from _small_mtu(inquiry, network)
 
@@ -76,7 +86,7 @@ def _fact_on_parameter(inquiry: Inquiry, name: str, sentence: str) -> tuple[Part
 
 
 def _malformed_values(inquiry: Inquiry) -> Iterator[Fault]:
-    """Report the values that pass the agent's own check, but not that of ip."""
+    """Report the values that the program ip does not accept, if the agent's message does not name them."""
     data, resource = inquiry.data, inquiry.resource
     for name in ("ip", "nic", "cidr_netmask"):
         value = inquiry.parameters.get(name, "")
@@ -92,6 +102,9 @@ def _malformed_values(inquiry: Inquiry) -> Iterator[Fault]:
                 commands = set_parameter(data, resource, name, value.strip())
             else:
                 commands = delete_parameter(data, resource, name)
+        elif name == "cidr_netmask" and has_invalid_netmask(inquiry.parameters):
+            title = Phrase("cidr_netmask={value} is not a prefix length", **words)
+            commands = correct_netmask(data, resource, value)
         else:
             continue
         parts = _fact_on_parameter(inquiry, name, Phrase("The program ip does not accept such a value."))
@@ -183,23 +196,40 @@ def _own_address_fault(inquiry: Inquiry) -> Fault | None:
     )
 
 
-def _leftover_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:
+def _address_already_held(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:
     if (held := network.find_address(inquiry.parameters.get("ip", ""))) and held.prefix:
-        nic = base_interface_name(held.interface)
-        words = {"nic": nic, "node": inquiry.node, "address": f"{held.address}/{held.prefix}"}
-        sentence = Phrase(
-            "If {node} does not need it, remove {address} there, and from its network configuration. This interrupts"
-            " connections to it:",
-            **words,
-        )
+        words = {"nic": base_interface_name(held.interface), "address": f"{held.address}/{held.prefix}"}
         fact = Phrase("The agent recognises its address only with the prefix length that it would set.")
         yield Fault(
             CERTAIN,
             held.address,
             Phrase("{nic} already has {address}", **words),
             (inquiry.fact(fact, held.source),),
-            inquiry.on_node(Step.run(sentence, *remove_address(inquiry.data, network, held))),
+            (_step_to_free_address(inquiry, network, held),),
         )
+
+
+def _step_to_free_address(inquiry: Inquiry, network: NodeNetwork, held: Address) -> Step:
+    """Return the step for an address that the node already has.  Only one with which the resource ran is a leftover."""
+    data, resource = inquiry.data, inquiry.resource
+    words = {"resource": resource, "node": inquiry.node, "address": f"{held.address}/{held.prefix}"}
+    commands = set_parameter(data, resource, "ip", Blank("ADDRESS"))
+    segment = network_of(held.address, held.prefix)
+    if inquiry.parameters.get("cidr_netmask") and segment and segment.num_addresses > 1:
+        # A guess is printed as a comment.  Without the new ip, the resource would take the node's address for its own.
+        commands += set_parameter(data, resource, "cidr_netmask", Guess(held.prefix))
+    correct = Step.run(
+        Phrase("If {node} has {address} for a purpose of its own, give {resource} a free address:", **words), *commands
+    )
+    if not may_remove_address(data, resource, inquiry.node, held.address):
+        return correct
+    sentence = Phrase(
+        "If {node} does not need it, remove {address} there, and from its network configuration. This interrupts"
+        " connections to it:",
+        **words,
+    )
+    remove = Step.run(sentence, *(command.on(inquiry.node) for command in remove_address(data, network, held)))
+    return remove if has_run_with(data, resource, "ip") else correct.or_else(remove)
 
 
 def _small_mtu(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:

@@ -166,9 +166,9 @@ OTHER_FAULTS = {
     "two interfaces": (f'{V6} nic="eth0 eth1"', SOUND, REFUSED, "contains white space", ["delete nic"]),
     "a broadcast address": (f"{V6} broadcast=192.0.2.255", SOUND, REFUSED, "broadcast is set", ["delete broadcast"]),
     "a small MTU": (f"{V6} nic=eth1", node(link("eth1", mtu=1200)), REFUSED, "MTU", ["# ip link set eth1 mtu 1500"]),
-    "a leftover": (
+    "an address that the node has, and the resource never had": (
         V6, node(link("eth1", "2001:db8:1::1/64", "2001:db8:1::50/128")), f"Error: ipv6: address already assigned.\n{REFUSED}",
-        "eth1 already has", ["ip addr del 2001:db8:1::50/128 dev eth1"],
+        "eth1 already has", ["# set ip ADDRESS"],
     ),
     "a gateway taken for the interface": (
         V6, node(link("eth1", "2001:db8:1::1/64"), routes="2001:db8:1::/64 via fe80::1 dev eth0\n"),
@@ -213,6 +213,23 @@ def test_other_errors_get_their_cure(diagnosed, fault):
     finding, first = diagnosed(parameters, files, said)
     assert words in finding.title
     assert first == commands
+
+
+@pytest.mark.parametrize(
+    ("addresses", "has_run", "removes"),
+    [
+        (["2001:db8:1::50/112"], False, [False]),
+        (["2001:db8:1::1/64", "2001:db8:1::50/112"], False, [False, True]),
+        (["2001:db8:1::50/112"], True, [True]),
+    ],
+)
+def test_an_address_is_removed_first_only_if_the_resource_may_have_left_it(diagnosed, addresses, has_run, removes):
+    files = node(link("eth1", *addresses))
+    if has_run:
+        files["red/syslog"] = start(-600, "vip") + stop(-300, "vip")
+    finding, _ = diagnosed(V6, files, f"Error: ipv6: address already assigned.\n{REFUSED}")
+    choices = (finding.steps[0], *finding.steps[0].alternatives)
+    assert [any("addr del" in command.text for command in choice.commands) for choice in choices] == removes
 
 
 @pytest.mark.parametrize("address", ["10.x.x.50", "xxx.xxx.xxx.xxx", "a.b.c.d", "10.0.***.50", "2001:db8:xxxx::50"])
