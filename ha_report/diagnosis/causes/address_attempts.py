@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.ip_addresses import has_invalid_netmask, needs_route
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.node_network import Network, ip_of, network_at, network_of
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION
@@ -51,6 +52,7 @@ class Attempt(NamedTuple):
     parameters: Mapping[str, str] | None
     fault: Fault | None
     had_segment: bool  # the files show an interface of the node in the address's segment
+    has_interfaces: bool  # the files show the node's interfaces
 
     @property
     def address(self) -> str | None:
@@ -119,9 +121,20 @@ class Attempt(NamedTuple):
     @property
     def is_misconfigured(self) -> bool:
         """Whether a parameter is invalid on any node."""
-        if _INVALID_PARAMETER.search(self.messages):
+        if _INVALID_PARAMETER.search(self.messages) or has_invalid_netmask(self.parameters or {}):
             return True
         return self.address is not None and ip_of(self.address) is None
+
+    @property
+    def may_lack_nic(self) -> bool:
+        """Whether the files leave open that nic names a missing interface.
+
+        Up to resource-agents 4.16 that is code 6, and a missing route 1.  From 4.17 on, a start returns 5 for both.
+        """
+        is_start_with_5 = self.failure.operation == "start" and self.failure.rc == OcfRc.NOT_INSTALLED
+        if not is_start_with_5 or not FINDIF_FAILED.search(self.messages) or NO_ROUTE.search(self.messages):
+            return False
+        return self.parameters is None or (self.nic is not None and not self.has_interfaces)
 
 
 def _interface_in(match: re.Match[str]) -> str | None:
@@ -139,7 +152,7 @@ def attempt_of(data: ClusterData, failure: Failure) -> Attempt:
     faults = start_faults(data, failure.resource, network.node, failure.time_us) if network else ()
     fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
     had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))
-    return Attempt(failure, "\n".join([*texts, failure.reason]), parameters, fault, had_segment)
+    return Attempt(failure, "\n".join([*texts, failure.reason]), parameters, fault, had_segment, network is not None)
 
 
 def may_be_findif(failure: Failure) -> bool:
@@ -155,6 +168,8 @@ def lacks_nic(attempt: Attempt) -> bool:
         return False
     if attempt.missing_nic is not None:
         return attempt.nic in (attempt.missing_nic, None)
+    if attempt.may_lack_nic and attempt.parameters and not needs_route(attempt.parameters):
+        return True  # findif has nothing else to find
     return attempt.kind == "no-interface" and not NO_ROUTE.search(attempt.messages)
 
 

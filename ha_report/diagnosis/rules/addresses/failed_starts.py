@@ -66,8 +66,8 @@ def no_route(data: ClusterData) -> Iterator[Finding]:
     """Say that an address could not start because no interface of the node is in its network segment.
 
     Without nic or cidr_netmask, the agent takes them from the routing table, and only connected routes count.  The
-    return code is 1 (unknown error, error) up to resource-agents 4.16, and 5 (not installed) from 4.17 on.  Both set the
-    fail count to INFINITY, as a failed start is fatal on its node by default.
+    return code is 1 (unknown error, error) up to resource-agents 4.16, and 5 (not installed) from 4.17 on, where it stands
+    for every failure of findif.  Both set the fail count to INFINITY, as a failed start is fatal on its node by default.
     """
     for related in related_failures(data, may_be_findif):
         attempts = [attempt_of(data, failure) for failure in related]
@@ -184,6 +184,10 @@ def _no_route_clause(data: ClusterData, attempts: list[Attempt], suspect: Suspec
             "the network namespace {name} has no interface with a route to {segment}", name=first.namespace, **words
         )
     if not any(attempt.fault for attempt in attempts):
+        if first.may_lack_nic:
+            return Phrase(
+                "{nodes} found no interface with a route to {segment}, or nic names one that does not exist", **words
+            )
         if has_wide_netmask(first) and not first.had_segment:
             return Phrase("{nodes} found no connected route that covers all of {segment}", **words)
         lack = Phrase("{nodes} found no interface with a route to {segment}", **words)
@@ -248,7 +252,11 @@ def _unset_parameter_clause(parameters: Mapping[str, str] | None) -> str:
 
 def _no_route_sentences(data: ClusterData, attempts: list[Attempt]) -> Iterator[str]:
     first = attempts[0]
-    if first.nic is None:
+    if first.may_lack_nic:
+        yield Phrase(
+            "Since resource-agents 4.17, the agent returns 5 for both, and also for an invalid ip or cidr_netmask."
+        )
+    elif first.nic is None:
         yield Phrase(
             "Without nic, the agent takes the interface from the routing table, and needs a connected route to the address."
         )

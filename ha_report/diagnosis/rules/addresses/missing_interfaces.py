@@ -44,8 +44,8 @@ from ha_report.results.step import Step
 def no_nic(data: ClusterData) -> Iterator[Finding]:
     """Say that the parameter nic names an interface that the node does not have.
 
-    The agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the interface are not tried,
-    either.
+    Up to resource-agents 4.16, the agent returns 6 (not configured), which is fatal for the whole cluster: nodes with the
+    interface are not tried, either.  Later versions return 5 (not installed).
     """
     for failures in related_failures(data, may_be_findif):
         if attempts := [attempt for failure in failures if lacks_nic(attempt := attempt_of(data, failure))]:
@@ -88,7 +88,9 @@ def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
     check = Step.run(
         Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=nic).on(Place.EACH_NODE)
     )
-    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF_FAILED.search(first.messages)
+    is_sure = any(attempt.missing_nic for attempt in attempts) or (
+        confirmed_attempts and FINDIF_FAILED.search(first.messages)
+    )
     conclusion = Cause(
         kind=CauseKind.STATE,
         basis=Basis.CONFIRMED if is_sure and confirmed_attempts else Basis.STATED,
@@ -99,6 +101,6 @@ def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
         evidence=quotes(data, sources),
         fix=tuple(fix),
         verify=(check,) if failed_monitors and not first.had_segment else (),  # the other steps remove nic
-        references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
+        references=("findif.sh of resource-agents: an interface that does not exist is code 6, and from 4.17 on 5",),
     )
     return finding_from(data, failures, conclusion, failed_monitors)

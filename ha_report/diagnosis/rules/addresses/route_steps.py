@@ -144,6 +144,11 @@ def _possible_cures(data: ClusterData, attempt: Attempt, nodes: list[str]) -> It
         Phrase("If the interface in that network is DOWN, check its link, and bring it up:"),
         networking.SET_UP.fill(nic=Guess(nic) if attempt.nic else nic).on(nodes),
     )
+    if attempt.may_lack_nic:
+        yield Step.run(
+            Phrase("If nic names an interface that does not exist, correct it:"),
+            *set_parameter(data, resource, "nic", Blank("INTERFACE")),
+        )
     if runs_elsewhere(data, attempt):
         add = networking.ADD_ADDRESS.fill(node_address=None, cidr_netmask=_prefix(data, attempt), nic=nic)
         yield Step.run(

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import Event, OcfRc
+from ha_report.cluster.model.core import Event, Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
@@ -39,6 +39,7 @@ from ha_report.diagnosis.rules.operations.agent_setup_steps import (
     validation_check,
 )
 from ha_report.diagnosis.rules.operations.silent_agents import not_installed_parts
+from ha_report.evidence.absent_agents import absent_agent_file, agent_file
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.operations.address_failures import is_address, is_link_down
 from ha_report.history.operations.failure_wording import reported_reason, return_code_text
@@ -143,7 +144,7 @@ def _is_not_executable(failure: Failure) -> bool:
 
 def _not_executable_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
-    path = _agent_path(first.agent)
+    path = agent_file(first.agent) or Blank("AGENT_FILE")
     return Cause(
         kind=CauseKind.RULE,
         basis=Basis.STATED,
@@ -176,17 +177,6 @@ def _not_executable_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     )
 
 
-def _agent_path(agent: str | None) -> str:
-    """Return the path of an agent's file."""
-    if agent:
-        kind, _, name = agent.partition(":")
-        if kind == "ocf":
-            return f"/usr/lib/ocf/resource.d/{name.replace(':', '/')}"
-        if kind == "lsb":
-            return f"/etc/init.d/{name}"
-    return Blank("AGENT_FILE")
-
-
 def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     nodes = listed(failure.node or Phrase("the node") for failure in failures)
@@ -216,6 +206,8 @@ def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
 
 def _explain_not_installed(data: ClusterData, failure: Failure, nodes: str, lines: list[Event]) -> _Explanation:
     """Explain an answer of "not installed" by a missing agent, else by the reason given, else by the code alone."""
+    if not is_unknown_agent(failure.agent) and (absent := absent_agent_file(data, failure)):
+        return _explain_absent_file(failure, nodes, *absent)
     program_message = _missing_program_message(lines)
     reason = program_message or reported_reason(data, failure)
     is_agent_absent = _is_agent_absent(failure)
@@ -244,6 +236,14 @@ def _explain_not_installed(data: ClusterData, failure: Failure, nodes: str, line
     )
     steps = tuple(diagnostic_steps(data, failure.resource, failure.node, failure.time_us))
     return _Explanation(reason, details, steps, Basis.STATED, LIKELY)
+
+
+def _explain_absent_file(failure: Failure, nodes: str, path: str, line: Evidence) -> _Explanation:
+    """Explain a failure by the executor's line that its agent's file is missing."""
+    clause = Phrase("its agent {path} does not exist", path=path)
+    proof = Part(Aspect.CAUSE, Phrase("The cluster did not find that file, so no agent ran."), (line,))
+    steps = tuple(install_steps(failure, nodes, path))
+    return _Explanation(clause, Phrase.joined([]), steps, Basis.STATED, CERTAIN, (proof,))
 
 
 def _explain_bare_code(data: ClusterData, failure: Failure, nodes: str) -> _Explanation:

@@ -263,6 +263,8 @@ def not_installed_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
             resource=failure.resource,
         ),
     )
+    if failure.agent is None:  # the result line of a missing agent can look the same
+        yield Part(Aspect.OPEN, Phrase("Or the agent itself is missing."))
 
 
 @per_cluster
