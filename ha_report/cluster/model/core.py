@@ -284,6 +284,29 @@ class TicketState(NamedTuple):
     source: Source
 
 
+class ListedBan(NamedTuple):
+    """A negative location constraint as crm_mon lists it."""
+
+    id: str
+    resource: str
+    node: str
+    is_for_promoted_role: bool
+    score: str | None  # only the XML has one
+    source: Source
+
+
+@dataclass
+class StatusMarks:
+    """What a status remarks on its settings, beside the states of its nodes and resources."""
+
+    # The words in parentheses after a resource, group or clone, such as "disabled" or "not installed", and their line.
+    flags: dict[str, tuple[frozenset[str], Source]] = field(default_factory=dict)
+    maintenance: Source | None = None  # the line that says that the whole cluster is in maintenance
+    bans: list[ListedBan] | None = None  # None: it has no such list
+    moved: dict[str, Source] = field(default_factory=dict)  # the resources whose move constraints pcs warns of
+    red_nodes: dict[str, Source] = field(default_factory=dict)  # whose health is red
+
+
 @dataclass(frozen=True)
 class ClusterFacts:
     """What a snapshot shows of the cluster as a whole."""
@@ -340,6 +363,8 @@ class Snapshot:
     line: int = 1  # at which it begins in a pasted session
     own_lines: range | None = None  # in a pasted session; other statuses have the rest of its file
     is_implied: bool = False  # no status was printed: the command for it found no cluster
+    has_earlier_nodes: bool = False  # it lists no nodes, so they are those of the status before it in its session
+    marks: StatusMarks = field(default_factory=StatusMarks)
 
     @property
     def input_name(self) -> str | None:
