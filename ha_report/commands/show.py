@@ -111,7 +111,7 @@ class Printout(NamedTuple):
 @options.redact
 @options.pager
 @options.check
-@click.option("--trace", is_flag=True, help="Instead of the report, print how the findings were chosen and ranked.")
+@click.option("--trace", is_flag=True, help="Instead of the report, print how findings and steps were chosen.")
 @with_knowledge
 def show(
     sources: tuple[str, ...],
@@ -185,7 +185,7 @@ def answer_on(
     has_error = any(finding.severity == "error" for finding in diagnosis.findings)
     status = CHECK_FAILED if view.check and has_error else None
     if view.trace:
-        text = _trace_text(data, diagnosis, mask)
+        text = _trace_text(data, diagnosis, question, mask)
     elif view.form == "markdown":
         text = _markdown_report(data, question, mask, view.language)
     elif view.brief or view.form != "text":
@@ -282,8 +282,11 @@ def _full_report(
     return "\n".join(lines)
 
 
-def _trace_text(data: ClusterData, diagnosis: Diagnosis, mask: Mask) -> str:
+def _trace_text(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> str:
+    from ha_report.reporting.plan_trace import plan_trace_of  # noqa: PLC0415 - a plugin needs no planner
+
     encoding = sys.stdout.encoding or "ascii"
     lines = list(trace_of(data, diagnosis, mask(diagnosis.claims))) or ["No rule made a claim."]
     lines += mask(list(grouping_trace_of(data)))
+    lines += plan_trace_of(data, diagnosis.findings, question, mask)
     return "\n".join(visible(line.replace("\n", " ")) for line in lines).encode(encoding, "replace").decode(encoding)
