@@ -232,7 +232,7 @@ class LastEdit(NamedTuple):
     """The last change of the configuration, as a status shows it: when, by whom and where, but not what changed."""
 
     age_us: int  # at "Last updated"
-    user: str
+    user: str | None
     program: str | None
     node: str | None
 
