@@ -45,6 +45,7 @@ from parsers.text.dates import end_of_journal, latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
 from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
+from parsers.text.later_outputs import ends_with_status, head_with_later_outputs
 from parsers.text.restored_text import RestoredText, restore
 from parsers.text.xml_beside_text import separate_xml
 
@@ -64,7 +65,7 @@ class BundleFile:
 
     found: FoundFile
     input: InputFile  # its entry in the report
-    head: str = ""  # the beginning of its text
+    head: str = ""  # the beginning of its text, and any outputs that were pasted further down
     log: ParsedLog | None = None  # None if it is not read as a log
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
     clues: DateClues = field(default_factory=DateClues)
@@ -226,6 +227,9 @@ def _set_format(file: BundleFile) -> None:
 
 def _set_format_by_content(file: BundleFile) -> None:
     is_paste = not (file.found.bundles or file.found.folders)
+    beginning = file.head
+    if not file.found.bundles:
+        file.head = head_with_later_outputs(file.found.path, beginning)
     if not file.found.bundles and separate_xml(file.head):
         file.has_snapshot, file.log = True, ParsedLog(file.input)
         return
@@ -243,11 +247,13 @@ def _set_format_by_content(file: BundleFile) -> None:
     elif is_json(file.head):
         file.input.skipped = "JSON: neither a log nor an output of crm_mon"
     else:
-        file.has_snapshot = looks_like_status(file.head)
+        file.has_snapshot = looks_like_status(file.head) or (
+            not file.found.bundles and ends_with_status(file.found.path)
+        )
         file.log = ParsedLog(file.input)
         # The lines that systemctl status indents only look wrapped.
         is_output = file.has_snapshot or file.found.name.endswith(SERVICE_LOGS_FILE)
-        file.looks_wrapped = not is_output and looks_wrapped(file.head)
+        file.looks_wrapped = not is_output and looks_wrapped(beginning)
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:

@@ -13,7 +13,8 @@ from ha_report.common.safe_regex import lazy_compile
 
 CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles
-HEAD_BYTES = 1 << 16  # bytes at the beginning of a file that are searched
+HEAD_BYTES = 1 << 16  # bytes at the beginning of a file that are searched; see also text/later_outputs.py
+MAX_PASTE_BYTES = 16 << 20  # what people paste or print into a file is smaller
 
 # A crash, or a log that was cut while a program wrote it, leaves NULs between lines.
 _NUL_RUN = lazy_compile(rb"\n\0{64,}")

@@ -7,7 +7,12 @@ from ha_report.answer.causes import Causes
 from ha_report.answer.unread_failures import unread_log_failures
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CAUSE_TO_EFFECT
+from ha_report.common.phrases import listed
 from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
+from ha_report.evidence.said import partly_searched_logs
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.facts.of_failures import failed_facts
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding, Topic
 
@@ -20,6 +25,7 @@ def gaps_for(
         yield unread
     if causes.fault.is_healthy:
         return
+    yield from _skipped_lines(data, causes.findings)
     shown = {finding.number for finding in causes.findings}
     incidents = [incident] if incident else []
     for gap in findings:
@@ -30,6 +36,18 @@ def gaps_for(
             continue
         if bears_on(gap, incidents, causes.findings):
             yield gap.title
+
+
+def _skipped_lines(data: ClusterData, findings: Sequence[Finding]) -> Iterator[str]:
+    """Yield a sentence if the cause of one of `findings` is open, and may be in lines that were not searched."""
+    open_ids = {fact for finding in findings if not finding.is_cause_certain for fact in finding.claim.facts}
+    troubles = (
+        trouble_of_failure(data, failure) for failure, fact in failed_facts(data).items() if fact.id in open_ids
+    )
+    if logs := sorted({log for trouble in troubles for log in partly_searched_logs(data, trouble)}):
+        yield Phrase(
+            "Only the last lines of {logs} before the failure were searched, as there are too many", logs=listed(logs)
+        )
 
 
 def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:

@@ -21,7 +21,7 @@ from ha_report.common.times import SECOND, TimeWord
 from ha_report.errors import ReversedWindow, UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.incidents.choice import chosen_incident, period_of
-from ha_report.logs.reader.merged_logs import thorough_log_reader
+from ha_report.logs.reader.merged_logs import complete_log_reader
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
@@ -104,7 +104,7 @@ def lines(
                 on_read=progress.reading,
             )
             data, problems = files.enter_context(reading)
-        reader, zone = thorough_log_reader(data), zone or data.zone
+        reader, zone = complete_log_reader(data), zone or data.zone
         mask, terminal = Mask(data, secrets=redact), options.terminal(language)
         period, cited = _period_and_line(data, choice, around, zone)
         if cited and period == ALL_TIMES:

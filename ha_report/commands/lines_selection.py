@@ -20,7 +20,7 @@ from ha_report.files.bundle_format import first_names
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.log_text import short_host
-from ha_report.logs.reader.merged_logs import nodes_of, thorough_log_reader
+from ha_report.logs.reader.merged_logs import complete_log_reader, nodes_of
 from ha_report.logs.reader.message import LogMessage
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
@@ -63,11 +63,11 @@ def moment_of(data: ClusterData, text: str, zone: tzinfo) -> tuple[int | None, S
         try:
             return time_in_logs(data, text, zone), None
         except (ValueError, OverflowError, OSError) as problem:
-            logs = _listed(thorough_log_reader(data).logs)
+            logs = _listed(complete_log_reader(data).logs)
             raise UserError(f"--around: {text!r} is neither a time nor FILE:LINE. The logs are: {logs}.") from problem
     if len(files) > 1:
         raise UserError(f"--around: several files are called {name!r}. Give one of: {_listed(files)}.")
-    reader = thorough_log_reader(data)
+    reader = complete_log_reader(data)
     if files[0] not in reader.logs:
         return None, Source(files[0], int(number))
     numbers = reader.logs[files[0]].open().file.numbers(int(number), int(number))
@@ -99,7 +99,7 @@ def neighbours_of(data: ClusterData, place: Source, mask: Mask, pattern: re.Patt
 
 def chosen_messages(data: ClusterData, choice: LineChoice, mask: Mask) -> Iterator[ShownMessage]:
     """Yield the messages in order of time.  The pattern sees only masked text."""
-    reader, usual, pattern = thorough_log_reader(data), baseline_beside(data, choice.moment_us), choice.pattern
+    reader, usual, pattern = complete_log_reader(data), baseline_beside(data, choice.moment_us), choice.pattern
     words = []
     if pattern and re.fullmatch(_PLAIN_WORDS, pattern.pattern):
         words = pattern.pattern.lower().split("|")

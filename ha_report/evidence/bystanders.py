@@ -107,6 +107,7 @@ class Bystanders:
             wanted=lambda line: is_outside_cluster(line) and is_new(line),
             backwards=backwards,
             most_lines=_MAX_LINES,
+            skipped=set(),  # a sample
         )
 
 

@@ -70,7 +70,10 @@ class UsualMessages:
         """The shapes of the first messages in each of a few windows, which are spread over the healthy periods."""
         is_wanted = varied_lines(_REPEATED + 1)
         windows = _sample_windows(healthy_periods(self._data, *self._suspect))
-        samples = (self._reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
+        samples = (
+            self._reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES, skipped=set())
+            for window in windows
+        )
         return Counter(message.shape for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
 
     @cached_property

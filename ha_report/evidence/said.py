@@ -23,13 +23,20 @@ from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.failed_and_healthy_periods import between_failures, good_periods
 from ha_report.history.operations.model import Failure
 from ha_report.logs.lines.agent_lines import agent_message
+from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage, Shape, text_and_level
-from ha_report.logs.reader.node_messages import MAX_MESSAGES, command_outputs, node_messages, service_messages
+from ha_report.logs.reader.node_messages import (
+    SearchedMessages,
+    command_outputs,
+    distinct_node_messages,
+    service_messages,
+)
 from ha_report.logs.reader.sessions import is_login
 
 _MAX_UNDATED_LINES = 40
+_ERROR_LEVELS = ("crit", "error", "warning")
 # What systemd says of any unit that starts, fails or stops.
 _UNIT_BOOKKEEPING = lazy_compile(
     r"(?:Starting|Started|Stopped|Failed to start) |\S+: (?:Failed with result '(?:exit-code|signal)'|Consumed |Scheduled restart"
@@ -54,8 +61,30 @@ def said_in(data: ClusterData, trouble: Trouble) -> tuple[LogMessage, ...]:
 @per_cluster
 def _valid_messages(data: ClusterData, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
     voice = voice_of(data, trouble)
-    logged = list(filter(voice.wrote, node_messages(data, trouble.node, period, voice.may_have_written)))
+    logged = list(filter(voice.wrote, _search(data, trouble, period).messages))
     return valid_for(data, trouble, of_attempt(data, trouble, logged))
+
+
+@per_cluster
+def _search(data: ClusterData, trouble: Trouble, period: TimeRange) -> SearchedMessages:
+    return distinct_node_messages(data, trouble.node, period, voice_of(data, trouble).may_have_written)
+
+
+def partly_searched_logs(data: ClusterData, trouble: Trouble) -> frozenset[str]:
+    """Return the logs that had too many lines around `trouble` to be searched in full for what its service said."""
+    if trouble.period is None or not (trouble.resource or trouble.speakers):
+        return frozenset()
+    return _search(data, trouble, since_known_well(data, trouble, trouble.period)).skipped
+
+
+def error_shapes(data: ClusterData, trouble: Trouble) -> frozenset[Shape] | None:
+    """Return the errors that the service logged in the period of `trouble`; None if some lines were skipped."""
+    if trouble.period is None:
+        return frozenset()
+    voice = voice_of(data, trouble)
+    messages, skipped = distinct_node_messages(data, trouble.node, trouble.period, voice.may_have_written)
+    errors = (message for message in messages if message.level in _ERROR_LEVELS or is_complaint(message.text))
+    return None if skipped else frozenset(message.shape for message in errors if voice.wrote(message))
 
 
 def survived_in(data: ClusterData, trouble: Trouble) -> set[Shape]:
@@ -107,7 +136,7 @@ def _good_periods(data: ClusterData, failure: Failure, failed: TimeRange) -> lis
 def _agent_output(data: ClusterData, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
     """Return what the agent printed, which the cluster logs under its own name."""
     messages, known_text = [], "\n".join(message.text for message in known)
-    for event in trouble.reports[:MAX_MESSAGES]:
+    for event in trouble.reports:
         if event.kind != "agent-output" or event.time_us is None or event.time_us > period.end_us + SECOND:
             continue
         text, level = text_and_level(agent_message(event).removeprefix("ocf-exit-reason:"))

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterable
-from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.grouping import grouped
@@ -54,9 +53,15 @@ def messages_before(data: ClusterData, trouble: Trouble, period: TimeRange) -> l
     window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), end_of_moment(period.end_us))
     nodes = [trouble.node] if trouble.node else []
     latest = log_reader(data).messages(
-        window, nodes, files=_distinct_logs(data), wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
+        window,
+        nodes,
+        files=_distinct_logs(data),
+        wanted=_fair_share(),
+        backwards=True,
+        most_lines=MAX_LINES_READ,
+        most_messages=_MAX_MESSAGES,
     )
-    return [message for message in islice(latest, _MAX_MESSAGES) if not _is_of_cluster(message)][::-1]
+    return [message for message in latest if not _is_of_cluster(message)][::-1]
 
 
 @per_cluster

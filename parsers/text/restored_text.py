@@ -18,7 +18,7 @@ from typing import NamedTuple
 from ha_report.cluster.line_map import LineMap
 from ha_report.errors import UserError
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from parsers.recognise import HEAD_BYTES, is_binary
+from parsers.recognise import HEAD_BYTES, MAX_PASTE_BYTES, is_binary
 from parsers.source_files import Origin
 from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (
@@ -57,7 +57,6 @@ _WRITTEN_BY_PROGRAMS = (
     *JOURNAL_FORMS, ESCAPE_SEQUENCES, BARE_COLOURS, REDRAWN, *JSON_FORMS, TABLE, KEYS_AND_VALUES, NON_SYSLOG_TIMES,
 )  # fmt: skip
 _POSSIBLE_FORMS = {Origin.UNKNOWN: FORMS, Origin.COLLECTED_LOG: _WRITTEN_BY_PROGRAMS, Origin.COLLECTED_OUTPUT: ()}
-MAX_PASTE_BYTES = 16 << 20  # bytes; what people paste or print into a file is smaller
 _LEADING_NULS = b"\0\0"  # two NULs, since UTF-16 can start with one
 _BLOCK = 1 << 18
 

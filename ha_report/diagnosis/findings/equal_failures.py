@@ -7,6 +7,8 @@ from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS, between, time_or_en
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.diagnosis.cause import CauseKind
+from ha_report.evidence.said import error_shapes
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.failed_and_healthy_periods import period_of
 from ha_report.history.operations.folded_failures import failures, lines_of_agent
 from ha_report.history.operations.model import Failure
@@ -30,7 +32,8 @@ def series_ends_by_failure(data: ClusterData) -> dict[Failure, tuple[Failure, Fa
         for same_result in _long_series(
             timed, lambda failure: (_result_key(failure), data.asked.holds(failure.time_us))
         )
-        for equal in _long_series(same_result, lambda failure: _messages(data, failure))
+        for same_messages in _long_series(same_result, lambda failure: _messages(data, failure))
+        for equal in _long_series(same_messages, lambda failure: _errors_of_service(data, failure))
         for failure in equal[1:-1]
     }
 
@@ -77,6 +80,12 @@ def _messages(data: ClusterData, failure: Failure) -> frozenset[str]:
     return frozenset(
         map(without_varying_numbers, (failure.reason, *agent_messages, *(event.text for event in system_events)))
     )
+
+
+def _errors_of_service(data: ClusterData, failure: Failure) -> Hashable:
+    """Return the errors that the service logged during `failure`; if not all could be read, a key that equals no other."""
+    errors = error_shapes(data, trouble_of_failure(data, failure))
+    return failure if errors is None else errors
 
 
 @per_cluster

@@ -8,7 +8,6 @@ Sources: sudoers(5); mm/oom_kill.c and arch/x86/mm/fault.c of Linux; signal(7).
 import re
 from collections.abc import Iterator, Sequence
 from enum import Enum
-from itertools import islice
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
@@ -90,9 +89,11 @@ def instance_logs(data: ClusterData, trouble: Trouble) -> InstanceLogs:
         pauses = facts_during(data, trouble.period, FactKind.MAINTENANCE)
         begin_us = min([begin_us, *(pause.span[0] for pause in pauses if pause.node in (None, trouble.node))])
     window = Window(begin_us - begin_us % SECOND, end_of_moment(end_us))
-    latest = log_reader(data).messages(window, wanted=is_outside_cluster, backwards=True, most_lines=MAX_LINES_READ)
+    latest = log_reader(data).messages(
+        window, wanted=is_outside_cluster, backwards=True, most_lines=MAX_LINES_READ, most_messages=_MAX_MESSAGES
+    )
     parameters = parameters_then(data, trouble)
-    for message in reversed(list(islice(latest, _MAX_MESSAGES))):
+    for message in reversed(list(latest)):
         path, is_local = message.origin or message.source.file, message.node in (trouble.node, None)
         if is_trace_of(trouble.agent_type, parameters, path):
             # The directory of an SAP instance follows it, also where the cluster does not mount it.

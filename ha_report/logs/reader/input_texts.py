@@ -10,6 +10,7 @@ from ha_report.cluster.quotes import LineOffsets
 from ha_report.files.compression import is_compressed
 from ha_report.files.destination import free_temporary_bytes
 from ha_report.logs.reader.text_file import (
+    LONGEST_LINE,
     TextFile,
     TextPage,
     bytes_of_file,
@@ -33,7 +34,7 @@ def text_of(data: ClusterData, name: str) -> TextFile:
         if name in too_large_to_unpack(data):
             file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
             file.remarks.append("only the lines around its events are read; set TMPDIR to a directory with more room")
-        elif offsets.checkpoints:
+        elif offsets.checkpoints and not _has_overlong_line(offsets):
             file.pages = list(_pages_between_checkpoints(path, offsets))
             file.offsets = offsets
         else:
@@ -46,6 +47,10 @@ def text_of(data: ClusterData, name: str) -> TextFile:
 @per_cluster
 def _inputs_by_name(data: ClusterData) -> dict[str, InputFile]:
     return {entry.path: entry for entry in data.inputs}
+
+
+def _has_overlong_line(offsets: LineOffsets) -> bool:
+    return any(end - begin > 2 * LONGEST_LINE for (begin, _), (end, _) in pairwise(offsets.checkpoints))
 
 
 def _pages_between_checkpoints(path: Path, offsets: LineOffsets) -> Iterator[TextPage]:

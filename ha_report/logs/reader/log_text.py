@@ -61,13 +61,21 @@ class MessageParser:
         self._short_messages: dict[tuple[LineTimes, int], list[LogMessage]] = {}
 
     def messages_in(
-        self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None, direction: int
+        self,
+        log: LineTimes,
+        numbers: range,
+        period: Window,
+        direction: int,
+        wanted: LineFilter | None,
+        also_wanted: LineFilter | None,
     ) -> Iterator[LogMessage]:
         """Yield the messages of a period that begin in some lines; they may end after them."""
         # Dating a line costs more than a filter, but a filter that counts must not see other periods.
         lines = self._lines_of_period(log, numbers, period)[::direction]
         if wanted and lines and not log.is_of_one_service(numbers.start):
             lines = [line for line in lines if wanted(line[1])]
+        if also_wanted:
+            lines = [line for line in lines if also_wanted(line[1])]
         for number, text in lines:
             for message in self._short_messages.get((log, number)) or self._messages_at(log, number, text):
                 if period.holds(message.time_us):

@@ -19,6 +19,7 @@ from ha_report.logs.reader.input_logs import InputLog, input_logs
 from ha_report.logs.reader.line_times import LineTimes, overlaps
 from ha_report.logs.reader.log_text import LineFilter, MessageParser, may_have_words, short_host
 from ha_report.logs.reader.message import LogMessage
+from ha_report.logs.reader.stray_lines import WholeSpans
 from ha_report.logs.reader.twins import without_twins
 
 _SHORT_RANGE = 64  # lines that are read rather than halved
@@ -28,6 +29,14 @@ _FIRST_RANGES = 16  # into which a log is cut before its order is relied on
 class _Range(NamedTuple):
     log: LineTimes
     numbers: range
+
+
+class _Search(NamedTuple):
+    period: Window
+    wanted: LineFilter | None
+    also_wanted: LineFilter | None
+    words: Sequence[str]
+    direction: int
 
 
 class UndatedPart(NamedTuple):
@@ -51,13 +60,15 @@ class LogReader:
         logs: Sequence[InputLog],
         fields_of: Callable[[str], LineFields],
         nodes: Iterable[str],
-        disorder_us: int = LINES_OUT_OF_ORDER,
+        disorder_us: int | None = LINES_OUT_OF_ORDER,
     ) -> None:
-        """A line is found even if it is `disorder_us` earlier or later than those around it."""
+        """A line is found even if it is `disorder_us` earlier or later than those around it; with None, always."""
+        self.partly_searched: set[str] = set()  # the logs in which a search has ended at its limit
         self.logs = {log.name: log for log in logs}
         self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes})
         self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
+        self._whole_spans = WholeSpans()
         self._dated_parts = lru_cache(maxsize=1024)(self._cut)  # many questions are asked about one period
 
     def messages(
@@ -71,26 +82,32 @@ class LogReader:
         near_words: Sequence[str] = (),
         backwards: bool = False,
         most_lines: float = inf,
+        most_messages: float = inf,
+        also_wanted: LineFilter | None = None,
+        skipped: set[str] | None = None,
     ) -> Iterator[LogMessage]:
         """Yield the messages of a period in order of time, each once.  Lines are read as they are asked for.
 
         `wanted` sees the first line of a message before it is parsed, which makes it cheaper than a later filter.
         It is not asked about the lines of a service's own log, which do not name their program; `own_logs` chooses
-        such logs by their paths.
+        such logs by their paths.  `also_wanted` is asked next, about the lines of any log.
         With `near_words`, which are in lower case, stretches of a log that have none of them are passed over.
-        Reading ends after about `most_lines`, wanted or not.
+        Reading ends after about `most_lines`, wanted or not, or after `most_messages`.  If something is left then, the
+        names of its logs are added to `skipped`, by default to `partly_searched`, which the report tells.
         """
         logs = [log for log in self.logs.values() if (files is None or log.name in files) and log.covers(period, nodes)]
         self._opened |= {log.name: log.open() for log in logs}
         sections = (
             _Range(times, numbers)
             for times in (log.open() for log in logs)
-            for numbers, origin in times.sections_in(period)
+            for numbers, origin in (times.sections if self._disorder_us is None else times.sections_in(period))
             if not times.is_of_one_service(numbers.start) or own_logs(origin or times.file.name)
         )
-        messages = self._in_order(sections, period, wanted, near_words, -1 if backwards else 1, most_lines)
+        skipped = self.partly_searched if skipped is None else skipped
+        search = _Search(period, wanted, also_wanted, near_words, -1 if backwards else 1)
+        messages = self._in_order(sections, search, most_lines, skipped)
         of_nodes = (message for message in messages if not nodes or message.node in nodes)
-        return without_twins(of_nodes, backwards=backwards)
+        return _first_messages(without_twins(of_nodes, backwards=backwards), most_messages, skipped)
 
     def time_of(self, source: Source) -> int | None:
         """Return the time of a line; None if it is in no log, or has no time."""
@@ -120,14 +137,9 @@ class LogReader:
         ]
 
     def _in_order(
-        self,
-        sections: Iterable[_Range],
-        period: Window,
-        wanted: LineFilter | None,
-        words: Sequence[str],
-        direction: int,
-        lines_left: float,
+        self, sections: Iterable[_Range], search: _Search, lines_left: float, skipped: set[str]
     ) -> Iterator[LogMessage]:
+        period, wanted, also_wanted, words, direction = search
         heap: list[tuple[float, int, _Range | LogMessage]] = []
         serial = count()
 
@@ -142,11 +154,15 @@ class LogReader:
             entry = heappop(heap)[2]
             if isinstance(entry, LogMessage):
                 yield entry
-            elif lines_left > 0 and len(entry.numbers) > _SHORT_RANGE:
+            elif lines_left <= 0:
+                skipped.add(entry.log.file.name)
+            elif len(entry.numbers) > _SHORT_RANGE:
                 add(entry.log, entry.numbers, 2)
-            elif lines_left > 0:
+            else:
                 lines_left -= len(entry.numbers)
-                for message in self._parser.messages_in(entry.log, entry.numbers, period, wanted, direction):
+                for message in self._parser.messages_in(
+                    entry.log, entry.numbers, period, direction, wanted, also_wanted
+                ):
                     heappush(heap, (direction * message.time_us, next(serial), message))
 
     def _parts_in(
@@ -159,7 +175,17 @@ class LogReader:
 
     def _cut(self, log: LineTimes, numbers: range, parts: int) -> list[tuple[range, tuple[int, int] | None]]:
         size = max(len(numbers) // parts + 1, _SHORT_RANGE // 2)
+        if self._disorder_us is None:
+            return [(part, self._whole_spans.span_of(log, part)) for part in log.file.cut(numbers, size)]
         return [(part, log.span_of(part, self._disorder_us)) for part in log.file.cut(numbers, size)]
+
+
+def _first_messages(messages: Iterable[LogMessage], most: float, skipped: set[str]) -> Iterator[LogMessage]:
+    for number, message in enumerate(messages):
+        if number >= most:
+            skipped.add(message.source.file)
+            return
+        yield message
 
 
 @per_cluster
@@ -170,8 +196,14 @@ def log_reader(data: ClusterData) -> LogReader:
 
 @per_cluster
 def thorough_log_reader(data: ClusterData) -> LogReader:
-    """Return the reader that also finds lines that are far out of order."""
+    """Return the reader that also finds lines that are up to a minute out of order."""
     return LogReader(input_logs(data), data.fields_of, nodes_of(data))
+
+
+@per_cluster
+def complete_log_reader(data: ClusterData) -> LogReader:
+    """Return the reader that finds a line wherever it stands; for that, it skims all of each log in `data` once."""
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data), None)
 
 
 def nodes_of(data: ClusterData) -> list[str]:

@@ -3,7 +3,8 @@
 import re
 from collections.abc import Callable
 from functools import partial
-from itertools import islice
+from operator import attrgetter
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.core import Evidence, InputFile
@@ -14,7 +15,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LONG_JOB, SIGN_TO_FAILURE
 from ha_report.common.times import SECOND, end_of_moment
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.logs.reader.log_text import LineFilter
+from ha_report.logs.reader.log_text import LineFilter, few_repeats
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
 from ha_report.logs.reader.sessions import is_session_line
@@ -22,9 +23,17 @@ from ha_report.logs.reader.unit_names import with_units
 
 MAX_LINES_READ = 50_000  # of a period, from its end
 MAX_MESSAGES = 600  # that are parsed of these
+_REPEATS = 2  # of a line, that are parsed before the last messages
 _MAX_SYSTEM_LINES = 3000  # of each system log, for one of the many questions that the rules ask
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
 _SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.log")
+
+
+class SearchedMessages(NamedTuple):
+    """The result of a search for all that was logged in a period."""
+
+    messages: list[LogMessage]
+    skipped: frozenset[str]  # the logs that had too much to be searched in full
 
 
 def whole_seconds(period: TimeRange) -> Window:
@@ -36,11 +45,47 @@ def node_messages(
     data: ClusterData, node: str | None, period: TimeRange, wanted: LineFilter, own_logs: Callable[[str], bool] = bool
 ) -> list[LogMessage]:
     """Return the last messages of a period in any log of a node, in order.  See `LogReader.messages` for the filters."""
-    window = Window(whole_seconds(period).begin_us, end_of_moment(period.end_us))
+    return _last_messages(data, node, period, wanted, own_logs=own_logs)
+
+
+def distinct_node_messages(
+    data: ClusterData, node: str | None, period: TimeRange, wanted: LineFilter
+) -> SearchedMessages:
+    """Return the last `wanted` messages of `node` in `period`, and the earlier ones without their many repeats."""
+    cut: set[str] = set()
+    latest = _last_messages(data, node, period, wanted, skipped=cut)
+    if not cut:
+        return SearchedMessages(latest, frozenset())
+    skipped: set[str] = set()
+    distinct = _last_messages(data, node, period, wanted, also_wanted=few_repeats(_REPEATS), skipped=skipped)
+    log_reader(data).partly_searched |= skipped
+    known = {source for message in latest for source in (message.source, *message.twins)}
+    earlier = [message for message in distinct if message.source not in known]
+    return SearchedMessages(sorted([*earlier, *latest], key=attrgetter("time_us")), frozenset(skipped))
+
+
+def _last_messages(
+    data: ClusterData,
+    node: str | None,
+    period: TimeRange,
+    wanted: LineFilter,
+    *,
+    own_logs: Callable[[str], bool] = bool,
+    also_wanted: LineFilter | None = None,
+    skipped: set[str] | None = None,
+) -> list[LogMessage]:
     latest = log_reader(data).messages(
-        window, files=_logs_of(data, node), wanted=wanted, own_logs=own_logs, backwards=True, most_lines=MAX_LINES_READ
+        Window(whole_seconds(period).begin_us, end_of_moment(period.end_us)),
+        files=_logs_of(data, node),
+        wanted=wanted,
+        also_wanted=also_wanted,
+        own_logs=own_logs,
+        backwards=True,
+        most_lines=MAX_LINES_READ,
+        most_messages=MAX_MESSAGES,
+        skipped=skipped,
     )
-    messages = [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+    messages = [message for message in latest if _is_of_node(data, message, node)][::-1]
     return with_units(data, node, messages, partial(_systemd_messages, data, node, period)) if node else messages
 
 
@@ -49,8 +94,10 @@ def service_messages(
 ) -> list[LogMessage]:
     """Return the last messages of a period in some services' own logs, and in the collected statuses of units."""
     files = _service_logs_of(data, node)
-    latest = log_reader(data).messages(whole_seconds(period), files=files, own_logs=own_logs, backwards=True)
-    return [message for message in islice(latest, MAX_MESSAGES) if _is_of_node(data, message, node)][::-1]
+    latest = log_reader(data).messages(
+        whole_seconds(period), files=files, own_logs=own_logs, backwards=True, most_messages=MAX_MESSAGES
+    )
+    return [message for message in latest if _is_of_node(data, message, node)][::-1]
 
 
 @per_cluster
@@ -65,9 +112,7 @@ def command_outputs(data: ClusterData, node: str | None) -> list[tuple[str, list
         file = log.open().file
         for numbers, _ in log.open().sections:
             if (heading := file.line(numbers.start)).startswith("$ "):
-                lines = [
-                    Evidence(log.name, line, file.line(line)[:MAX_QUOTE_LENGTH]) for line in numbers[1:MAX_MESSAGES]
-                ]
+                lines = [Evidence(log.name, line, file.line(line)[:MAX_QUOTE_LENGTH]) for line in numbers[1:]]
                 outputs.append((heading.removeprefix("$ "), lines))
     return outputs
 

@@ -23,6 +23,7 @@ except ImportError:  # it is in the extra `fast`
 
 PAGE_BYTES = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
+CUT_MARK = b" [ha-report has cut this line here]"
 _MAX_IN_MEMORY = 2 << 20  # bytes of an unpacked log; a larger one goes to a temporary file
 _EDGE_BYTES = 1 << 11
 _FIRST_LINE = attrgetter("first")
@@ -37,13 +38,14 @@ class TextPage(NamedTuple):
     size: int
     first: int  # the number of its first line
     length: int  # in lines
+    is_cut: bool = False  # its last line is longer than what is kept
 
     def text(self) -> bytes:
         """Return its lines, with a newline between them."""
-        text = self.read(self.begin, min(self.size, 2 * LONGEST_LINE))
+        text = self.read(self.begin, self.size)
         if b"\r" in text:  # many times as fast as a search for two bytes
             text = text.replace(b"\r\n", b"\n")
-        return text.removesuffix(b"\n")
+        return text + CUT_MARK if self.is_cut else text.removesuffix(b"\n")
 
     @property
     def numbers(self) -> range:
@@ -202,7 +204,9 @@ def _pages_in(file: IO[bytes], read: ReadBytes, begin: int, first: int) -> Itera
         if not text.endswith(b"\n"):
             text += rest
         length = count(text, b"\n") + (not text.endswith(b"\n"))
-        yield TextPage(read, begin, len(text), first, length)
+        is_cut = False
         while rest and not rest.endswith(b"\n"):
             rest = file.readline(LONGEST_LINE)
+            is_cut = is_cut or bool(rest.rstrip(b"\r\n"))
+        yield TextPage(read, begin, len(text), first, length, is_cut)
         first, begin = first + length, file.tell()

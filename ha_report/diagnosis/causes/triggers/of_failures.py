@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.changes import PACKAGE
 from ha_report.cluster.model.core import OcfRc, has_name
@@ -31,8 +31,6 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
-from ha_report.history.operations.folded_failures import failures
-from ha_report.history.operations.model import Failure
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.knowledge.model import Symptom
@@ -49,7 +47,6 @@ _FIND_BY_NAME = lazy_compile(r"""\bfind /.{0,200}? -i?name ['"]?(?P<pattern>[^\s
 _SCRAP_SUFFIXES = (".tmp", ".temp", ".bak", ".old", "~")
 _MAY_REACH_FURTHER = lazy_compile(r"[!$`]|&&|\|\||; *[\w/]| -(?:not|or?|prune) ")
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
-_MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
 
 
 class _Search(NamedTuple):
@@ -68,7 +65,7 @@ def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger
     if (
         trouble.node is None
         or cause.kind in (CauseKind.JOB, CauseKind.INSTANCE, CauseKind.STATE, CauseKind.WAIT)
-        or trouble.failure not in _searched_failures(data)
+        or trouble.failure is None
     ):
         return
     message = _deciding_message(decision)
@@ -105,13 +102,6 @@ def _deciding_message(decision: Decision) -> Message:
     if decision.trouble.agent_type in VENDOR_AGENTS and line.words in stack:
         return classify_message(" ".join(stack))
     return classify_message(line.words)
-
-
-@per_cluster
-def _searched_failures(data: ClusterData) -> frozenset[Failure]:
-    """Return the latest failures, those in the asked window first."""
-    ordered = sorted(failures(data), key=lambda failure: data.asked.holds(failure.time_us))
-    return frozenset(ordered[-_MAX_SEARCHES:])
 
 
 def _activities_since_last_success(data: ClusterData, trouble: Trouble, *, looks_far_back: bool) -> list[Activity]:

@@ -32,6 +32,7 @@ from ha_report.diagnosis.rules.operations.silent_agents import (
     silent_result_steps,
     simultaneous_failure_parts,
 )
+from ha_report.evidence.said import partly_searched_logs
 from ha_report.evidence.troubles import from_failures
 from ha_report.history.operations.address_failures import is_link_down
 from ha_report.history.operations.failure_wording import (
@@ -293,7 +294,8 @@ def _result_clause(failure: Failure) -> str:
 
 
 def _no_evidence_sentence(data: ClusterData, failure: Failure) -> str:
-    if leads_of(data, from_failures.trouble_of_failure(data, failure)):
+    trouble = from_failures.trouble_of_failure(data, failure)
+    if leads_of(data, trouble) or partly_searched_logs(data, trouble):
         return ""
     return Phrase("ha-report found no reason in these files.")
 
