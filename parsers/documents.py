@@ -30,6 +30,7 @@ from parsers.system import tables
 from parsers.system.local_times import NodeTime
 from parsers.text import xml_tree
 from parsers.text.file_head import read_beginning
+from parsers.text.later_outputs import text_to_recognise
 from parsers.text.xml_beside_text import separate_xml
 from parsers.transcripts import Paste, read_paste
 
@@ -139,7 +140,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         document.facts.append(_read_system_file(text, kind, file, time))
         return
     zone = time.zone
-    head = text.lstrip("\n")[:HEAD_BYTES]
+    head = text_to_recognise(text.lstrip("\n"))
     body = re.sub(r"\A(?:#.*\n)+", "", head)  # a section's first lines name its command
     xml = xml_format(body)
     if xml in XML_FORMATS:
@@ -150,7 +151,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     _add_paste(paste, document)
     lines = paste.lines
     if paste.transcript:
-        body = "\n".join(lines).lstrip("\n")[:HEAD_BYTES]
+        body = text_to_recognise("\n".join(lines).lstrip("\n"))
     known_format = kind if kind in READERS else text_format(body)
     facts = reader_of(known_format)(lines, file) if known_format in READERS else None
     if isinstance(facts, Snapshot):
