@@ -132,6 +132,11 @@ def _from_both_ends(pids: list[int]) -> Iterator[int]:
 
 
 def oldest_first(pids: Collection[int]) -> list[int]:
-    """Sort processes by their start, and drop those that have ended."""
-    alive = filter(None, map(process_of, sorted(set(pids))))
-    return [process.pid for process in sorted(alive, key=lambda process: process.began_s)]
+    """Sort processes by their start, and drop those that have ended.
+
+    A child often starts in the same clock tick as its parent, and has the lower number if the numbers have wrapped around.
+    """
+    distinct = set(pids)
+    alive = [process for process in map(process_of, sorted(distinct)) if process]
+    alive.sort(key=lambda process: (process.began_s, process.parent in distinct))
+    return [process.pid for process in alive]

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from collectors.recorder import cgroups, system_calls, unit_jobs
+from collectors.recorder import cgroups, processes, system_calls, unit_jobs
 from collectors.recorder.look import process_lines
 from collectors.recorder.measures import measures_between, read_counters
 from collectors.recorder.mounts import MountEntry, infer_mount
@@ -60,6 +60,13 @@ def test_a_lock_has_its_holder(start, tmp_path, holding):
     assert (line.word("object"), line.number("blocker")) == (f"{tmp_path}/a lock", holder.pid)
     holder.send_signal(signal.SIGSTOP)
     assert waiting(waiter, "stopped").number("pid") == holder.pid
+
+
+def test_a_parent_is_older_than_its_child_of_the_same_tick_after_the_numbers_wrap(monkeypatch):
+    parent = processes.Process(32767, "sh", "S", parent=1, began_s=5.0, cpu_s=0, memory_mb=1)
+    child = parent._replace(pid=339, name="sleep", parent=parent.pid)
+    monkeypatch.setattr(processes, "process_of", {each.pid: each for each in (parent, child)}.get)
+    assert processes.oldest_first([child.pid, parent.pid]) == [parent.pid, child.pid]
 
 
 @pytest.mark.parametrize("timeout", [None, 99])
