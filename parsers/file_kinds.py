@@ -26,6 +26,7 @@ from parsers.own_bundles import with_origins
 from parsers.readers_by_format import SAR, SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
     CLUSTER_CONF,
+    HEAD_BYTES,
     MANIFEST,
     OWN_FILES,
     formats_in,
@@ -45,7 +46,7 @@ from parsers.text.dates import end_of_journal, latest_date, utc_offset
 from parsers.text.file_head import BINARY, read_head
 from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
-from parsers.text.later_outputs import ends_with_status, head_with_later_outputs
+from parsers.text.later_outputs import head_with_later_outputs
 from parsers.text.restored_text import RestoredText, restore
 from parsers.text.xml_beside_text import separate_xml
 
@@ -247,9 +248,7 @@ def _set_format_by_content(file: BundleFile) -> None:
     elif is_json(file.head):
         file.input.skipped = "JSON: neither a log nor an output of crm_mon"
     else:
-        file.has_snapshot = looks_like_status(file.head) or (
-            not file.found.bundles and ends_with_status(file.found.path)
-        )
+        file.has_snapshot = looks_like_status(file.head)
         file.log = ParsedLog(file.input)
         # The lines that systemctl status indents only look wrapped.
         is_output = file.has_snapshot or file.found.name.endswith(SERVICE_LOGS_FILE)
@@ -309,6 +308,8 @@ def drop_command_output(file: BundleFile, log: ParsedLog) -> None:
 def set_log_format(file: BundleFile) -> None:
     """Set the final format of a file that was tentatively read as a log."""
     entry = file.input
+    if file.log and file.log.has_status_line and entry.bytes > HEAD_BYTES and not file.found.bundles:
+        file.has_snapshot = True
     if file.journal_form:
         entry.format = file.journal_form
     elif file.has_snapshot:

@@ -192,6 +192,7 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     whole.epochs += [(index + events, epoch) for index, epoch in part.epochs]
     for name in ("hosts", "programs", "formats", "usual_gaps", "left_out"):
         getattr(whole, name).update(getattr(part, name))
+    whole.has_status_line |= part.has_status_line
     whole.first, whole.last = whole.first or part.first, part.last or whole.last
     if whole.line_offsets.checkpoints:
         whole.line_offsets.checkpoints += [

@@ -1,9 +1,9 @@
 """Finds the outputs that people paste below a long log.
 
-A file is recognised by its beginning.  To that, these functions add the later lines that are not of a log.
+A file is recognised by its beginning.  To that, these functions add the later lines that are not of a log.  In a file
+that is too large for that, the scanner notices a status (parsers/logs/status_anchors.py).
 """
 
-import os
 from pathlib import Path
 
 from ha_report.common.safe_regex import lazy_compile
@@ -49,15 +49,6 @@ def head_with_later_outputs(path: Path, head: str) -> str:
     if len(head.encode()) < HEAD_BYTES or not _LOG_LINE.search(head) or not _may_be_paste(path):
         return head
     return text_to_recognise(read_beginning(path, MAX_PASTE_BYTES)[0].decode("utf-8", "replace"))
-
-
-def ends_with_status(path: Path) -> bool:
-    """Say whether a status was appended to the plain log at `path`, which is too large for a paste."""
-    if _may_be_paste(path) or is_compressed(path):
-        return False
-    with path.open("rb") as file:
-        file.seek(-HEAD_BYTES, os.SEEK_END)
-        return looks_like_status(file.read().decode("utf-8", "replace"))
 
 
 def _may_be_paste(path: Path) -> bool:

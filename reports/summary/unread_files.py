@@ -19,7 +19,11 @@ def unread_file_notes(report: Report, folder: str = "") -> list[str]:
 def notes_on_answer(report: Report, *, is_live: bool) -> list[str]:
     """Return the notes that bear on the answer.  Unopened files matter only in a bundle, and while a cause is open."""
     needed = (entry for entry in report.inputs if not (entry.skipped or "").endswith(NOT_NEEDED))
-    notes = [note for note in _input_notes(report) if report.note_kinds.get(note) is not NoteKind.EDITED]
+    notes = [
+        note
+        for note in _input_notes(report)
+        if report.note_kinds.get(note) not in (NoteKind.EDITED, NoteKind.SEARCH_LIMIT)
+    ]
     causes = [block.headline.finding for block in report.answer.blocks]
     if is_live or all(finding and finding.basis.names_cause for finding in causes):
         notes = [note for note in notes if report.note_kinds.get(note) is not NoteKind.UNOPENED]

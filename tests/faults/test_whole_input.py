@@ -9,6 +9,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from ha_report.logs.reader import node_messages
+from parsers import documents
 from parsers.text import later_outputs
 from tests.support.timed_logs import CONTROLLER, failed, line, logs, started, write
 
@@ -44,10 +45,19 @@ def test_a_status_below_a_long_log_is_read(tmp_path, content):
     assert "paste:2007" in report
 
 
-def test_a_status_at_the_end_of_a_log_too_large_for_a_paste_is_read(tmp_path, monkeypatch):
+def test_a_status_inside_a_log_too_large_for_a_paste_is_read(tmp_path, monkeypatch):
     monkeypatch.setattr(later_outputs, "_may_be_paste", lambda _path: False)
-    (tmp_path / "log").write_text(CHATTER + STATUS)
+    (tmp_path / "log").write_text(CHATTER + STATUS + CHATTER)
     assert "licence has expired" in screen("show", tmp_path / "log")
+
+
+def test_a_status_beyond_what_is_read_of_a_document_is_told_and_forbids_an_all_clear(tmp_path, monkeypatch):
+    monkeypatch.setattr(later_outputs, "_may_be_paste", lambda _path: False)
+    monkeypatch.setattr(documents, "MAX_DOCUMENT_BYTES", 1 << 20)
+    (tmp_path / "log").write_text("\n".join([*started(0), CHATTER * 10, STATUS]))
+    done = CliRunner().invoke(main, ["show", str(tmp_path / "log")])
+    assert (done.exit_code, "split it" in done.stdout) == (3, True)
+    assert "no failure" not in done.stdout.lower()
 
 
 def test_stack_traces_below_the_beginning_are_no_outputs():
@@ -70,6 +80,7 @@ def test_a_search_that_ends_at_its_limit_is_told_and_claims_no_absence(tmp_path,
     monkeypatch.setattr(node_messages, "MAX_MESSAGES", 10)
     folder = loud_log(tmp_path, (f"page {letter * 3}" for letter in "ghijklmnopqrstuvwxyz"))
     assert "Only the last lines of node01/syslog before the failure were searched" in screen("show", folder)
+    assert "Searches for clues" not in screen("show", folder)
     report = screen("show", "--all", folder)
     assert "Searches for clues skipped some lines of node01/syslog" in report
     assert "found no reason" not in report

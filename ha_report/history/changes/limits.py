@@ -6,15 +6,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of
 from ha_report.common.translation import Phrase
 from ha_report.history.changes.revisions import saved_configurations
-from ha_report.logs.reader.limits import notes_on_searches
 
 MAX_COMPARED_CIBS = 200  # if there are more, half are the latest ones and half are evenly spaced
 MAX_DIFFS = 5000  # agents that keep their state in the CIB make one a minute
 
 
 def notes_on_limits(data: ClusterData) -> Iterator[str]:
-    """Yield a sentence for each limit that leaves older changes out, or that has ended a search of the logs."""
-    yield from notes_on_searches(data)
+    """Yield a sentence for each limit that leaves older changes out."""
     diffs = sum(event.time_us is not None for event in events_of(data, "cib-diff"))
     if diffs > MAX_DIFFS:
         yield Phrase(
