@@ -59,7 +59,9 @@ def no_failure_headline(
     if is_plain_session:
         return Headline(_session_sentence(data), "notice", None, None, None)
     has_cluster_log = bool(data.cluster.stack) and any(entry.is_log for entry in files_read)
-    if not files_read:
+    if any(entry.is_partly_read for entry in data.inputs):
+        sentence = Phrase("The files were read only in part, so it is not known whether anything failed")
+    elif not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
     elif has_cluster_data or has_cluster_log:
         sentence = Phrase.counted(*NO_FAILURE, len(files_read))

@@ -86,7 +86,7 @@ def state_lines_of(
     ]
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
-    has_gaps = misses_files(data) or unread_failures(data)
+    has_gaps = misses_files(data) or unread_failures(data) or any(entry.is_partly_read for entry in data.inputs)
     could_miss_failure = has_gaps or _may_have_failed(data, state)
     has_events = has_failures or bool(session_links(data))
     if not (has_events or could_miss_failure):

@@ -12,7 +12,7 @@ from ha_report.answer.outage_names import service_name
 from ha_report.answer.proof_lines import proofs_of
 from ha_report.answer.subject import Question, choose_subject
 from ha_report.cluster.line_map import in_original_lines
-from ha_report.cluster.model.core import NodeState, Source, base_name
+from ha_report.cluster.model.core import NodeState, NoteKind, Source, base_name
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.cluster.service_names import has_hana
 from ha_report.copies.replicated import replicated_resources
@@ -22,6 +22,7 @@ from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated
+from ha_report.logs.reader.limits import notes_on_searches
 from ha_report.views.build_summary import (
     ANY_INCIDENT,
     group_failures,
@@ -186,6 +187,7 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
     failure_groups = group_failures(all_failed_operations(data))
+    search_notes = dict.fromkeys(notes_on_searches(data), NoteKind.SEARCH_LIMIT)
     report = Report(
         **vars(summary),
         sources=tuple(data.sources),
@@ -199,8 +201,8 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
         story=(),
         time_to_look_at=None,
         inputs=tuple(data.inputs),
-        notes=(*data.notes, *notes_on_limits(data)),
-        note_kinds=data.note_kinds,
+        notes=(*data.notes, *notes_on_limits(data), *search_notes),
+        note_kinds=data.note_kinds | search_notes,
         timeline=None,
         incident_count=len(incidents_of(data)),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.

@@ -399,6 +399,7 @@ class NoteKind(Enum):
 
     ORIGIN = "which program collected a bundle"
     UNOPENED = "files of other programs, and what `status` did not examine"
+    SEARCH_LIMIT = "logs that a search for clues has read only in part; the answer tells where that matters"
     EDITED = "files that differ from the manifest, but are whole and show neither the history nor the state"
 
 
@@ -427,6 +428,11 @@ class InputFile:
     def is_whole(self) -> bool:
         """Whether the file is complete and was read to its end, so that it can prove that something is absent."""
         return self.skipped is None and not self.is_cut_off
+
+    @property
+    def is_partly_read(self) -> bool:
+        """Whether damage or a limit ended the reading."""
+        return (self.skipped or "").startswith(PARTLY_READ)
 
     @property
     def is_log(self) -> bool:
