@@ -24,7 +24,7 @@ from parsers.logs.newlines import Buffer, CandidateLine
 from parsers.logs.operation_records import ctime_stamp, has_plausible_numbers
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import Scanner, blocks_of
-from parsers.logs.status_anchors import STATUS_LINE
+from parsers.logs.status_anchors import is_status_line
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import (
@@ -202,7 +202,7 @@ class _CandidateReader:
         content = self.contents.get(cache_key)
         if content is None:
             content, second, fraction = self._read_line(text, candidate.anchors, cache_key)
-        self.log.has_status_line |= second is None and STATUS_LINE.match(text) is not None
+        self.log.has_status_line |= second is None and is_status_line(text)
         header, event, message, unmatched = content
         self.headers[header] += 1
         if event is None:
