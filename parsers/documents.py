@@ -22,7 +22,6 @@ from parsers.configuration import cib_sections, cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, TITLE, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, formats_in, has_sections, text_format, xml_format
-from parsers.status import bans
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like_status
 from parsers.status.text import MAX_STATUS_LINE
@@ -181,17 +180,8 @@ def _add_paste(paste: Paste, document: ParsedDocument) -> None:
     if paste.transcript:
         document.facts.append(paste.transcript)
     if paste.snapshots:
-        present = paste.snapshots[-1]
-        commands = paste.transcript.commands if paste.transcript else []
         document.snapshots += paste.snapshots
-        document.facts += bans.bans_in_text(_lines_of_present(paste), present) or bans.typed_bans(commands, present)
-        document.undecoded += present.undecoded
-
-
-def _lines_of_present(paste: Paste) -> list[str]:
-    """Return the lines from the first status that still holds; the earlier ones are empty."""
-    earlier_count = min(snapshot.line for snapshot in paste.snapshots) - 1
-    return [*[""] * earlier_count, *(line[:MAX_STATUS_LINE] for line in paste.lines[earlier_count:])]
+        document.undecoded += paste.snapshots[-1].undecoded
 
 
 def _system_facts(facts: Facts, known_format: str | None, lines: Sequence[str], file: str) -> list[Facts]:
@@ -230,7 +220,6 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
         document.facts.append(configuration)
     else:
         document.snapshots.append(crm_mon_xml.read(tree.root, file, zone))
-        document.facts += bans.bans_in_xml(tree.root, document.snapshots[-1])
     document.undecoded += document.snapshots[-1].undecoded
 
 

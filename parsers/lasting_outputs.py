@@ -1,6 +1,6 @@
-"""Decides which faults and settings in the outputs of a session outlast the commands after them.
+"""Decides which faults of links and replicas in the outputs of a session outlast the commands after them.
 
-A dead link does not come back because a resource moves, and a ban does not end with a standby.
+A dead link does not come back because a resource moves.
 """
 
 from collections.abc import Sequence
@@ -11,20 +11,12 @@ from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from ha_report.common.safe_regex import lazy_compile
 from parsers.status.excerpts import offline_nodes
 from parsers.status.partial_statuses import running_places
-from parsers.status.relatives import Relatives
 from parsers.text.steps import Step
 
 _CHANGE_LINKS = (*TAKE_NODE_DOWN, Effect.START, Effect.NETWORK)
 _STANDBYS = (Effect.STANDBY, Effect.UNSTANDBY)
 _NETWORK_WORK = lazy_compile(r"firewall|tables\b|\bnft\b|\bufw\b|[Nn]etwork")
 _BROKEN_CONNECTION = lazy_compile(r"StandAlone|Connecting|WFConnection")
-
-_DEFINITION = lazy_compile(
-    r"\s*(?:primitive|group|clone|ms|master|(?:Resource|Group|Clone|Master|Bundle):) (?P<name>\S+)"
-)
-_STANDBY_SETTING = lazy_compile(r"\bstandby=\S+")
-_ROLE_SETTING = lazy_compile(r"\btarget-role=\S+")
-_LEFTOVER = lazy_compile(r"\bcli-(?:ban-(?P<banned>[\w.-]+?)-on-|(?:prefer|standby)-(?P<moved>[\w.-]+))")
 
 
 class ConnectionChanges:
@@ -80,51 +72,3 @@ def _possible_drbd_resources(status: Snapshot) -> set[str | None]:
 
 def _promoted(status: Snapshot) -> set[tuple[str, str | None]]:
     return {(name, node) for name, node, is_promoted in running_places(status.resources) if is_promoted}
-
-
-class SettingChanges:
-    """The last lines at which a standby, the target-role of each resource and its bans were set or lifted."""
-
-    def __init__(self, in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> None:
-        relatives = Relatives()
-        for step in in_order:
-            if isinstance(step, ShownStatus):
-                relatives.learn(step.snapshot)
-        self._standby = 0
-        self._roles: dict[str | None, int] = {}  # None stands for any resource
-        self._bans: dict[str | None, int] = {}
-        for step in in_order:
-            if not isinstance(step, TypedCommand) or step.source.line >= last_output:
-                continue
-            names: list[str | None] = [*relatives.of(step.resources)] or [None]
-            if step.effect in _STANDBYS:
-                self._standby = step.source.line
-            elif step.effect in (Effect.ENABLE, Effect.DISABLE):
-                self._roles |= dict.fromkeys(names, step.source.line)
-            elif step.effect is Effect.MOVE:
-                self._bans |= dict.fromkeys(names, step.source.line)
-
-    def rest_of_lines(self, step: Step, lines: Sequence[str]) -> dict[int, str]:
-        """Return the lines of a configuration without the settings that were changed later.
-
-        A constraint may take several lines, so nothing is left if one of them was lifted.
-        """
-        rest = {}
-        resource = None
-        for number in step.output:
-            text = lines[number - 1]
-            leftover = _LEFTOVER.search(text)
-            if leftover and step.line < _last_line(self._bans, leftover["banned"] or leftover["moved"]):
-                return dict.fromkeys(step.output, "")
-            if definition := _DEFINITION.match(text):
-                resource = definition["name"]
-            if step.line < self._standby:
-                text = _STANDBY_SETTING.sub("", text)
-            if step.line < _last_line(self._roles, resource):
-                text = _ROLE_SETTING.sub("", text)
-            rest[number] = text
-        return rest
-
-
-def _last_line(changes: dict[str | None, int], resource: str | None) -> int:
-    return max(changes.get(resource, 0), changes.get(None, 0))

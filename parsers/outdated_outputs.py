@@ -10,19 +10,18 @@ from ha_report.cluster.canonical_names import short_host_name
 from ha_report.cluster.model.core import Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
 from ha_report.common.command_effects import NETWORK_OUTPUTS, NODE_OUTPUTS, TAKE_NODE_DOWN, Effect
-from parsers.lasting_outputs import ConnectionChanges, SettingChanges
+from parsers.lasting_outputs import ConnectionChanges
 from parsers.status.partial_statuses import running_places
 from parsers.text.steps import Step
 
-_LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.ENABLE)  # their daemons and replicas are as before
-_CHANGE_CONSTRAINTS = (Effect.MOVE, Effect.BAN)
+_LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.MAINTAIN, Effect.ENABLE)  # and their replicas
 _ERROR_LINES = 4  # that a status command prints where no cluster runs
 
 
 class OutdatedOutputs(NamedTuple):
     """The lines that no longer hold, by their numbers."""
 
-    rest_of_lines: dict[int, str]  # what a reader may still take for the present; mostly nothing
+    states: set[int]  # they show a state of a node that is over, or a configuration that was edited since
     messages: set[int]  # they report no problem, whatever their words
 
 
@@ -30,8 +29,7 @@ class _LastChanges(NamedTuple):
     """The last line at which each thing changed, if the paste shows anything of the time after it; otherwise 0."""
 
     placement: int
-    constraints: int
-    settings: int
+    configuration: int  # other than a setting, which the history orders by itself
     anything: int
 
 
@@ -46,29 +44,28 @@ def outdated_outputs(
     """Return the outputs that are over.  `last_output` is the last line at which the paste shows any state."""
     last_changes = _last_changes_in(in_order, last_output)
     statuses = [step for step in in_order if isinstance(step, ShownStatus)]
-    connections, settings = ConnectionChanges(steps, in_order, last_output), SettingChanges(in_order, last_output)
-    rest_of_lines: dict[int, str] = {}
+    connections = ConnectionChanges(steps, in_order, last_output)
+    states: set[int] = set()
     messages: set[int] = set()
     for step in _expected_errors(steps, in_order):
-        rest_of_lines |= dict.fromkeys(step.output[:_ERROR_LINES], "")
+        states.update(step.output[:_ERROR_LINES])
         messages.update(step.output[:_ERROR_LINES])
     ends_well = bool(statuses) and not has_failures and _runs_everything(statuses[-1].snapshot)
     last_runs = {(step.host, step.command): step.line for step in steps}
     for step in steps:
         is_outdated = step.line < _end_of_state(step, last_changes, has_failures=has_failures)
-        if is_outdated and not connections.still_holds(step, lines):
-            rest_of_lines |= dict.fromkeys(step.output, "")
-        elif step.effect is Effect.CONFIGURATION:
-            rest_of_lines |= settings.rest_of_lines(step, lines)
+        is_replaced = step.effect is Effect.CONFIGURATION and step.line < last_runs[step.host, step.command]
+        if is_replaced or (is_outdated and not connections.still_holds(step, lines)):
+            states.update(step.output)
         is_over = step.line < max(last_changes.anything, last_runs[step.host, step.command])
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
-    return OutdatedOutputs(rest_of_lines, messages)
+    return OutdatedOutputs(states, messages)
 
 
 def _last_changes_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _LastChanges:
-    placement = constraints = settings = anything = 0
+    placement = configuration = anything = 0
     previous: TypedCommand | ShownStatus | None = None
     for step in in_order:
         line = step.source.line
@@ -79,12 +76,10 @@ def _last_changes_in(in_order: Sequence[TypedCommand | ShownStatus], last_output
             anything = line
             if step.effect not in _LEAVE_NODES_ALONE:
                 placement = line
-            if step.effect in _CHANGE_CONSTRAINTS and step.interrupts:
-                constraints = line
             if step.effect is Effect.CONFIGURE:
-                settings = line
+                configuration = line
         previous = step
-    return _LastChanges(placement, constraints, settings, anything)
+    return _LastChanges(placement, configuration, anything)
 
 
 def _has_moved(before: Snapshot, after: Snapshot) -> bool:
@@ -100,12 +95,12 @@ def _end_of_state(step: Step, last: _LastChanges, *, has_failures: bool) -> int:
     if step.effect in NETWORK_OUTPUTS:
         return last.placement if has_failures else last.anything
     if step.effect is Effect.CONFIGURATION:
-        return last.constraints if has_failures else max(last.constraints, last.settings)
+        return 0 if has_failures else last.configuration
     return last.placement if step.effect in NODE_OUTPUTS else 0
 
 
 def _runs_everything(status: Snapshot) -> bool:
-    """Say whether each resource runs somewhere or is disabled."""
+    """Say whether each resource in `status` runs somewhere or is shown as disabled."""
     healthy = {base_name(row.id) for row in status.resources if row.disabled or (row.runs and not row.failed)}
     return all(base_name(row.id) in healthy for row in status.resources)
 

@@ -11,10 +11,9 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
-from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS, Configuration
+from ha_report.cluster.model.configuration import TYPED_COMMANDS, Configuration
 from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, NoteKind, Snapshot, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
-from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import instant
 from ha_report.files.bundle_format import MANIFEST
 from ha_report.files.compression import is_compressed
@@ -128,7 +127,6 @@ def read(
     readings.changing_zone = _changing_zone(dates.files)
     readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
     _drop_needless_commands(readings)
-    _drop_needless_bans(readings)
     _date_facts(dates.files, readings)
     _assign_to_listed_nodes(files, readings)
     readings.secret_sources = [file.secret_source(options.jobs) for file in files if file.may_label_secrets()]
@@ -356,24 +354,6 @@ def _drop_needless_commands(readings: Readings) -> None:
     typed = [each for each in configurations if each.source_format == TYPED_COMMANDS]
     if typed and any(each.resources and each.source_format != TYPED_COMMANDS for each in configurations):
         readings.facts = [file for file in readings.facts if file.facts not in typed]
-
-
-def _drop_needless_bans(readings: Readings) -> None:
-    """Drop the bans that statuses list if there is a configuration, or else those of all but the latest status."""
-    formats = {file.facts.source_format for file in readings.facts if isinstance(file.facts, Configuration)}
-    if BANS_OF_STATUS not in formats:
-        return
-    times = {snapshot.file: snapshot.time_us or 0 for snapshot in readings.snapshots}
-    current_us = max(times.values()) - ONE_COLLECTION
-    has_configuration = bool(formats - {TYPED_COMMANDS, BANS_OF_STATUS})
-
-    def is_needless(file: FileFacts) -> bool:
-        is_list_of_bans = isinstance(file.facts, Configuration) and file.facts.source_format == BANS_OF_STATUS
-        if not is_list_of_bans:
-            return False
-        return has_configuration or 0 < times[file.file] < current_us  # 0: the status has no time
-
-    readings.facts = [file for file in readings.facts if not is_needless(file)]
 
 
 def _date_facts(files: Sequence[DatedFile], readings: Readings) -> None:

@@ -26,9 +26,11 @@ from ha_report.knowledge.typed_commands import Meaning
 from parsers.outdated_outputs import outdated_outputs
 from parsers.quoted_commands import doubtful_lines, without_printed_commands
 from parsers.readers_by_format import reader_of
+from parsers.status.marks import add_marks
 from parsers.status.sequence import sequence_of
-from parsers.status.text import PastedStatuses, read_statuses
+from parsers.status.text import MAX_STATUS_LINE, PastedStatuses, read_statuses
 from parsers.text.steps import Step, steps_in
+from parsers.typed_actions import typed_actions
 
 _MAX_SHOWN_WORDS = 12  # of a command
 _LINES_OF_ERROR = 2  # pcs repeats the error of crm_mon below its own
@@ -47,9 +49,11 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     """Return the content of a text that a person may have put together; times without a zone are in `zone`."""
     steps = without_printed_commands(steps_in(lines))
     pasted = read_statuses(lines, file, zone, steps) if has_status else PastedStatuses()
+    add_marks([line[:MAX_STATUS_LINE] for line in lines], pasted.excerpts, [step.line for step in steps])
     nodes = _nodes_by_short_name(pasted)
     last_output = _last_output_line(steps, pasted)
-    changes = [_typed(step, file, nodes) for step in steps if step.is_change and _was_run(step, nodes, last_output)]
+    typed = (step for step in steps if step.is_change and _was_run(step, nodes, last_output))
+    changes = [_typed(step, lines, file, nodes) for step in typed]
     unanswered = _final_unanswered_status(steps, pasted, file, nodes)
     is_script = not has_status and not any(step.host for step in steps)  # whose comments look like prompts
     if is_script or not (changes or unanswered or _has_repeated_status(steps, pasted)):
@@ -69,10 +73,10 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
         latest.fencings += _fencings_listed_earlier(statuses, sequence.present)
     in_order = _with_failures(sequence.steps, failures)
 
-    # Blank the outputs that no longer hold, so that no reader takes them for the present.
+    # Leave out whole outputs that no longer hold, so that no reader takes them for the present.
     with_mentioned = sorted([*in_order, *mentioned], key=lambda step: step.source.line)
     outdated = outdated_outputs(steps, with_mentioned, last_output, lines, has_failures=bool(failures))
-    current_lines = [outdated.rest_of_lines.get(number, line) for number, line in enumerate(lines, 1)]
+    current_lines = ["" if number in outdated.states else line for number, line in enumerate(lines, 1)]
 
     # The transcript has all steps, and the lines that report no problem.
     side_commands = _side_commands([step for step in steps if step.line not in doubtful], file, nodes)
@@ -146,7 +150,7 @@ def _host_of(step: Step, nodes: dict[str, str]) -> str | None:
     return nodes.get(short_host_name(step.caption)) if step.caption else None
 
 
-def _typed(step: Step, file: str, nodes: dict[str, str]) -> TypedCommand:
+def _typed(step: Step, lines: Sequence[str], file: str, nodes: dict[str, str]) -> TypedCommand:
     assert step.meaning is not None  # noqa: S101 - it is a change
     meaning, host = step.meaning, _host_of(step, nodes)
     targets = [nodes.get(short_host_name(name), name) for name in meaning.nodes]
@@ -165,7 +169,7 @@ def _typed(step: Step, file: str, nodes: dict[str, str]) -> TypedCommand:
         meaning.resource,
         other_resources=meaning.other_resources,
         interrupts=meaning.interrupts,
-        may_enable=meaning.may_enable,
+        actions=typed_actions(step, targets, nodes, lines),
         has_prompt=step.has_prompt,
         has_fenced=meaning.effect is Effect.FENCE and step.reports_fencing,
     )

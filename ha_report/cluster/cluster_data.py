@@ -34,6 +34,7 @@ if TYPE_CHECKING:
 
     from ha_report.cluster.model.configuration import (
         Configuration,
+        Constraint,
         MachineFacts,
         NetworkFacts,
         StackFacts,
@@ -245,6 +246,7 @@ class ClusterData:
     # If a window hides some events and failed operations: the same data with all of them.
     whole: ClusterData | None = None
     stray_nodes: dict[str, Source] = field(default_factory=dict)  # that run a cluster of their own, with its status
+    constraints: list[Constraint] | None = None  # at the end, by the settings; None until these are known
 
     def __repr__(self) -> str:
         """Return only counts, as the rows would fill many pages of a notebook."""

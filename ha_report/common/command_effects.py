@@ -4,18 +4,20 @@ from enum import Enum
 
 
 class Effect(Enum):
-    """The `action` of a row in the table of typed commands."""
+    """The kind of a typed command: how a story tells it, and which outputs it outdates.  Its actions say what it sets."""
 
     STOP = "stop"  # the cluster's software on a node
     START = "start"
     STANDBY = "standby"
     UNSTANDBY = "unstandby"
-    MOVE = "move"  # or lifts a ban, or sets one that expires
+    MOVE = "move"  # or restarts a resource, or lifts a ban
     BAN = "ban"
     DISABLE = "disable"
     ENABLE = "enable"
     CLEAN_UP = "clean-up"
+    MAINTAIN = "maintain"  # takes resources out of the cluster's hands, or gives them back
     CONFIGURE = "configure"
+    UNKNOWN = "unknown"  # it may change the cluster, and is not understood
     KILL = "kill"  # ends a process or a service without the cluster
     NETWORK = "network"  # changes an address, a link or a firewall
     REBOOT = "reboot"  # or powers off, in an orderly way
@@ -48,7 +50,6 @@ NETWORK_OUTPUTS = (Effect.NETWORK_LISTING, Effect.NETWORK_EXCERPT)
 NODE_OUTPUTS = (Effect.NODE_STATE, Effect.LINK_STATE, Effect.REPLICA_STATE)
 SHUTDOWNS = (Effect.STOP, Effect.REBOOT)  # a node then leaves the cluster in an orderly way
 TAKE_NODE_DOWN = (*SHUTDOWNS, Effect.CRASH, Effect.FENCE)
-NODE_EFFECTS = (*TAKE_NODE_DOWN, Effect.START, Effect.STANDBY, Effect.UNSTANDBY)  # they change the state of a node
 # A service may be down after these, unless the row of the command says otherwise.  A start may be a restart.
 INTERRUPTIONS = (
     *TAKE_NODE_DOWN,
@@ -59,4 +60,5 @@ INTERRUPTIONS = (
     Effect.DISABLE,
     Effect.KILL,
     Effect.NETWORK,
+    Effect.UNKNOWN,
 )

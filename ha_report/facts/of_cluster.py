@@ -18,12 +18,6 @@ from ha_report.facts.of_nodes import all_absence_facts
 from ha_report.facts.specifics import BrokenLink, FoundApart, Ticket
 from ha_report.history.changes.tickets_and_dates import ticket_changes
 from ha_report.history.final_status import last_status, members_of
-from ha_report.history.mode_switches import (
-    SwitchObservation,
-    switch_in_change,
-    switch_in_status,
-    switched_on_periods,
-)
 from ha_report.history.model import Membership
 from ha_report.history.nodes.absences import Onset, absence_at, absences_of
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
@@ -31,6 +25,10 @@ from ha_report.history.nodes.node_views import nodes_with_contact, settled_views
 from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.periods import history_of
+from ha_report.history.settings.fold import periods_in
+from ha_report.history.settings.from_logs import record_of_change
+from ha_report.history.settings.model import Kind, SettingKey, SettingRecord
+from ha_report.history.settings.order import logged, shown
 from ha_report.history.statuses import ClusterStatus
 from ha_report.history.time_bounds import (
     Bounds,
@@ -305,18 +303,19 @@ def _quorum_events_by_node(data: ClusterData) -> dict[str | None, list[Event]]:
 
 
 def _quorum_losses_of(data: ClusterData, node: str | None, events: list[Event]) -> Iterator[Fact]:
-    """Yield one node's periods without quorum.  An observation is "on" if quorum is missing."""
+    """Yield one node's periods without quorum.  A record is on if quorum is missing."""
+    key = SettingKey(Kind.NO_QUORUM, node=node or "")
     observations = [
-        SwitchObservation(event.value in NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
+        logged(key, at(event.time_us), Source(event.file, event.line), value=event.value in NO_QUORUM_VALUES)
         for event in events
     ]
     status = last_status(data)
     if node and status and status.snapshot.cluster.quorum:
         is_member = status.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
         if is_member:
-            observations.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
+            observations.append(shown(key, status.time_us and status.order_us, status.source, value=False))
     nodes = (node,) if node else ()
-    for period in switched_on_periods(observations):
+    for period in periods_in(observations):
         lost_us, end = period.begin.time_us, period.end
         if node and lost_us:
             if end and _is_starting(data, node, lost_us):
@@ -359,20 +358,23 @@ def _causing_absence_id(data: ClusterData, fact: Fact) -> str | None:
 
 def tickets(data: ClusterData) -> list[Fact]:
     """Return when the cluster held a ticket."""
-    by_ticket: dict[str, list[SwitchObservation]] = {}
+    by_ticket: dict[str, list[SettingRecord]] = {}
     for change in ticket_changes(data):
         if change.name == "granted":
-            by_ticket.setdefault(change.subject, []).append(switch_in_change(change, is_on=change.after == "true"))
+            key = SettingKey(Kind.TICKET, name=change.subject)
+            by_ticket.setdefault(change.subject, []).append(record_of_change(key, change, value=change.after == "true"))
     last = next(
         (snapshot for snapshot in reversed(data.snapshots) if snapshot.tickets and not snapshot.input_name), None
     )
     if last:
         for ticket in last.tickets:
             by_ticket.setdefault(ticket.name, []).append(
-                switch_in_status(data.window_us[1], ticket.source, is_on=ticket.is_granted)
+                shown(
+                    SettingKey(Kind.TICKET, name=ticket.name), data.window_us[1], ticket.source, value=ticket.is_granted
+                )
             )
     return sorted_with_ids(
         Fact(FactKind.TICKET, period.begin, period.end, specifics=Ticket(name), sources=period.sources)
         for name, observations in by_ticket.items()
-        for period in switched_on_periods(observations)
+        for period in periods_in(observations)
     )

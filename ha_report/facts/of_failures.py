@@ -16,29 +16,25 @@ from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
 from ha_report.facts.specifics import FailureMode, NodeBan, Operation, OperationFailure
 from ha_report.history.changes.earlier_settings import meta_at, resource_at, was_fencing_off
+from ha_report.history.changes.of_settings import changes_of_setting
 from ha_report.history.final_status import last_status
-from ha_report.history.mode_switches import (
-    SwitchedOnPeriod,
-    SwitchObservation,
-    changes_of_setting,
-    switch_in_status,
-    switched_on_periods,
-)
-from ha_report.history.model import ANY_NODE, BanCause, Membership
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.model import ANY_NODE, BanCause
 from ha_report.history.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.reported_failures import errors_without_resource, is_replayed_count
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.settings.failures import CLEARED_COUNT_VALUES, restart_records
+from ha_report.history.settings.fold import periods_in
+from ha_report.history.settings.model import Kind, Period, SettingKey, SettingRecord
+from ha_report.history.settings.order import AFTER_ALL, logged, shown
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
+from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
 _ResourceAndNode = tuple[str, str]
 INFINITY = 1_000_000
 _CLONE_PREFIXES = ("cl-", "cl_", "ms-", "ms_")
-_CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
-_ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
+_BAN = SettingKey(Kind.FAILURE_BAN)  # each resource and node is folded by itself
 
 
 @per_cluster
@@ -189,24 +185,14 @@ def _end_of_record(data: ClusterData, failure: Failure, node: str, time_us: int 
 
 
 @per_cluster
-def _erasures(data: ClusterData, resource: str, node: str) -> list[SwitchObservation]:
+def _erasures(data: ClusterData, resource: str, node: str) -> list[SettingRecord]:
     """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
     erasures = [
-        SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
+        logged(_BAN, at(event.time_us), Source(event.file, event.line), value=False)
         for event in _fail_count_events(data).get((resource, node), ())
-        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _CLEARED_COUNT_VALUES)
+        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in CLEARED_COUNT_VALUES)
     ]
-    for absence in absences_of(data, node):
-        has_restarted = absence.boots or any(period.state == Membership.STARTING for period in absence.periods)
-        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or has_restarted:
-            fenced_us = absence.fenced.end_us if absence.fenced else None
-            back_us = absence.end.latest_us if absence.end else None
-            latest_us = first_of(fenced_us, back_us) or absence.noticed_us
-            erasures.append(
-                SwitchObservation(
-                    is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
-                )
-            )
+    erasures += [record._replace(key=_BAN) for record in restart_records(data, node)]
     return sorted(erasures, key=lambda observation: observation.time.latest_us or END_OF_TIME)
 
 
@@ -262,13 +248,13 @@ def bans_by_failures(data: ClusterData) -> Iterator[Fact]:
                 ban.end,
                 resource,
                 None if is_cluster_wide else node,
-                specifics=NodeBan(ban.ban_cause),
+                specifics=NodeBan(ban.first.ban_cause),
                 follows=failure and failure.id,
                 sources=distinct_sources(_scheduler_ban_event(data, (resource, node), ban), *ban.sources),
             )
 
 
-def _scheduler_ban_event(data: ClusterData, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
+def _scheduler_ban_event(data: ClusterData, key: _ResourceAndNode, ban: Period) -> Event | None:
     """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us
     if time_us is None:
@@ -284,7 +270,7 @@ def _node_with_fatal_error(data: ClusterData, resource: str) -> str | None:
     return next((failure.node for failure in fatal), None)
 
 
-def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
+def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailCount]) -> list[Period]:
     """Return when failures banned a resource from a node; with `ANY_NODE`, from the whole cluster.
 
     A ban is treated as a switch: the signs of a ban turn it on, and the signs of its end turn it off.
@@ -296,11 +282,11 @@ def _ban_periods(data: ClusterData, resource: str, node: str, counts: list[FailC
         return []
     has_expired = _has_expired(data, resource, node, logged_signs)
     ends = _signs_of_lifted_ban(data, resource, node, signs, has_expired=has_expired)
-    periods = switched_on_periods([*signs, *ends])
+    periods = periods_in([*signs, *ends])
     return [run[0]._replace(end=run[-1].end) for run in in_runs(periods, _is_renewed_at_once)]
 
 
-def _ban_signs_in_logs(data: ClusterData, resource: str, node: str, threshold: int | None) -> list[SwitchObservation]:
+def _ban_signs_in_logs(data: ClusterData, resource: str, node: str, threshold: int | None) -> list[SettingRecord]:
     """Return the logged signs of a ban: fail counts at the threshold, the scheduler's bans, and hard or fatal errors."""
     events = _fail_count_events(data).get((resource, node), [])
     signs = list(_bans_from_fail_counts(data, resource, events, threshold))
@@ -311,18 +297,18 @@ def _ban_signs_in_logs(data: ClusterData, resource: str, node: str, threshold: i
     return signs
 
 
-def _ban_signs_in_status(data: ClusterData, counts: list[FailCount], threshold: int | None) -> list[SwitchObservation]:
+def _ban_signs_in_status(data: ClusterData, counts: list[FailCount], threshold: int | None) -> list[SettingRecord]:
     """Return the last status as a sign of a ban, if one of its fail counts has reached the threshold."""
     status = last_status(data)
     if status is None or not any(_reaches_threshold(count, threshold) for count in counts):
         return []
     shown_us = status.time_us and status.order_us
-    return [switch_in_status(shown_us, status.source, is_on=True, ban_cause=BanCause.FAILURES)]
+    return [shown(_BAN, shown_us, status.source, value=True)._replace(ban_cause=BanCause.FAILURES)]
 
 
 def _signs_of_lifted_ban(
-    data: ClusterData, resource: str, node: str, ban_signs: list[SwitchObservation], *, has_expired: bool
-) -> Iterator[SwitchObservation]:
+    data: ClusterData, resource: str, node: str, ban_signs: list[SettingRecord], *, has_expired: bool
+) -> Iterator[SettingRecord]:
     """Yield what shows that a ban was over: its failures were erased or had expired, or the resource started."""
     is_cluster_wide = node == ANY_NODE
     failed_on = node
@@ -337,11 +323,11 @@ def _signs_of_lifted_ban(
             yield start._replace(time=start.time._replace(earliest_us=START_OF_TIME))
     status = last_status(data)
     if status and has_expired:
-        yield switch_in_status(status.order_us, None, is_on=False)
+        yield shown(_BAN, status.order_us, None, value=False)
     node_failures = failures_at(data, resource, failed_on)
     is_cleaned = node_failures and all(is_cleaned_up(data, failure) for failure in node_failures)
     if is_cleaned or _is_gone_from_cib(data, resource, failed_on, ban_signs):
-        yield switch_in_status(data.window_us[1], None, is_on=False)
+        yield shown(_BAN, data.window_us[1], None, value=False)._replace(position=AFTER_ALL)
 
 
 def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
@@ -349,7 +335,7 @@ def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
     return {_on_fail(data, failure) for failure in failures_at(data, resource, node)} == {"ignore"}
 
 
-def _has_expired(data: ClusterData, resource: str, node: str, logged: list[SwitchObservation]) -> bool:
+def _has_expired(data: ClusterData, resource: str, node: str, signs: list[SettingRecord]) -> bool:
     """Say whether the failure-timeout ran out before a CIB was collected, and no log has a sign of the ban since.
 
     The scheduler then ignores the fail count, although the CIB has it until its next run.  A failure with
@@ -367,11 +353,11 @@ def _has_expired(data: ClusterData, resource: str, node: str, logged: list[Switc
     if last_s is None:
         return False
     expiry_us = (last_s + timeout_ms // 1000 + 1) * SECOND  # it counts whole seconds
-    is_renewed = any(each.is_on and (each.time.latest_us or END_OF_TIME) > expiry_us for each in logged)
+    is_renewed = any(each.value and (each.time.latest_us or END_OF_TIME) > expiry_us for each in signs)
     return not is_renewed and any(expiry_us <= (cib.time_us or 0) for cib in cibs)
 
 
-def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[SwitchObservation]) -> bool:
+def _is_gone_from_cib(data: ClusterData, resource: str, node: str, signs: list[SettingRecord]) -> bool:
     """Say whether the collected CIBs are later than all signs of a ban, and have nothing left that it could rest on."""
     cibs = _collected_cibs(data)
     seen_us = max(sign.time.latest_us or END_OF_TIME for sign in signs)
@@ -403,19 +389,19 @@ def _failed_in_cibs(data: ClusterData) -> set[tuple[str, str | None]]:
     return {(base_name(row.resource), row.node) for each in snapshots for row in each.operations} | counted
 
 
-def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:
+def _is_renewed_at_once(run: list[Period], ban: Period) -> bool:
     """Say whether a ban was back before the scheduler could act on its end."""
     end_us = run[-1].end and run[-1].end.earliest_us
     if end_us is None or ban.begin.latest_us is None:
         return False
-    return ban.ban_cause is run[-1].ban_cause and ban.begin.latest_us - end_us < ROUNDING // 2
+    return ban.first.ban_cause is run[-1].first.ban_cause and ban.begin.latest_us - end_us < ROUNDING // 2
 
 
-def _ban_observation(event: Event, cause: BanCause) -> SwitchObservation:
-    return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), ban_cause=cause)
+def _ban_observation(event: Event, cause: BanCause) -> SettingRecord:
+    return logged(_BAN, at(event.time_us), Source(event.file, event.line), value=True)._replace(ban_cause=cause)
 
 
-def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
+def _bans_from_scheduler(events: list[Event]) -> Iterator[SettingRecord]:
     """Yield the bans that the scheduler names; each has held since the last failure, unless that was just erased."""
     last_count: Event | None = None
     for event in events:
@@ -423,7 +409,7 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
             last_count = event
         if event.kind != "banned-by-failures":
             continue
-        if last_count and last_count.value not in _CLEARED_COUNT_VALUES:
+        if last_count and last_count.value not in CLEARED_COUNT_VALUES:
             yield _ban_observation(event, BanCause.FAILURES)._replace(time=within(last_count.time_us, event.time_us))
         elif not (last_count and follows_within(last_count, event, ROUNDING)):
             yield _ban_observation(event, BanCause.FAILURES)
@@ -464,7 +450,7 @@ def _threshold_at(data: ClusterData, resource: str, time_us: int | None, final_t
 
 def _bans_from_fail_counts(
     data: ClusterData, resource: str, events: list[Event], final_threshold: int | None
-) -> Iterator[SwitchObservation]:
+) -> Iterator[SettingRecord]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
@@ -482,16 +468,14 @@ def _time_of_count(data: ClusterData, count: Event) -> Bounds:
     return Bounds(None, count.time_us) if is_replayed_count(data, count) else at(count.time_us)
 
 
-def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator[SwitchObservation]:
+def _start_observations(data: ClusterData, resource: str, node: str) -> Iterator[SettingRecord]:
     """Yield a "not banned" observation for each successful start."""
     by_node = history_of(data).periods.get(resource, {})
     if node != ANY_NODE:
         by_node = {node: by_node.get(node, ())}
     for periods in by_node.values():
         starts = (period for period in periods if period.operation == "start" and period.role)
-        yield from (
-            switch_in_status(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us
-        )
+        yield from (shown(_BAN, period.begin_us, period.source, value=False) for period in starts if period.begin_us)
 
 
 @per_cluster

@@ -1,39 +1,26 @@
 """Facts on what kept a resource off a node, or kept the cluster from acting on it."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
-from ha_report.cluster.config.lookups import configurations, primitives_in
+from ha_report.cluster.config.constraint_graph import is_for_promoted_role
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
-from ha_report.cluster.model.core import FALSE, TRUE, Source, base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import ONE_MOMENT
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.facts.of_outages import outages
 from ha_report.facts.specifics import HoldCause, NodeBan
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_status import last_status
-from ha_report.history.mode_switches import (
-    SwitchObservation,
-    changes_of_setting,
-    cluster_maintenance,
-    configuration_changes,
-    switch_in_change,
-    switch_in_status,
-    switched_on_periods,
-    switches_in_changes,
-)
 from ha_report.history.model import BanCause, Span
 from ha_report.history.nodes.outside_views import is_outside_view
 from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import fold_of
+from ha_report.history.settings.model import Kind
 from ha_report.history.time_bounds import Bounds, at, within
-
-_BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 
 
 def bans(data: ClusterData) -> list[Fact]:
@@ -42,36 +29,14 @@ def bans(data: ClusterData) -> list[Fact]:
 
 
 def _bans_by_constraints(data: ClusterData) -> Iterator[Fact]:
-    by_key: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
-    for change in configuration_changes(data)[0]:
-        is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
-        text = change.after or change.before
-        if is_constraint_change and text and (ban := _BAN.fullmatch(text)):
-            key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
-            by_key.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
-    current_bans: dict[tuple[str | None, str, str], Source] = {
-        (row.id, name, row.node): row.source
-        for row in constraints(data, "location")
-        if row.node and row.score in MINUS_INFINITY and not is_for_promoted_role(row)
-        for name in row.resources
-    }
-    has_constraints = any(
-        configuration.source_format == "cib" or configuration.constraints for configuration in configurations(data)
-    )
-    for key in dict.fromkeys([*by_key, *current_bans]):
-        observations = by_key.get(key, [])
-        if has_constraints and not (observations and observations[-1].is_on == (key in current_bans)):
-            observations.append(switch_in_status(data.window_us[1], current_bans.get(key), is_on=key in current_bans))
-        for period in switched_on_periods(observations):
-            yield Fact(
-                FactKind.BANNED,
-                period.begin,
-                period.end,
-                key[1],
-                key[2],
-                specifics=NodeBan(BanCause.CONSTRAINT, key[0]),
-                sources=period.sources,
-            )
+    for (_, resource, node, name), periods in fold_of(data, Kind.BAN).periods.items():
+        for period in periods if node else ():
+            constraint = period.first.constraint
+            if not (constraint and is_for_promoted_role(constraint)):
+                ban = NodeBan(BanCause.CONSTRAINT, name or None)
+                yield Fact(
+                    FactKind.BANNED, period.begin, period.end, resource, node, specifics=ban, sources=period.sources
+                )
 
 
 def hold_facts(data: ClusterData) -> list[Fact]:
@@ -109,37 +74,9 @@ def _is_real_hold(span: Span, status_files: set[str]) -> bool:
 
 def _unmanaged_holds(data: ClusterData) -> Iterator[Fact]:
     """Yield when is-managed=false or its own maintenance mode took a resource out of the cluster's hands."""
-    by_key = _switches_by_resource(data, "meta is-managed", FALSE)
-    maintenances = list(_unmanaged_facts(_switches_by_resource(data, "meta maintenance", TRUE)))
-    in_maintenance = {fact.resource for fact in maintenances if fact.lasts}
-    status = last_status(data)
-    is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(data))
-    maintenance_nodes = {node.name for node in data.nodes if node.is_in_maintenance}
-    if status and (not is_cluster_in_maintenance):
-        for row in status.snapshot.resources:
-            is_explained = row.node in maintenance_nodes or base_name(row.id) in in_maintenance
-            if row.managed is False and not (row.failed or row.blocked or is_explained):
-                by_key.setdefault(base_name(row.id), []).append(
-                    switch_in_status(status.time_us, status.source, is_on=True)
-                )
-    yield from maintenances
-    yield from _unmanaged_facts(by_key)
-
-
-def _switches_by_resource(data: ClusterData, setting: str, on: Collection[str]) -> dict[str, list[SwitchObservation]]:
-    switches: dict[str, list[SwitchObservation]] = {}
-    for subject, changes in changes_of_setting(data, setting).items():
-        for name in primitives_in(data, subject):
-            switches.setdefault(name, []).extend(switches_in_changes(changes, on))
-    return switches
-
-
-def _unmanaged_facts(switches: dict[str, list[SwitchObservation]]) -> Iterator[Fact]:
-    for name, observations in switches.items():
-        yield from (
-            Fact(FactKind.HELD, period.begin, period.end, name, specifics=HoldCause.UNMANAGED, sources=period.sources)
-            for period in switched_on_periods(observations)
-        )
+    for (_, name, _, _), periods in fold_of(data, Kind.UNMANAGED).periods.items():
+        for begin, end, sources, *_ in periods:
+            yield Fact(FactKind.HELD, begin, end, name, specifics=HoldCause.UNMANAGED, sources=sources)
 
 
 def _on_fail_holds(data: ClusterData) -> Iterator[Fact]:

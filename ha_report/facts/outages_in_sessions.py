@@ -11,6 +11,9 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import StopCause
 from ha_report.history.final_status import last_status
 from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import was_on
+from ha_report.history.settings.model import Kind, Position, SettingKey
+from ha_report.history.settings.order import position_in_session
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
 from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of, was_shut_down
@@ -49,15 +52,16 @@ def _outages(data: ClusterData, name: str, shown: list[tuple[ClusterStatus, list
             ran_us, outage = status.time_us, None
         elif outage:
             stopped_us = status.time_us
-        elif ran_us and status.time_us and (cause := _cause_of_stop(data, status, rows)):
+        elif ran_us and status.time_us and (cause := _cause_of_stop(data, status, name)):
             stopped_us = status.time_us
             begin = Bounds(ran_us, stopped_us)
             outage = Fact(FactKind.DOWN, begin, None, name, specifics=cause, sources=(status.source,))
 
 
-def _cause_of_stop(data: ClusterData, status: ClusterStatus, rows: list[ResourceState]) -> StopCause | None:
-    """Return why a status shows a resource stopped.  Without a reason, it may just have been on its way to another node."""
-    if any(row.disabled for row in rows):
+def _cause_of_stop(data: ClusterData, status: ClusterStatus, name: str) -> StopCause | None:
+    """Return why `status` shows `name` stopped.  Without a reason, it may just have been on its way to another node."""
+    position = position_in_session(data, status.source) or Position(status.order_us, 1)
+    if was_on(data, SettingKey(Kind.DISABLED, name), position):
         return StopCause.DISABLED
     snapshot = status.snapshot
     are_others_down = all(was_shut_down(data, snapshot, node.name) for node in snapshot.nodes if node.is_offline)

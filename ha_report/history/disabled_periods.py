@@ -1,75 +1,89 @@
-"""When each resource was not meant to run: target-role kept it stopped, or it was deleted."""
+"""When each resource was not meant to run: it was deleted, or by the settings it was disabled."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import is_disabled, primitives_in, resource_of
+from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.core import Revision, Source
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING
 from ha_report.history.model import Observation, Span, State
+from ha_report.history.settings.spans import disabled_spans
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
 
 DISABLED, REMOVED = "disabled", "removed"
 
 
-class _IntentChange(NamedTuple):
+class _Presence(NamedTuple):
+    """A sign that a resource is in the configuration, or is not."""
+
     time_us: int
     resource: str
-    what: str | None  # DISABLED or REMOVED; None: it is meant to run
+    is_removed: bool
     source: Source | None
     is_start: bool = False
     is_exact: bool = True
 
 
-def disabled_or_removed_spans(data: ClusterData, results: Iterable[Observation]) -> dict[str, list[Span]]:
-    """Return when each resource was disabled or removed, in order; the latest configuration decides the final state."""
+def disabled_or_removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[str, list[Span]]:
+    """Return when each resource in `data` was disabled or removed, in order.  Starts among `results` end a removal."""
+    spans = _removed_spans(data, results)
+    for name, disabled in disabled_spans(data).items():
+        removals = spans[name]
+        spans[name] = sorted([*removals, *_outside(disabled, removals)], key=lambda span: (span.lasts, span.begin_us))
+    return {name: resource_spans for name, resource_spans in spans.items() if resource_spans}
+
+
+def _outside(disabled: Sequence[Span], removals: Sequence[Span]) -> Iterator[Span]:
+    """Yield the `disabled` spans, each up to the first of the `removals` that it meets."""
+    for span in disabled:
+        ends = (each.begin_us for each in removals if each.end_us > span.begin_us and each.begin_us < span.end_us)
+        end_us = min(ends, default=span.end_us)
+        if end_us >= span.begin_us:
+            yield span._replace(end_us=end_us)
+
+
+def _removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[str, list[Span]]:
     starts = [
-        _IntentChange(result.time_us, result.resource, None, result.source, is_start=True)
+        _Presence(result.time_us, result.resource, is_removed=False, source=result.source, is_start=True)
         for result in results
         if result.operation == "start" and result.time_us is not None
     ]
     names = {result.resource for result in results if result.state != State.UNKNOWN}
-    changes = [*_changes_in_logs(data), *_changes_in_statuses(data, names), *starts]
+    signs = [*_presence_in_logs(data), *_presence_in_statuses(data, names), *starts]
     spans: dict[str, list[Span]] = defaultdict(list)
-    for change in sorted(changes, key=lambda change: change.time_us):
-        _apply_change(spans[change.resource], change)
-    for name in names | {name for status in statuses(data) for name in shown_resources(status)}:
-        if not spans[name] and resource_of(data, name) is not None and is_disabled(data, name):
-            spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
-    return {name: resource_spans for name, resource_spans in spans.items() if resource_spans}
+    for sign in sorted(signs, key=lambda sign: sign.time_us):
+        _apply_presence(spans[sign.resource], sign)
+    return spans
 
 
-def _apply_change(spans: list[Span], change: _IntentChange) -> None:
-    current = spans[-1] if spans and spans[-1].lasts else None
-    if current is not None:
-        if current.what == change.what or (change.is_start and change.time_us - current.begin_us < LONG_TRANSITION):
-            return
-        spans[-1] = current._replace(end_us=min(change.time_us, END_OF_TIME - 1))
-        if current.what == REMOVED and change.time_us - current.begin_us <= ROUNDING:
-            spans.pop()  # a resource that moves into a group is deleted and added in one change
-    if change.what is not None:
-        spans.append(
-            Span(min(change.time_us, END_OF_TIME - 1), END_OF_TIME, change.what, change.source, change.is_exact)
-        )
+def _apply_presence(spans: list[Span], sign: _Presence) -> None:
+    time_us = min(sign.time_us, END_OF_TIME - 1)
+    if not (spans and spans[-1].lasts):
+        if sign.is_removed:
+            spans.append(Span(time_us, END_OF_TIME, REMOVED, sign.source, sign.is_exact))
+        return
+    length_us = sign.time_us - spans[-1].begin_us
+    if sign.is_removed or (sign.is_start and length_us < LONG_TRANSITION):
+        return
+    spans[-1] = spans[-1]._replace(end_us=time_us)
+    if length_us <= ROUNDING:
+        spans.pop()  # a resource that moves into a group is deleted and added in one change
 
 
-def _changes_in_logs(data: ClusterData) -> Iterator[_IntentChange]:
-    """Yield the changes of the configuration that the logs show."""
+def _presence_in_logs(data: ClusterData) -> Iterator[_Presence]:
+    """Yield the changes of the configuration that the logs in `data` show."""
     events = events_of(data, "target-role-changed", "resource-added", "resource-deleted")
     for event in distinct_events(events):
         if event.time_us is not None and event.resource:
-            is_stop = event.value_text.lower() == "stopped"
-            what = DISABLED if is_stop else None
-            if event.kind == "resource-deleted":
-                what = REMOVED
+            is_removed = event.kind == "resource-deleted"
             source, names = Source(event.file, event.line), primitives_in(data, event.resource)
-            if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
+            if is_removed and names == [event.resource]:  # no configuration has it any longer
                 names += _initial_members(data).get(event.resource, ())
-            yield from (_IntentChange(event.time_us, name, what, source) for name in names)
+            yield from (_Presence(event.time_us, name, is_removed, source) for name in names)
 
 
 @per_cluster
@@ -87,8 +101,8 @@ def _initial_members(data: ClusterData) -> dict[str | None, list[str]]:
     return members
 
 
-def _changes_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_IntentChange]:
-    """Yield the changes that statuses show; only consecutive scheduler inputs of one DC date a change exactly."""
+def _presence_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_Presence]:
+    """Yield which resources the statuses have, and which of `names` not; only successive scheduler inputs date that."""
     known_names, lost = set(names), resources_lost_by_rollback(data)
     inputs = (status.snapshot for status in statuses(data) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
@@ -96,17 +110,17 @@ def _changes_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_Intent
         shown = shown_resources(status)
         known_names |= shown.keys()
         time_us = END_OF_TIME if status.time_us is None else status.time_us
-        change = _IntentChange(time_us, "", None, status.source, is_exact=status.snapshot.file in exactly_dated)
+        change = _Presence(
+            time_us, "", is_removed=False, source=status.source, is_exact=status.snapshot.file in exactly_dated
+        )
         for name, instances in shown.items():
             if all(instance.orphaned for instance in instances):
-                yield change._replace(resource=name, what=REMOVED)
-            elif any(instance.disabled for instance in instances):
-                yield change._replace(resource=name, what=DISABLED)
-            elif status.is_cib or any(instance.runs for instance in instances):
+                yield change._replace(resource=name, is_removed=True)
+            elif status.is_cib or any(instance.runs or instance.disabled for instance in instances):
                 yield change._replace(resource=name)
         if _lists_all_resources(status):
             yield from (
-                change._replace(resource=name, what=REMOVED) for name in known_names - shown.keys() - lost.keys()
+                change._replace(resource=name, is_removed=True) for name in known_names - shown.keys() - lost.keys()
             )
 
 

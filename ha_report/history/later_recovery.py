@@ -9,8 +9,8 @@ from ha_report.cluster.model.changes import ADDED
 from ha_report.cluster.model.core import FALSE, Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, SHUTDOWN_DELAY
 from ha_report.common.times import microseconds
+from ha_report.history.changes.of_settings import changes_of_setting, configuration_changes
 from ha_report.history.final_resources import final_resources
-from ha_report.history.mode_switches import changes_of_setting, configuration_changes
 from ha_report.history.model import Membership
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals

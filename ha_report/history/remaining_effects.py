@@ -1,5 +1,6 @@
 """Finds what remains of a failure at the end of the files: whether it is over, and whether the cluster still records it."""
 
+from bisect import bisect_right
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 
@@ -9,12 +10,10 @@ from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
     between,
-    events_about,
-    has_time,
     results_of,
     written_by,
 )
-from ha_report.cluster.model.core import Event, FailCount, FailedOperation, OcfRc, base_name
+from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.node_system import UnitFile
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
@@ -29,7 +28,6 @@ from ha_report.history.final_status import last_status, members_of
 from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership, NodePeriod, PeriodCause
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
-from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.model import Failure
@@ -37,11 +35,11 @@ from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start, run_intervals_of
-from ha_report.history.statuses import statuses
+from ha_report.history.settings.failures import failure_fold, key_of_failure, records_of_failure
+from ha_report.history.settings.model import Period
 from ha_report.history.time_bounds import first_of, is_later, last_of
-from ha_report.history.transcripts import cleared_failure_lines
+from ha_report.history.transcripts import transcripts_of
 
-_CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
 _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
 
 
@@ -56,68 +54,27 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
     if history_of(data).disabled_or_removed(failure.resource) == REMOVED:
         return True
-    if was_cleared_in_session(data, failure):
-        return True
-    if (last := failure.operations[-1].time) is None:
-        return False
-    since_us, cleared = microseconds(last), _last_clean_ups(data, failure.resource)
-    if any(cleared.get((failure.node, operation), 0) >= since_us for operation in (None, failure.operation)):
-        return True
-    if _last_fenced_us(data, failure.node) >= since_us:  # the controller then erases the node's records
-        return True
-    status_us, still_failed = _failures_in_last_status(data, failure.node)
-    return status_us > since_us + PROPAGATION_DELAY and failure.resource not in still_failed
+    return _end_of_record(data, failure) is not None
+
+
+def _end_of_record(data: ClusterData, failure: Failure) -> Period | None:
+    """Return the period for which the cluster had `failure` on record, if that has ended."""
+    last = failure.operations[-1]
+    position = records_of_failure(data, last)[-1].position
+    periods = failure_fold(data).periods.get(key_of_failure(last), [])
+    index = bisect_right(periods, position, key=lambda period: period.first.position)
+    return periods[index - 1] if index and periods[index - 1].end is not None else None
 
 
 def was_cleared_in_session(data: ClusterData, failure: Failure) -> bool:
-    """Say whether only statuses of a pasted session list a failure, and somebody cleaned it up after the last of them."""
-    cleared = cleared_failure_lines(data)
-    return bool(cleared) and all(cleared.issuperset(operation.sources) for operation in failure.operations)
-
-
-@per_cluster
-def _last_fenced_us(data: ClusterData, node: str | None) -> int:
-    """Return when a node was last fenced; 0 if it never was."""
-    return max(
-        (fencing.end_us for fencing in fencings(data) if fencing.succeeded and fencing.node == node),
-        default=START_OF_TIME,
+    """Say whether somebody cleaned `failure` up in a pasted session, and a later status shows the result."""
+    period = _end_of_record(data, failure)
+    if period is None:
+        return False
+    last_statuses = (
+        status.source for transcript in transcripts_of(data).values() for status in transcript.statuses[-1:]
     )
-
-
-@per_cluster
-def _last_clean_ups(data: ClusterData, resource: str) -> dict[tuple[str | None, str | None], int]:
-    """Return when the failures of a resource were last cleared, by node and operation; None stands for all operations."""
-    cleared: dict[tuple[str | None, str | None], int] = {}
-    for event in filter(has_time, events_about(data, [resource], "resource-cleaned", "fail-count")):
-        if event.kind == "resource-cleaned":
-            cleared[event.value or event.writer, None] = event.time_us
-        elif event.value in _CLEARED_COUNT_VALUES:
-            cleared[event.node, event.operation] = event.time_us
-    return cleared
-
-
-@per_cluster
-def _failures_in_last_status(data: ClusterData, node: str | None) -> tuple[int, frozenset[str]]:
-    """Return the time of the last XML status and its failed resources on a node; a text status may be an excerpt."""
-    status = next(
-        (candidate for candidate in reversed(statuses(data)) if candidate.snapshot.format == "crm_mon-xml"), None
-    )
-    if data.series.earlier and (last := last_status(data)) and last.is_cib and not last.snapshot.is_cut_off:
-        status = last  # the latest bundle has only a CIB
-    if node is None or status is None or status.time_us is None:
-        return 0, frozenset()
-    if status.snapshot.is_cut_off or status.node_states.get(node) != "online":
-        return 0, frozenset()
-    files = {
-        candidate.snapshot.file
-        for candidate in statuses(data)
-        if candidate.order_us >= status.order_us - PROPAGATION_DELAY
-    }
-    failed = [
-        operation for operation in data.failed_operations if any(source.file in files for source in operation.sources)
-    ]
-    records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *data.fail_counts)
-    return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
+    return any(period.sources[-1].file == last.file and period.sources[-1] <= last for last in last_statuses)
 
 
 def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | None:

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
-from ha_report.cluster.model.core import Event, OperationRecord, Snapshot, Source
+from ha_report.cluster.model.core import Event, Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
 from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.history.nodes.own_views import has_not_joined
@@ -73,13 +73,19 @@ def ends_without_time(data: ClusterData) -> bool:
     return any(status.snapshot.time_us is None for status in last) and not any(each.time_us for each in data.snapshots)
 
 
-def ends_with_command(data: ClusterData) -> bool:
-    """Say whether a session has a status, and goes on to change something without showing the result."""
+@per_cluster
+def open_commands(data: ClusterData) -> list[TypedCommand]:
+    """Return the commands in `data` that follow the last status of their session: no output shows their result."""
+    commands: list[TypedCommand] = []
     for transcript in transcripts_of(data).values():
-        commands, statuses = transcript.commands, transcript.statuses
-        if commands and statuses and commands[-1].source > statuses[-1].source:
-            return True
-    return False
+        for last in transcript.statuses[-1:]:
+            commands += [command for command in transcript.commands if command.source > last.source]
+    return commands
+
+
+def ends_with_command(data: ClusterData) -> bool:
+    """Say whether a session in `data` has a status, and goes on to change something without showing the result."""
+    return bool(open_commands(data))
 
 
 def ends_with_interruption(data: ClusterData) -> bool:
@@ -140,38 +146,3 @@ def interference_before_failures(data: ClusterData) -> dict[Source, list[TypedCo
                 if bypasses_cluster and step.interrupts:
                     commands.append(step)
     return by_line
-
-
-@per_cluster
-def cleared_failure_lines(data: ClusterData) -> set[Source]:
-    """Return the lines of the failed actions after which somebody cleaned up, and a later status listed resources."""
-    records = {}
-    for snapshot in data.snapshots:
-        records.update({record.source: record for record in snapshot.operations})
-    cleared: set[Source] = set()
-    for transcript in transcripts_of(data).values():
-        clean_ups: set[tuple[str | None, str | None]] = set()  # by resource and node; None stands for all
-        has_later_status = False
-        for step in reversed(transcript.steps):
-            if isinstance(step, TypedCommand) and step.effect is Effect.CLEAN_UP and has_later_status:
-                clean_ups.add((step.resource, step.nodes[0] if step.nodes else None))
-            elif isinstance(step, ShownStatus):
-                has_later_status = has_later_status or not step.snapshot.lacks_resources
-                cleared.update(_failures_cleared_by(clean_ups, step, records))
-    return cleared
-
-
-def _failures_cleared_by(
-    clean_ups: set[tuple[str | None, str | None]], status: ShownStatus, records: dict[Source, OperationRecord]
-) -> list[Source]:
-    """Return the lines of a status's failed actions that a clean-up covers: of the resource, its parent, or all."""
-    parents = {row.id: row.parent for row in status.snapshot.resources}
-    cleared = []
-    for source in status.failures:
-        record = records.get(source)
-        if record is None:
-            continue
-        names = None, record.resource, parents.get(record.resource)
-        if any((name, None) in clean_ups or (name, record.node) in clean_ups for name in names):
-            cleared.append(record.source)
-    return cleared

@@ -11,12 +11,11 @@ from ha_report.cluster.config.lookups import (
     is_user_service,
     multi_node_resources,
     primitives_in,
-    properties_of,
     resource_of,
 )
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
-from ha_report.cluster.model.core import TRUE, base_name
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_resource, facts_of_services
@@ -29,6 +28,8 @@ from ha_report.history.last_state import current_away_periods
 from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import concurrent_runs
 from ha_report.history.service_state_model import Outage, OutageKind
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE
+from ha_report.history.settings.present import Settings, settings_of
 from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -40,6 +41,11 @@ _CAUSES[StopCause.NO_QUORUM] = PeriodCause.PLACEMENT
 
 class PresentState(FinalResources):
     """Adds to the history what the configuration intends, and the facts that date and prove each state."""
+
+    @property
+    def settings(self) -> Settings:
+        """Standby, maintenance, target-role, bans and failures on record."""
+        return settings_of(self._data)
 
     @property
     def stopped_as_configured(self) -> dict[str, Reason]:
@@ -70,7 +76,7 @@ class PresentState(FinalResources):
     @cached_property
     def unmonitored(self) -> list[str]:
         """The resources that the status shows as running, where maintenance mode has stopped all monitors."""
-        if properties_of(self._data).get("maintenance-mode", "").lower() not in TRUE:
+        if not self.settings.is_on(CLUSTER_MAINTENANCE):
             return []
         running = {base_name(instance.id) for instance in self._data.resources if instance.runs}
         return [name for name in running if is_user_service(self._data, name) and name not in self.down]

@@ -1,4 +1,4 @@
-"""What a suggested command does and where it runs, as data.  The planner reads these, and never a command's text."""
+"""What a suggested or typed command does and where it runs, as data.  The planner reads these, and never a command's text."""
 
 from enum import Enum
 from typing import Literal, NamedTuple
@@ -49,16 +49,22 @@ class Verb(Enum):
     CHANGE_CLUSTER = "change cluster"  # in a way that no other verb describes
     SITE_COMMAND = "site command"  # from a site's file, and it does more than read: it may do anything
 
-    CLEAR_FAILURES = "clear failures"  # resource, node; None stands for all
-    REPROBE = "reprobe"  # resource, node
+    UNKNOWN = "unknown"  # it was typed, and may have changed any setting
+
+    # resource, node, name: of an operation; None stands for all.  value: "alone", without the rest of its group
+    CLEAR_FAILURES = "clear failures"
+    REPROBE = "reprobe"  # likewise
+    DELETE_RESOURCE = "delete resource"  # resource
     RESTART = "restart"  # resource, node
     SET_PARAMETER = "set parameter"  # resource, name, value; without a value it is deleted
     SET_META = "set meta attribute"  # resource, name, value; likewise
     SET_UTILIZATION = "set utilization"  # resource or node, name, value
     EDIT_OPERATION = "edit operation"  # resource, name
 
-    BAN = "ban"  # resource, node
-    CLEAR_BANS = "clear bans"  # resource, node
+    BAN = "ban"  # resource, node: None for the one on which it runs; name: "Promoted" for that role; value: a lifetime
+    PREFER = "prefer"  # likewise: the constraint that a move to a node leaves
+    CLEAR_BANS = "clear bans"  # resource, node; value: "expired" for only those
+    ADD_BAN_CONSTRAINT = "add ban constraint"  # resource, node, name: of a constraint that CLEAR_BANS leaves alone
     REMOVE_CONSTRAINT = "remove constraint"  # name
     SET_CONSTRAINT_NODE = "set constraint node"  # name: of a location constraint; node
     ADD_ORDER = "add order"  # resource starts after name; value: "start" or "promote"
@@ -67,6 +73,7 @@ class Verb(Enum):
 
     SET_PROPERTY = "set property"  # name, value
     SET_NODE_ATTRIBUTE = "set node attribute"  # node, name, value: a permanent one; without a value it is deleted
+    SET_TRANSIENT_ATTRIBUTE = "set transient attribute"  # node, name, value: until the node's cluster stops
     DELETE_TRANSIENT_ATTRIBUTE = "delete transient attribute"  # node, name
     GRANT_TICKET = "grant ticket"  # name
     ACTIVATE_TICKET = "activate ticket"  # name

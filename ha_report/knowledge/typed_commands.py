@@ -1,14 +1,17 @@
-"""Looks up in `data/typed_commands.toml` what a command in a pasted session does."""
+"""Says what a command in a pasted session does: by the reader of its tool, or else by `data/typed_commands.toml`."""
 
 import re
 from collections import defaultdict
+from collections.abc import Sequence
 from functools import cache, lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.common.command_effects import INTERRUPTIONS, Effect
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.base import typed_command_rows
+from ha_report.knowledge.cluster_tools import crmsh, pacemaker, pcs
 
 MAX_COMMAND_LENGTH = 1000  # characters of a command that are matched against the table
 _INIT_SCRIPT = lazy_compile(r"(?:/etc/(?:rc\.d/)?init\.d/|rc(?=openais|heartbeat|corosync|pacemaker))(?P<name>[\w.-]+)")
@@ -23,6 +26,19 @@ _OWN_OPTIONS_WITHOUT_EFFECT = {
 _WITH_SHORT_HELP = ("pcs", "crm", "systemctl", "service", "pkill")  # for shutdown, -h means "halt"
 _OPTIONS_WITH_VALUE = {"pcs": ("--request-timeout",), "systemctl": ("-H", "--host", "-s", "--signal")}
 _REMOTE_HOST = lazy_compile(r"(?:^| )(?:-H ?|--host[ =])(?:\S+@)?(?P<host>\S+)")  # of systemctl
+_SCRIPT = lazy_compile(r"(?:(?:ba)?sh )?(?:\./\S+|\S+\.sh)(?: .*)?")  # a site's own, which may do anything
+_NAME = lazy_compile(r"\w[\w.:-]*")  # of a node or resource; not what the shell expands, nor a placeholder
+_EFFECTS_OF_VERBS = {
+    Verb.BAN: Effect.BAN,
+    Verb.ADD_BAN_CONSTRAINT: Effect.BAN,
+    Verb.PREFER: Effect.MOVE,
+    Verb.RESTART: Effect.MOVE,
+    Verb.CLEAR_BANS: Effect.MOVE,
+    Verb.CLEAR_FAILURES: Effect.CLEAN_UP,
+    Verb.REPROBE: Effect.CLEAN_UP,
+}
+_NODE_VERBS = (Verb.SET_NODE_ATTRIBUTE, Verb.SET_TRANSIENT_ATTRIBUTE, Verb.DELETE_TRANSIENT_ATTRIBUTE)
+_ANYTHING = (Action(Verb.UNKNOWN),)
 
 
 class Meaning(NamedTuple):
@@ -35,7 +51,10 @@ class Meaning(NamedTuple):
     is_for_all_nodes: bool = False
     other_resources: tuple[str, ...] = ()
     interrupts: bool = False  # a service may be down afterwards
-    may_enable: bool = False  # it may replace the target-role of its resources, or of any if it names none
+    actions: tuple[Action, ...] = ()  # on the cluster's settings
+
+
+_NOT_UNDERSTOOD = Meaning(Effect.UNKNOWN, interrupts=True, actions=_ANYTHING)
 
 
 class _Row(NamedTuple):
@@ -45,7 +64,7 @@ class _Row(NamedTuple):
     options: str | None = None
     is_local: bool = False
     interrupts: bool | None = None
-    may_enable: bool = False
+    replaces_settings: bool = False
 
 
 @cache
@@ -64,22 +83,76 @@ def may_be_known_program(path: str) -> bool:
 
 
 @lru_cache(maxsize=256)  # people repeat their commands
-def meaning_of(command: str) -> Meaning | None:
-    """Return what one command does; None if it is not in the table, or only rehearses something."""
-    path, *arguments = command[:MAX_COMMAND_LENGTH].split() or [""]
+def meaning_of(*words: str) -> Meaning | None:
+    """Return what the command with these `words` does; None if it leaves the cluster alone, or only rehearses."""
+    path, *arguments = words or [""]
     program = path.rpartition("/")[2]
     if script := _INIT_SCRIPT.fullmatch(path):
         program, arguments = "service", [script["name"], *arguments]
-    rows = _rows_by_program().get(program)
-    if not rows or _has_no_effect(program, arguments):
+    if _has_no_effect(program, arguments):
         return None
+    if program not in _rows_by_program():
+        return _NOT_UNDERSTOOD if _SCRIPT.fullmatch(" ".join(words[:2])) else None
+    if program == "crm":
+        arguments = crmsh.spelt_out(arguments)
+    actions = _actions_of(program, arguments)
+    if actions and not actions[0].only_reads:
+        return _meaning_of_actions(actions, has_all="--all" in arguments)
+    meaning = _meaning_in_table(program, arguments)
+    return None if actions and meaning and meaning.effect.is_change else meaning
+
+
+def _actions_of(program: str, arguments: list[str]) -> list[Action] | None:
+    if program in pacemaker.TOOLS:
+        return pacemaker.actions_of(program, arguments)
+    reader = {"pcs": pcs.actions_of, "crm": crmsh.actions_of}.get(program)
+    return reader(arguments) if reader else None
+
+
+def _meaning_of_actions(actions: Sequence[Action], *, has_all: bool) -> Meaning:
+    resources = list(dict.fromkeys(action.resource for action in actions if action.resource))
+    nodes = tuple(dict.fromkeys(action.node for action in actions if action.node))
+    if not all(map(_NAME.fullmatch, (*resources, *nodes))):
+        return _NOT_UNDERSTOOD
+    effects = set(map(_effect_of, actions))
+    effect = Effect.CONFIGURE if Effect.CONFIGURE in effects else _effect_of(actions[0])
+    verbs = {action.verb for action in actions}
+    only_lifts = verbs <= {Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT}
+    lacks_node = actions[0].verb in _NODE_VERBS and not nodes
+    return Meaning(
+        effect,
+        nodes,
+        next(iter(resources), None),
+        is_local=lacks_node and not has_all,
+        is_for_all_nodes=lacks_node and has_all,
+        other_resources=tuple(resources[1:]),
+        interrupts=Verb.DELETE_RESOURCE in verbs or not (only_lifts or effects.isdisjoint(INTERRUPTIONS)),
+        actions=tuple(actions),
+    )
+
+
+def _effect_of(action: Action) -> Effect:
+    value = (action.value or "").lower()
+    if action.verb in _EFFECTS_OF_VERBS:
+        return _EFFECTS_OF_VERBS[action.verb]
+    if action.verb in _NODE_VERBS and action.name == "standby":
+        return Effect.UNSTANDBY if value in ("", "off", "false", "no", "n", "0") else Effect.STANDBY
+    if action.verb is Verb.SET_META and action.name == "target-role":
+        return {"stopped": Effect.DISABLE, "started": Effect.ENABLE, "": Effect.ENABLE}.get(value, Effect.MOVE)
+    if action.verb is Verb.REMOVE_CONSTRAINT and str(action.name).startswith("cli-"):
+        return Effect.MOVE
+    is_switch = action.name in ("maintenance", "maintenance-mode", "is-managed")
+    return Effect.MAINTAIN if is_switch and action.verb is not Verb.SET_PARAMETER else Effect.CONFIGURE
+
+
+def _meaning_in_table(program: str, arguments: list[str]) -> Meaning | None:
     remote = _REMOTE_HOST.search(" ".join(arguments)) if program == "systemctl" else None
-    words = _words(program, arguments)
-    for row in rows:
+    words = _words(program, arguments)[:MAX_COMMAND_LENGTH]
+    for row in _rows_by_program()[program]:
         if row.options is None:
             match = re.fullmatch(row.words or "", words)
         else:
-            match = re.match(row.options, " ".join(arguments))
+            match = re.match(row.options, " ".join(arguments)[:MAX_COMMAND_LENGTH])
         if match:
             named = match.groupdict()
             if remote:
@@ -114,7 +187,6 @@ def _meaning(row: _Row, named: dict[str, str], *, has_all: bool) -> Meaning:
         named.get("resource"),
         is_local=row.is_local and not (nodes or is_for_all),
         is_for_all_nodes=is_for_all,
-        other_resources=tuple((named.get("others") or "").split()),
         interrupts=interrupts,
-        may_enable=row.may_enable or effect is Effect.ENABLE,
+        actions=_ANYTHING if row.replaces_settings or effect is Effect.UNKNOWN else (),
     )

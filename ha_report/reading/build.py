@@ -26,6 +26,7 @@ from ha_report.history.operations.execution import recovery_times
 from ha_report.history.operations.merge_records import failed_operations
 from ha_report.history.operations.scheduler_records import corrected_records
 from ha_report.history.pending_operations import with_ends_of_timeouts
+from ha_report.history.settings import derived
 from ha_report.history.trace_writers import writer_of
 from ha_report.reading.clock_correction import on_one_clock
 from ha_report.reading.fenced_node_ids import name_fenced_nodes
@@ -134,8 +135,11 @@ def _add_last_state(data: ClusterData, agents: dict[str, str]) -> None:
     if status:
         candidates.insert(0, status.snapshot)
     data.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
-    data.nodes = final_node_states(data)
-    data.resources = final_resource_states(data, agents)
+    data.constraints = derived.lasting_constraints(data)
+    data.nodes = derived.with_modes(data, final_node_states(data))
+    data.resources = derived.with_flags(data, final_resource_states(data, agents))
+    data.nodes = derived.after_clean_ups(data)  # failures are folded last, since restarts of nodes erase them
+    data.fail_counts = derived.lasting_fail_counts(data)
 
 
 def _event_sort_key(event: Event) -> tuple[int, str, int]:

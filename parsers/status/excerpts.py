@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.cluster.model.core import Snapshot
+from ha_report.cluster.model.core import Snapshot, StatusMarks
 from ha_report.cluster.time_order import is_after
 from parsers.status.header import StatusHeader
 from parsers.status.nodes import unlisted_count
@@ -49,6 +49,7 @@ class Excerpt:
         own.unread_failures += other.unread_failures
         own.attributes |= other.attributes
         own.node_ids |= other.node_ids
+        _add_marks(own.marks, other.marks)
         self.header.complete_from(later.header)
         self.listing = later.listing or self.listing
         self.line = self.line or later.line
@@ -74,6 +75,16 @@ class Excerpt:
         own_names = [node.name for node in snapshot.nodes if short_host_name(node.name) == host]
         snapshot.host = own_names[0] if own_names else None
         return snapshot
+
+
+def _add_marks(own: StatusMarks, other: StatusMarks) -> None:
+    own.flags |= other.flags
+    own.moved |= other.moved
+    own.red_nodes |= other.red_nodes
+    own.maintenance = own.maintenance or other.maintenance
+    own.lists_failures = own.lists_failures or other.lists_failures
+    if other.bans is not None:
+        own.bans = [*(own.bans or ()), *other.bans]
 
 
 def joined_statuses(excerpts: Iterable[Excerpt], change_lines: Sequence[int] = ()) -> list[Excerpt]:

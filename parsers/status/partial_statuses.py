@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot, base_name
 from ha_report.cluster.model.transcript import TypedCommand
-from ha_report.common.command_effects import NODE_EFFECTS, Effect
+from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from parsers.status.excerpts import Excerpt
 from parsers.status.known_rows import KnownRows, names_in
 
@@ -99,8 +99,10 @@ def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedComman
     if is_whole:
         return part
     resources = known.all_rows() if len(known) <= MAX_COPIED_ROWS else part.resources
-    nodes = part.nodes or [_node_after(node, part, commands) for node in previous.nodes]
-    return replace(part, nodes=nodes, resources=resources, lacks_resources=not resources)
+    nodes = part.nodes or [_membership_after(node, part, commands) for node in previous.nodes]
+    return replace(
+        part, nodes=nodes, resources=resources, lacks_resources=not resources, has_earlier_nodes=not part.nodes
+    )
 
 
 def _may_change_others(commands: Sequence[TypedCommand], part: Snapshot) -> bool:
@@ -109,23 +111,14 @@ def _may_change_others(commands: Sequence[TypedCommand], part: Snapshot) -> bool
     return not all(command.effect in _STOP_NOTHING and command.resource in listed for command in commands)
 
 
-def _node_after(node: NodeState, part: Snapshot, commands: Sequence[TypedCommand]) -> NodeState:
-    """Return a node as the commands have left it, and as online if it runs something nevertheless."""
+def _membership_after(node: NodeState, part: Snapshot, commands: Sequence[TypedCommand]) -> NodeState:
+    """Return whether `node` is a member after `commands`.  One that runs a resource in `part` is, unless it is unclean."""
     state = node.state
     for command in commands:
-        if command.effect in NODE_EFFECTS and node.name in command.nodes:
-            state = _state_after(command.effect, state)
-        elif command.effect in NODE_EFFECTS and not command.nodes:
-            state = None
+        if command.effect in (*TAKE_NODE_DOWN, Effect.START) and (node.name in command.nodes or not command.nodes):
+            is_stopped = command.effect is Effect.STOP and command.nodes and node._replace(state=state).is_active
+            state = "OFFLINE" if is_stopped else None
     hosts_resource = any(row.runs and row.node == node.name for row in part.resources)
     if hosts_resource and not (node.is_unclean or node.is_in_maintenance):
         state = "online"
     return node._replace(state=state, roles=tuple(role for role in node.roles if role != "DC"))
-
-
-def _state_after(effect: Effect, state: str | None) -> str | None:
-    """Return the state of a node after a command; None if that depends on more than the command."""
-    is_member = (state or "").lower().startswith(("online", "standby"))
-    if not is_member:
-        return None
-    return {Effect.STANDBY: "standby", Effect.UNSTANDBY: "online", Effect.STOP: "OFFLINE"}.get(effect)

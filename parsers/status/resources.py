@@ -67,7 +67,7 @@ def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
     match = _SET.fullmatch(bare)
     if match is None:
         return None
-    flags = _flags(match["flags"])
+    flags = flags_in(match["flags"])
     is_bundle = "container" in match["kind"].lower()
     promotable = (
         is_bundle
@@ -88,7 +88,7 @@ def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
     role = _ROLE.get(match["role"], match["role"])
     flags = parent.flags
     if match["flags"]:
-        flags = flags | _flags(f"({match['flags']})")
+        flags = flags | flags_in(f"({match['flags']})")
     members = (_member(name, role, parent, not UNMANAGED & flags) for name in match["names"].split())
     return [member._replace(disabled="disabled" in flags or None) for member in members]
 
@@ -124,7 +124,7 @@ def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[Re
     rest = _REST.fullmatch(match["rest"]) if match else None
     if match is None or rest is None:
         return None
-    flags = _flags(rest["more"])
+    flags = flags_in(rest["more"])
     if parent:
         flags |= parent.flags
     failed = bool(rest["failed"]) or re.search(r"(?:^|[\s)])FAILED\b", _FLAGS.sub(" ", rest["more"])) is not None
@@ -178,5 +178,6 @@ def _role(role: str | None, failed: bool, nodes: Iterable[str | None], parent: P
     return "Started" if any(nodes) and not (parent and parent.promotable) else None
 
 
-def _flags(text: str) -> frozenset[str]:
+def flags_in(text: str) -> frozenset[str]:
+    """Return the words in parentheses in `text`, such as "disabled" and "unmanaged"."""
     return frozenset(flag.strip() for group in _FLAGS.findall(text) for flag in group.split(","))

@@ -16,7 +16,6 @@ from parsers.status.earlier_views import EarlierViews
 from parsers.status.excerpts import is_apart, latest_status, offline_nodes, other_views
 from parsers.status.known_rows import KnownRows
 from parsers.status.partial_statuses import as_members, completed, is_known, stopped_nodes, without_answer
-from parsers.status.relatives import Relatives
 
 
 class StatusSequence(NamedTuple):
@@ -184,28 +183,25 @@ def _with_time_bounds(order: Sequence[TypedCommand | Snapshot]) -> list[TypedCom
 def _steps(
     order: Sequence[TypedCommand | Snapshot], present: Sequence[Snapshot], one_sided: set[int]
 ) -> list[TypedCommand | ShownStatus]:
-    requests = _Requests()
+    departures = _Departures()
     steps: list[TypedCommand | ShownStatus] = []
     for item in order:
         if isinstance(item, TypedCommand):
-            requests.add(item)
+            departures.add(item)
             steps.append(item)
         else:
             is_outdated = all(item.line != view.line for view in present)
-            requests.mark_disabled(item)
-            status = ShownStatus(Source(item.file, item.line), item, requests.departures(item))
+            status = ShownStatus(Source(item.file, item.line), item, departures.of_offline_nodes(item))
             steps.append(status._replace(is_outdated=is_outdated, is_one_sided=item.line in one_sided))
     return steps
 
 
-class _Requests:
-    """Remembers what people have asked for, until they undo it or a status shows that it is over."""
+class _Departures:
+    """Remembers which nodes people have taken down, until they start them or a status shows them online."""
 
     def __init__(self) -> None:
         self._departures: dict[str, TypedCommand] = {}
         self._away: set[str] = set()  # nodes that are down already, so a further command to stop them explains nothing
-        self._disabled: set[str | None] = set()
-        self._relatives = Relatives()
 
     def add(self, command: TypedCommand) -> None:
         if command.effect in TAKE_NODE_DOWN:
@@ -215,14 +211,8 @@ class _Requests:
             for node in command.nodes or list(self._away):
                 self._departures.pop(node, None)
                 self._away.discard(node)
-        elif command.effect is Effect.DISABLE:
-            self._disabled.update(command.resources)
-        elif command.may_enable and command.resources:
-            self._disabled -= self._relatives.of(command.resources)
-        elif command.may_enable:
-            self._disabled.clear()
 
-    def departures(self, status: Snapshot) -> dict[str, TypedCommand]:
+    def of_offline_nodes(self, status: Snapshot) -> dict[str, TypedCommand]:
         """Return the commands behind the offline nodes of a status, and forget those for the nodes that are online."""
         for node in status.nodes:
             if node.is_offline:
@@ -232,10 +222,3 @@ class _Requests:
                 self._away.discard(node.name)
         offline = (node.name for node in status.nodes if node.is_offline)
         return {name: self._departures[name] for name in offline if name in self._departures}
-
-    def mark_disabled(self, status: Snapshot) -> None:
-        """Mark what a command has stopped: older versions of crm_mon do not."""
-        self._relatives.learn(status)
-        for position, row in enumerate(status.resources):
-            if row.role == "Stopped" and not row.failed and not self._disabled.isdisjoint((row.id, row.parent)):
-                status.resources[position] = row._replace(disabled=True)

@@ -20,6 +20,7 @@ from ha_report.common.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events, pending_targets
 from parsers.status.history import fail_count, failure_in_history, merge_with_history
+from parsers.status.marks import marks_in_xml
 from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
 from parsers.status.printed_times import epoch_us, read_time
@@ -47,6 +48,7 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     for node_name, history in _histories(root):
         if count := _fail_count(node_name, history):
             snapshot.fail_counts.append(count)
+    snapshot.marks = marks_in_xml(root, file)
     snapshot.fencings = list(fencing_events(root.find("fence_history"), file, zone))
     snapshot.pending_fencings = pending_targets(root.find("fence_history"), file)
     records = []

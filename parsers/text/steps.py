@@ -18,6 +18,7 @@ from ha_report.knowledge.typed_commands import Meaning, may_be_known_program, me
 from ha_report.logs.lines.shell_prompt import MAX_PROMPT_LENGTH, name_in_caption, parse_any_prompt, user_in_prompt
 from ha_report.logs.lines.tool_remarks import is_remark_of_sudo
 from parsers.text.plain_text import without_terminal_codes
+from parsers.text.shell_commands import PREFIXES, Pipeline, pipelines_in, text_of
 
 _MAIL_QUOTE = lazy_compile(r"(?:>\s*)+")
 _CRM_PROMPT = lazy_compile(r"crm\((?P<cib>[\w-]+)(?:/(?P<host>[\w.-]+))?\)(?P<level>[a-z ]*)#\s*(?P<command>.*)")
@@ -27,15 +28,7 @@ _OTHER_PROMPT = lazy_compile(
 _SIGNS_OF_PROMPT = frozenset("#$%>@")
 _REMARK = lazy_compile(r"\w[\w.-]*: ")  # "Online: [ a b ]  # both" resembles the prompt "node01:~ # both"
 _QUOTED = lazy_compile(r"`([^`]+)`")
-_WRAPPER = lazy_compile(
-    r"(?:(?:sudo(?: +-[inE])*|time|timeout +\d+s?|nohup|setsid|LC_ALL=\S+|LANG=\S+"
-    r"|watch(?: +(?:-[cdt]*n|--interval)[ =]?[\d.]+| +-[cdt]+| +--[a-z-]+)*) +)+"
-)
-_RUN_OTHER_COMMANDS = ("sudo", "time", "timeout", "nohup", "setsid", "LC_ALL", "LANG", "watch", "ssh")
-_SSH = lazy_compile(r"ssh(?: +-[tqnAT]+| +-[oip] ?\S+)* +(?:(?P<user>[\w.-]+)@)?(?P<host>\w[\w.-]*) +(?P<command>.+)")
-# Quoted text, or else the end of a command: a separator or a comment.
-_QUOTE_OR_END = lazy_compile(r"""'[^']*'|"[^"]*"|(?P<end>;|&&|\s&(?:\s|$)|\s#.*|\s//.*)""")
-_REDIRECTION = lazy_compile(r"(?: +(?:[12&]?> ?/dev/null|2>&1))+$")
+_PASS_ON = ("cat", "tee", "less", "more")  # in a pipe, they show all that they get
 _LINES_OF_ANSWER = 3  # warnings may precede an error
 _REFUSAL = lazy_compile(
     r"(?:Error|ERROR)\b|[Uu]sage: |Failed to |Job for \S+ failed|Sorry, |sudo: .*(?:password|tty)|\S+ is not (?:in the sudoers|allowed to run sudo)"
@@ -184,7 +177,7 @@ def _after_prompt(text: str, number: int, text_above: str) -> Step | None:
         step = Step(number, prompt.command, None, prompt.host, user_in_prompt(text), name_in_caption(text_above))
         return step._replace(may_be_comment=text.startswith("#"))
     other = _OTHER_PROMPT.fullmatch(text)
-    if other and any(map(_is_known, _commands_in(other["command"]))):
+    if other and any(map(_is_known, pipelines_in(other["command"]))):
         return Step(number, other["command"], None, other["host"], other["user"])
     return None
 
@@ -202,29 +195,39 @@ def _begins_with_known_command(text: str) -> bool:
     words = text.replace(";", " ").replace("&", " ").split(maxsplit=1)
     if not words:
         return False
-    is_wrapped = words[0].partition("=")[0] in _RUN_OTHER_COMMANDS
+    is_wrapped = words[0].partition("=")[0] in PREFIXES
     if not (is_wrapped or may_be_known_program(words[0])):  # a quick test, as most lines are output
         return False
-    return _is_known(next(_commands_in(text), ""))
+    return any(map(_is_known, pipelines_in(text)[:1]))
 
 
-def _is_known(command: str) -> bool:
-    command = _without_wrappers(command)
-    remote = _SSH.fullmatch(command)
-    return meaning_of(_without_wrappers(remote["command"].strip("'\"")) if remote else command) is not None
+def _is_known(pipeline: Pipeline) -> bool:
+    _, meaning = _command_of(pipeline)
+    return meaning is not None and meaning.effect is not Effect.UNKNOWN
+
+
+def _command_of(pipeline: Pipeline) -> tuple[str, Meaning | None]:
+    """Return the text and meaning of the command in `pipeline` that changes something; else of all, with its filters."""
+    first, *filters = pipeline.commands
+    if first[0] not in ("echo", "printf"):  # what these do depends on where their output goes
+        filters = [words for words in filters if words[0] not in _PASS_ON]
+    for words in (first, *filters):
+        meaning = meaning_of(*words)
+        if meaning and meaning.effect.is_change:
+            return text_of(words), meaning
+    whole = [*first, *(word for words in filters for word in ("|", *words))]
+    meaning = meaning_of(*whole)
+    is_misread = bool(filters) and meaning is not None and meaning.effect is Effect.UNKNOWN
+    return text_of(whole), None if is_misread else meaning
 
 
 def _single_commands(step: Step) -> list[Step]:
-    """Return a step for each command of a line.  The output counts as that of the last."""
+    """Return a step for each command on the line of `step`.  The output counts as that of the last."""
     steps = []
-    for typed in _commands_in(step.command):
-        command, host, user = _without_wrappers(typed), step.host, step.user
-        if remote := _SSH.fullmatch(command):
-            host, user = remote["host"], remote["user"] or user
-            commands = [_without_wrappers(each) for each in _commands_in(remote["command"].strip("'\""))]
-        else:
-            commands = [command]
-        steps += [step._replace(command=each, meaning=meaning_of(each), host=host, user=user) for each in commands]
+    for pipeline in pipelines_in(step.command):
+        command, meaning = _command_of(pipeline)
+        host, user = pipeline.host or step.host, pipeline.user or step.user
+        steps.append(step._replace(command=command, meaning=meaning, host=host, user=user))
     if not steps:
         return [step]
     last = steps[-1]
@@ -237,22 +240,3 @@ def _single_commands(step: Step) -> list[Step]:
 
 def _as_accepted(step: Step) -> Step:
     return step._replace(took_effect=True, was_refused=False)
-
-
-def _commands_in(line: str) -> Iterator[str]:
-    begin = 0
-    for match in _QUOTE_OR_END.finditer(line):
-        if match["end"]:
-            yield line[begin : match.start()].strip()
-            begin = match.end()
-    if rest := line[begin:].strip():
-        yield rest
-
-
-def _without_wrappers(command: str) -> str:
-    wrapper = _WRAPPER.match(command)
-    if wrapper:
-        command = command[wrapper.end() :]
-        if len(command) > 1 and command[0] == command[-1] and command[0] in "'\"":  # as watch takes it
-            command = command[1:-1]
-    return _REDIRECTION.sub("", command) if ">" in command else command

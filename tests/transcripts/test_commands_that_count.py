@@ -116,8 +116,8 @@ def test_a_command_that_sudo_refused_did_nothing(tmp_path, answer, was_run):
     ],
 )
 def test_help_and_cancellations_change_nothing(idle, real):
-    assert meaning_of(idle) is None
-    assert meaning_of(real).interrupts
+    assert meaning_of(*idle.split()) is None
+    assert meaning_of(*real.split()).interrupts
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_help_and_cancellations_change_nothing(idle, real):
     ],
 )
 def test_the_value_of_an_option_is_no_node(command, nodes):
-    meaning = meaning_of(command)
+    meaning = meaning_of(*command.split())
     assert (meaning.nodes, meaning.is_local) == (nodes, not nodes)
 
 
@@ -142,12 +142,13 @@ def test_the_value_of_an_option_is_no_node(command, nodes):
         ("pcs property set no-quorum-policy=ignore", True),
         ("pcs resource enable vip", True),
         ("pcs resource enable vip web", False),
-        ("crm resource start g_web", False),
+        ("crm resource start g_web", True),
         ("pcs resource meta web target-role=Started", False),
         ("crm configure load update web.crm", False),
     ],
 )
 def test_a_disable_holds_until_a_command_may_have_undone_it(tmp_path, command, is_disabled):
-    screen = screen_of(tmp_path, look(0), typed("pcs resource disable web"), typed(command), look(2, web="Stopped"))
+    without_flags = look(2, web="Stopped").replace("2.1.5", "1.1.10")
+    screen = screen_of(tmp_path, look(0), typed("pcs resource disable web"), typed(command), without_flags)
     assert ("Disabled: web" in screen) is is_disabled
     assert screen.startswith("Down now: web") is not is_disabled

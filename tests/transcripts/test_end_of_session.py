@@ -72,7 +72,7 @@ def test_a_broken_connection_outlasts_commands_that_do_not_touch_it(tmp_path, fa
         ("pcs resource enable web", True),
         ("pcs resource clear vip", True),
         ("pcs resource clear web", False),
-        ("pcs resource clear g_web", False),
+        ("pcs resource clear g_web", True),
     ],
 )
 def test_a_ban_outlasts_commands_that_do_not_touch_it(tmp_path, command, is_banned):
@@ -84,7 +84,9 @@ def test_a_ban_outlasts_commands_that_do_not_touch_it(tmp_path, command, is_bann
 @pytest.mark.parametrize(("resource", "is_disabled"), [("vip", True), ("web", False)])
 def test_an_enable_outdates_the_target_role_of_its_own_resource(tmp_path, resource, is_disabled):
     shown = configuration(web=" \\\n\tmeta target-role=Stopped")
-    screen = screen_of(tmp_path, shown, typed(f"crm resource start {resource}"), look(2, web="Stopped"))
+    screen = screen_of(
+        tmp_path, shown, typed(f"crm resource start {resource}"), look(2, web="Stopped").replace("2.1.5", "1.1.10")
+    )
     assert ("Disabled: web" in screen or "target-role" in screen) is is_disabled
 
 

@@ -21,7 +21,7 @@ def changes_in(text):
 @for_each(EXAMPLES)
 def test_each_example_has_the_action_of_its_row(row):
     command, action = row
-    assert meaning_of(command).effect is Effect(action)
+    assert meaning_of(*command.split()).effect is Effect(action)
 
 
 @pytest.mark.parametrize(
@@ -35,7 +35,7 @@ def test_each_example_has_the_action_of_its_row(row):
     ],
 )
 def test_a_rehearsal_or_a_question_changes_nothing(command):
-    assert meaning_of(command) is None
+    assert meaning_of(*command.split()) is None
 
 
 @pytest.mark.parametrize(

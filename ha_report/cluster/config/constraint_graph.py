@@ -36,11 +36,15 @@ class ConstraintEdge(NamedTuple):
 
 
 def constraints(data: ClusterData, kind: str | None = None) -> list[Constraint]:
-    """Return the constraints, or those of one kind."""
+    """Return the constraints that hold at the end of the files in `data`, or those of one `kind`."""
+    rows = configured_constraints(data) if data.constraints is None else data.constraints
+    return [row for row in rows if kind in (None, row.kind)]
+
+
+def configured_constraints(data: ClusterData) -> tuple[Constraint, ...]:
+    """Return the constraints of the latest configuration in `data`, which commands may have lifted or added to since."""
     configuration = next(configurations(data), None)
-    if not configuration:
-        return []
-    return [row for row in configuration.constraints if kind in (None, row.kind)]
+    return configuration.constraints if configuration else ()
 
 
 def constraints_on(data: ClusterData, name: str, kind: str | None = None) -> list[Constraint]:

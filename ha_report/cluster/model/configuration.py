@@ -139,14 +139,13 @@ class Constraint(NamedTuple):
 
 
 TYPED_COMMANDS = "typed"  # the format of a configuration that has only the resources that a pasted session creates
-BANS_OF_STATUS = "crm_mon"  # the format of a configuration that has only the bans that a status lists
 
 
 @dataclass(frozen=True)
 class Configuration:
     """The cluster configuration that one file contains."""
 
-    source_format: str  # "crm", "pcs", "cib"; or BANS_OF_STATUS or TYPED_COMMANDS
+    source_format: str  # "crm", "pcs", "cib"; or TYPED_COMMANDS
     resources: tuple[ConfiguredResource, ...] = ()
     constraints: tuple[Constraint, ...] = ()
     properties: dict[str, str] = field(default_factory=dict)

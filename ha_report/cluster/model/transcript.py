@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Snapshot, Source, base_name
 from ha_report.common.command_effects import Effect
+from ha_report.knowledge.actions import Action
 
 
 class TypedCommand(NamedTuple):
@@ -20,7 +21,7 @@ class TypedCommand(NamedTuple):
     latest_us: int | None = None
     other_resources: tuple[str, ...] = ()
     interrupts: bool = False  # a service may be down afterwards
-    may_enable: bool = False  # it may replace the target-role of its resources, or of any if it names none
+    actions: tuple[Action, ...] = ()  # what it asks of the cluster
     has_prompt: bool = True  # without one, it may be a mere suggestion
     has_fenced: bool = False  # it is a fencing, and its output says that it succeeded
 

@@ -30,6 +30,9 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     shells,
 )
 from ha_report.history.last_state import is_node_up
+from ha_report.history.settings.model import UNTIL_REBOOT, SettingKey
+from ha_report.history.settings.of_actions import NODE_MODES
+from ha_report.history.settings.present import settings_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import READ, Action, Effect, Place, Verb
 from ha_report.knowledge.row_steps import Shell
@@ -291,7 +294,7 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
     action = Action(Verb.SET_NODE_ATTRIBUTE, node=node, name=attribute, value="on" if verb == attribute else None)
     commands = where_it_is_set(data, *_permanent_node_commands(data, verb, action))
     cib = latest_cib(data)
-    permanent, transient = node_values(cib.cluster, action) if cib else (None, None)
+    permanent, transient = node_values(cib.cluster, action) if cib else _values_by_settings(data, node, attribute)
     if transient is None or is_true(transient) == is_true(action.value):
         return commands
     deletion = delete_attribute(data, node, attribute)  # a transient value takes precedence
@@ -300,6 +303,13 @@ def node_command(data: ClusterData, verb: str, node: str) -> tuple[Command, ...]
     if is_true(permanent):
         return *commands, deletion
     return (deletion,)
+
+
+def _values_by_settings(data: ClusterData, node: str, attribute: str) -> tuple[str | None, str | None]:
+    """Return the permanent and the transient value of the `attribute` standby or maintenance of `node`."""
+    setting = settings_of(data).setting(SettingKey(NODE_MODES[attribute], node=node))
+    held_by = {holder.attribute for holder in setting.to_release if setting.value}
+    return "on" if attribute in held_by else None, "on" if UNTIL_REBOOT in held_by else None
 
 
 def _permanent_node_commands(data: ClusterData, verb: str, action: Action) -> tuple[Command, ...]:

@@ -116,6 +116,17 @@ def show_resource(_data: ClusterData, resource: str) -> Command:
     return cluster_command(f"crm_resource --resource {quote(resource)} --query-xml", Action(Verb.READ, resource))
 
 
+def show_meta(resource: str, name: str) -> Command:
+    """Return the command that shows the meta attribute `name` of `resource`."""
+    text = f"crm_resource --resource {quote(resource)} --meta --get-parameter {quote(name)}"
+    return cluster_command(text, Action(Verb.READ, resource))
+
+
+def validate(resource: str) -> Command:
+    """Return the command with which the agent of `resource` checks its parameters and programs on one node."""
+    return cluster_command(f"crm_resource --resource {quote(resource)} --validate", Action(Verb.READ, resource))
+
+
 def ban(data: ClusterData, resource: str, node: str) -> tuple[Command, ...]:
     """Return the command that keeps a resource off a node; none if Pacemaker is too old."""
     text = f"crm_resource --resource {quote(resource)} --ban --node {quote(node)}"

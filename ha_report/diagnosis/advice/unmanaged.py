@@ -4,16 +4,20 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, properties_of, property_source, resource_and_parents
+from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.model.core import FALSE, TRUE, Source
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.bundles import bundle_implying
 from ha_report.diagnosis.advice.nodes import node_command, set_property
-from ha_report.diagnosis.advice.resources import manage, set_default, set_meta
+from ha_report.diagnosis.advice.resources import manage, set_default, set_meta, show_meta
+from ha_report.history.settings.lineage import lineage_of
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.incidents.present_state import present_state
-from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.settings import owners_of_value, resource_named
 from ha_report.results.command import Command
+from ha_report.results.step import Step
 
 
 class Hold(NamedTuple):
@@ -36,10 +40,26 @@ def manage_again(data: ClusterData, *resources: str) -> tuple[Command, ...]:
     return tuple({command.text: command for hold in holds for command in hold.commands}.values())
 
 
+def maintenance_checks(data: ClusterData, *resources: str) -> tuple[Step, ...]:
+    """Return a step for those of the `resources` whose status does not tell is-managed from maintenance."""
+    owners = []
+    for name in resources:
+        setting = present_state(data).settings.setting(SettingKey(Kind.UNMANAGED, name))
+        if not setting.holders and setting.to_release and setting.to_release[0].attribute == "is-managed":
+            owners += [holder.owner for holder in setting.suspects if holder.attribute == "maintenance"][:1]
+    if not owners:
+        return ()
+    sentence = Phrase(
+        "If the status still says unmanaged, check whether the meta attribute maintenance of {resources} is true."
+        " Setting it to false then ends this:",
+        resources=listed(dict.fromkeys(owners)),
+    )
+    return (Step.run(sentence, *(show_meta(owner, "maintenance") for owner in dict.fromkeys(owners))),)
+
+
 def _cluster_holds(data: ClusterData) -> Iterator[Hold]:
     clause, properties = Phrase("the cluster is in maintenance"), properties_of(data)
-    is_shown = not properties and status_line_of(data, "will not attempt to start, stop or recover")
-    if is_shown or properties.get("maintenance-mode", "").lower() in TRUE:
+    if present_state(data).settings.is_on(CLUSTER_MAINTENANCE):
         yield Hold(clause, set_property(data, "maintenance-mode", "false"), property_source(data, "maintenance-mode"))
     if properties.get("is-managed-default", "").lower() in FALSE:
         yield Hold(
@@ -67,14 +87,16 @@ def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
 
 
 def _holds_without_cib(data: ClusterData, resource: str) -> Iterator[Hold]:
-    defaults = next((each.rsc_defaults for each in configurations(data)), {})
-    if defaults.get("maintenance", "").lower() in TRUE:
-        yield Hold(Phrase("{name} is in maintenance", name=resource), set_default(data, "maintenance", "false"))
-    if defaults.get("is-managed", "").lower() in FALSE:
-        yield Hold(Phrase("{name} is not managed", name=resource), set_default(data, "is-managed", "true"))
-    for level in reversed(list(resource_and_parents(data, resource))):
-        if level.meta.get("maintenance", "").lower() in TRUE:
-            commands = set_meta(data, level.id, "maintenance", "false")
-            yield Hold(Phrase("{name} is in maintenance", name=level.id), commands)
-        if level.meta.get("is-managed", "").lower() in FALSE:
-            yield Hold(Phrase("{name} is not managed", name=level.id), manage(data, level.id))
+    setting = present_state(data).settings.setting(SettingKey(Kind.UNMANAGED, resource))
+    levels = ["", *reversed(lineage_of(data).levels(resource))]
+    holders = [holder for holder in setting.to_release if setting.value and holder.owner in levels]
+    for owner, attribute in sorted(
+        holders, key=lambda holder: (levels.index(holder.owner), holder.attribute != "maintenance")
+    ):
+        name = bundle_implying(data, owner) or owner
+        if attribute == "maintenance":
+            commands = set_meta(data, name, attribute, "false") if owner else set_default(data, attribute, "false")
+            yield Hold(Phrase("{name} is in maintenance", name=name or resource), commands)
+        else:
+            commands = manage(data, name) if owner else set_default(data, attribute, "true")
+            yield Hold(Phrase("{name} is not managed", name=name or resource), commands)

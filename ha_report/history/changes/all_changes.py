@@ -24,9 +24,9 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT, SLOW_
 from ha_report.common.times import SECOND
 from ha_report.history.changes.last_edits import unlogged_edits
 from ha_report.history.changes.machines import node_changes
+from ha_report.history.changes.of_settings import configuration_changes, node_with_id
 from ha_report.history.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.history.later_recovery import end_of_set_up
-from ha_report.history.mode_switches import configuration_changes, node_with_id
 from ha_report.history.run_intervals import all_run_intervals
 
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())

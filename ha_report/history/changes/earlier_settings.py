@@ -12,7 +12,7 @@ from ha_report.cluster.model.changes import ADDED, SETTING, Change
 from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource
 from ha_report.cluster.model.core import FALSE, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.history.mode_switches import changes_of_setting, configuration_changes
+from ha_report.history.changes.of_settings import changes_of_setting, configuration_changes
 
 _PAIR = lazy_compile(r'(?<!\S)([\w-]+)="?([^\s"]*)')
 

@@ -1,7 +1,7 @@
 """Puts the answers together, for each started address on its node and on each spare node."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import is_disabled, multi_node_resources, resource_of
+from ha_report.cluster.config.lookups import multi_node_resources, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
@@ -32,6 +32,7 @@ from ha_report.history.client_path.together import check_kept_together, check_to
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.nodes.address_look import unconfirmed_addresses
 from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import is_disabled
 from ha_report.history.time_bounds import is_later
 
 

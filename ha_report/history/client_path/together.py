@@ -5,7 +5,7 @@ from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.config.lookups import configurations, multi_node_resources, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
-from ha_report.cluster.model.configuration import BANS_OF_STATUS, TYPED_COMMANDS
+from ha_report.cluster.model.configuration import TYPED_COMMANDS
 from ha_report.cluster.model.core import PROMOTED
 from ha_report.cluster.model.node_system import Listener
 from ha_report.history.client_path.in_use import is_for_clients, is_plainly_for
@@ -58,7 +58,7 @@ def check_kept_together(data: ClusterData, resource: str, address: str) -> Check
 def _possible_servers(data: ClusterData, resource: str, address: str, *, may_have_address: bool = False) -> _Servers:
     """Return the running services that an address may be for.  One that is beside another lone address may use that."""
     tie, latest = tie_of(data, resource), next(configurations(data), None)
-    has_constraints = latest is not None and latest.source_format not in (BANS_OF_STATUS, TYPED_COMMANDS)
+    has_constraints = latest is not None and latest.source_format != TYPED_COMMANDS
     has_other_use = tie.is_balanced or tie.may_serve_without_socket or resource in multi_node_resources(data)
     if has_other_use or not has_constraints:
         return {}

@@ -1,6 +1,5 @@
-"""Finds when each node was the DC, and when it was in standby or maintenance mode."""
+"""Finds when each node was the DC."""
 
-from collections import defaultdict
 from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -12,35 +11,9 @@ from ha_report.cluster.event_lookups import (
     timed_events_of,
 )
 from ha_report.cluster.grouping import in_runs
-from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_tolerances import PROCESS_REACTION, ROUNDING
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, Span
-from ha_report.history.statuses import statuses
-
-_MODES = ("standby", "maintenance")
-
-
-def node_mode_spans(data: ClusterData) -> dict[str, list[Span]]:
-    """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
-    changes = [
-        (event.time_us, event.node, event.value_text, Source(event.file, event.line))
-        for event in events_of(data, "online-status")
-        if event.time_us is not None and event.node
-    ]
-    changes += [
-        (min(status.time_us or END_OF_TIME, END_OF_TIME - 1), node, text.partition(" ")[0], status.source)
-        for status in statuses(data)
-        for node, text in status.node_states.items()
-        if text.startswith(ACTIVE_NODE_STATES)
-    ]
-    by_node: dict[str, list[Span]] = defaultdict(list)
-    for time_us, node, mode, source in sorted(changes, key=lambda change: change[0]):
-        spans = by_node[node]
-        if spans and spans[-1].lasts and spans[-1].what != mode:
-            spans[-1] = spans[-1]._replace(end_us=time_us)
-        if mode in _MODES and not (spans and spans[-1].lasts):
-            spans.append(Span(time_us, END_OF_TIME, mode, source))
-    return dict(by_node)
 
 
 def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> list[Span]:

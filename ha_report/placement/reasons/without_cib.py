@@ -11,7 +11,7 @@ from ha_report.cluster.config.constraint_graph import (
     is_for_promoted_role,
     name_and_parent_names,
 )
-from ha_report.cluster.config.lookups import known_nodes, properties_of, property_source
+from ha_report.cluster.config.lookups import known_nodes, properties_of, property_source, states_of
 from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, events_of
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import TRUE, Evidence, FailCount, NodeState, Source, base_name
@@ -19,6 +19,7 @@ from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
+from ha_report.history.final_status import last_status
 from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.last_state import is_node_up
 from ha_report.logs.reader.status_lines import status_line_of
@@ -71,13 +72,30 @@ def obstacles_without_cib(data: ClusterData, names: Sequence[str]) -> dict[str, 
 
 def _node_state_reasons(node: NodeState) -> Iterator[Reason]:
     if node.is_in_standby:
-        kind = "node-standby-after-failure" if "on-fail" in node.lowercase_state else "node-standby"
+        kind = "node-standby-after-failure" if node.is_on_fail_standby else "node-standby"
         yield Reason(kind, node_state_sentence(node), node=node.name)
     if node.is_in_maintenance:
         yield Reason("node-maintenance", node_state_sentence(node), node=node.name)
 
 
 def _reasons_on_node(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
+    yield from _known_reasons_on_node(data, name, node)
+    yield from _unplaced_bans(data, name)
+
+
+def _unplaced_bans(data: ClusterData, name: str) -> Iterator[Reason]:
+    """Yield the constraints of moves whose node no file shows, if the resource `name` is stopped."""
+    if any(state.runs for state in states_of(data, name)):
+        return
+    for ban in constraints_on(data, name, "location"):
+        if ban.id is None and ban.node is None and ban.is_score_assumed:
+            resource = ban.resources[0]
+            text = Phrase("A move or ban of {resource} left a constraint behind", resource=resource)
+            clause = Phrase("a move or ban of {resource} left a constraint behind", resource=resource)
+            yield _with_source(Reason("left-by-move", text, resource=resource, clause=clause), ban.source)
+
+
+def _known_reasons_on_node(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
     yield from _fail_count_reasons(data, name, node)
     yield from bans_on(data, name, node)
     properties = properties_of(data)
@@ -166,24 +184,27 @@ def _fail_count_reasons(data: ClusterData, name: str, node: str) -> Iterator[Rea
 
 
 @per_cluster
-def _red_health_attributes(data: ClusterData, node: str) -> list[tuple[str, Source | Evidence | None]]:
+def _red_health_attributes(data: ClusterData, node: str) -> list[tuple[str | None, Source | Evidence | None]]:
     """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
     node_events = (event for event in events_of(data, "attribute-changed") if event.node == node)
     changes = distinct_events(event for event in node_events if event.reason_text.startswith("#health"))
     logged = {event.reason_text: (event.value, Source(event.file, event.line)) for event in changes}
-    red_attributes: list[tuple[str, Source | Evidence | None]] = [
+    red_attributes: list[tuple[str | None, Source | Evidence | None]] = [
         (name, source) for name, (value, source) in logged.items() if value == "red"
     ]
     for name, value in data.attributes.get(node, {}).items():
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
             red_attributes.append((name, next(iter(status_line_of(data, name, value)), None)))
+    status = last_status(data)
+    if status and not red_attributes and node in status.snapshot.marks.red_nodes:  # it does not name the attribute
+        red_attributes.append((None, status.snapshot.marks.red_nodes[node]))
     return red_attributes
 
 
 def node_state_sentence(node: NodeState) -> str:
     """Return the state of a node as a sentence: "node02 is in standby"."""
     state = node.state or ""
-    if state.startswith("standby"):
+    if node.is_in_standby:
         return Phrase("{node} is in standby", node=node.name)
     if state == "maintenance":
         return Phrase("{node} is in maintenance", node=node.name)

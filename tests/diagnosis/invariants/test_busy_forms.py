@@ -21,7 +21,7 @@ from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.history.changes import all_changes
-from ha_report.history.mode_switches import configuration_changes
+from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.nodes.fencing import fencings
 from ha_report.incidents.before_the_logs import is_before_logs
 from reports.findings.evidence_parts import with_clues

@@ -4,7 +4,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
-    is_disabled,
     known_nodes,
     resource_of,
 )
@@ -22,8 +21,7 @@ from ha_report.diagnosis.advice import (
     show_resource,
 )
 from ha_report.evidence.adjacent import setting_of_resource
-from ha_report.history.disabled_periods import DISABLED
-from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import is_disabled
 from ha_report.logs.reader.status_lines import (
     status_lines_with_marks,
 )
@@ -53,7 +51,7 @@ def unusable_devices(data: ClusterData, node: str) -> list[UnusableDevice]:
 
 
 def _unusable_if_disabled(data: ClusterData, name: str, node: str) -> UnusableDevice | None:
-    if not is_disabled(data, name) and history_of(data).disabled_or_removed(name) != DISABLED:
+    if not is_disabled(data, name):
         return None
     device = resource_of(data, name)
     configured = setting_of_resource(data, device.source, "target-role") if device else ()

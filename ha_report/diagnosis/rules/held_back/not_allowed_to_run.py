@@ -37,6 +37,7 @@ from ha_report.diagnosis.rules.held_back.bans import (
     leftover_constraint_findings,
     no_allowed_node_findings,
 )
+from ha_report.diagnosis.rules.held_back.failed_probes import failed_probe_findings
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
     all_standby_findings,
     cluster_stopped_findings,
@@ -149,6 +150,7 @@ def _held_back_findings(data: ClusterData, stopped: list[str]) -> Iterator[Findi
     errors = [finding for finding in findings if finding.severity == "error"]
     findings += no_allowed_node_findings(data, possibly_banned, _resources_of(errors))
     explained = {finding.resource for finding in (*findings, *disabled)}
+    findings += failed_probe_findings(data, [name for name in unexplained if name not in explained])
     findings += leftover_constraint_findings(data, explained)
     findings += failure_ban_findings(data)
     yield from (*findings, *drbd_constraint_findings(data, findings))

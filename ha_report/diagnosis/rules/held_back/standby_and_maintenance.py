@@ -24,7 +24,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
-from ha_report.history.operations.folded_failures import failures
+from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
@@ -37,7 +37,7 @@ def standby_findings(data: ClusterData) -> Iterator[Finding]:
     """Report the nodes that are in standby in the last known state."""
     for node in data.nodes:
         if node.is_in_standby:
-            yield _standby_finding(data, node.name, by_failure="on-fail" in node.lowercase_state)
+            yield _standby_finding(data, node.name, by_failure=node.is_on_fail_standby)
 
 
 def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Finding:
@@ -77,14 +77,17 @@ def _why_in_standby(data: ClusterData, node: str, *, by_failure: bool) -> Iterat
     yield Phrase("An administrator requested this.")
 
 
+def clean_up_to_end_standby(data: ClusterData, node: str) -> Step:
+    """Return the step that ends the standby into which on-fail has put `node`; no command for a standby does."""
+    on_record = present_state(data).settings.matching(SettingKey(Kind.FAILURE, None, node, None))
+    names = dict.fromkeys(key.resource for key, setting in on_record.items() if setting.value) or {None: None}
+    sentence = Phrase("Clear the failures on {node}, which also takes it out of standby:", node=node)
+    return Step.run(sentence, *(cleanup(data, name, node) for name in names))
+
+
 def _steps_to_end_standby(data: ClusterData, node: str, *, by_failure: bool) -> Iterator[Step]:
     if by_failure:
-        commands = dict.fromkeys(
-            cleanup(data, failure.resource, node) for failure in failures(data) if failure.node == node
-        )
-        yield Step.run(
-            Phrase("Clear the failures on {node}, which also takes it out of standby:", node=node), *commands
-        )
+        yield clean_up_to_end_standby(data, node)
         return
     if len(active_nodes(data)) == 1:
         sentence = Phrase(

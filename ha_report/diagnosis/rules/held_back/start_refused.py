@@ -15,6 +15,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
@@ -76,9 +77,8 @@ def _headline(data: ClusterData, names: Sequence[str], why: str) -> str:
 
 
 def is_cluster_in_maintenance(data: ClusterData) -> bool:
-    """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
-    is_set = properties_of(data).get("maintenance-mode", "false").lower() in TRUE
-    return is_set or bool(status_line_of(data, "Resource management is DISABLED") and not stop_all_evidence(data))
+    """Say whether the whole cluster in `data` is in maintenance mode."""
+    return present_state(data).settings.is_on(CLUSTER_MAINTENANCE)
 
 
 def stop_all_evidence(data: ClusterData) -> tuple[Evidence, ...]:

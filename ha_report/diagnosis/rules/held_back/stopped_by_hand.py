@@ -11,16 +11,15 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import outermost_resource
-from ha_report.cluster.config.lookups import parents_of, resource_of, states_of
+from ha_report.cluster.config.lookups import parents_of, resource_of
 from ha_report.cluster.event_lookups import events_of, quotes
-from ha_report.cluster.model.configuration import ConfiguredResource
-from ha_report.cluster.model.core import FALSE, RUNNING, Evidence, ResourceState, base_name
+from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import start, watch
 from ha_report.diagnosis.advice.bundles import bundle_implying
-from ha_report.diagnosis.advice.unmanaged import manage_again
+from ha_report.diagnosis.advice.unmanaged import maintenance_checks, manage_again
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import running_clause
@@ -28,6 +27,7 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
+from ha_report.history.settings.model import Kind, Setting, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.reader.pasted_text import pasted_text
@@ -35,7 +35,6 @@ from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 
-_DISABLED = lazy_compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
 _STOPPING = lazy_compile(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
     r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
@@ -52,49 +51,40 @@ class ManualSetting(NamedTuple):
 
 
 def manual_setting_of(data: ClusterData, name: str) -> ManualSetting | None:
-    """Return the setting that keeps a resource down: its own, or that of its group or clone."""
-    resource = resource_of(data, name)
-    for holder in (resource, *parents_of(data, name)):
-        if holder is None:
-            continue
-        if holder.meta.get("target-role", "").lower() == "stopped":
-            return _disabled_setting(data, holder.id, _line_of_meta(data, holder))
-        if holder.meta.get("is-managed", "true").lower() in FALSE:
-            return _unmanaged_setting(data, holder.id, _line_of_meta(data, holder))
-    return _setting_from_status(data, name)
-
-
-def _setting_from_status(data: ClusterData, name: str) -> ManualSetting | None:
-    states = [state for state in states_of(data, name) if state.role == "Stopped"]
-    line = status_line_of(data, name, "topped")
-    if states and line and _DISABLED.search(line[0].text):
-        return _disabled_setting(data, name, line)
-    is_unmanaged = any(state.managed is False for state in states) and not is_cluster_in_maintenance(data)
-    return _unmanaged_setting(data, bundle_implying(data, name) or name, line) if is_unmanaged else None
-
-
-def _disabled_setting(data: ClusterData, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
-    return ManualSetting(
-        is_disabled=True,
-        why=Phrase("target-role of {resource} is Stopped", resource=holder),
-        evidence=evidence,
-        remedy=(Step.run(Phrase("If {resource} should run, start it again:", resource=holder), *start(data, holder)),),
-    )
-
-
-def _unmanaged_setting(data: ClusterData, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+    """Return the setting that keeps the primitive `name` down: its own, or that of its group or clone."""
+    settings = present_state(data).settings
+    disabled, unmanaged = (settings.setting(SettingKey(kind, name)) for kind in (Kind.DISABLED, Kind.UNMANAGED))
+    if disabled.value and disabled.to_release:
+        owners = [holder.owner or name for holder in disabled.to_release]
+        holder = owners[0]
+        sentence = Phrase("If {resource} should run, start it again:", resource=holder)
+        return ManualSetting(
+            is_disabled=True,
+            why=Phrase("target-role of {resource} is Stopped", resource=holder),
+            evidence=_lines_of_setting(data, disabled, name),
+            remedy=(Step.run(sentence, *(command for owner in owners for command in start(data, owner))),),
+        )
+    if not unmanaged.value:
+        return None
+    holder = next((holder.owner for holder in unmanaged.to_release if holder.owner), name)
+    holder = bundle_implying(data, holder) or holder
+    sentence = Phrase("Let the cluster manage {resource} again:", resource=holder)
     return ManualSetting(
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
-        evidence=evidence,
-        remedy=(
-            Step.run(Phrase("Let the cluster manage {resource} again:", resource=holder), *manage_again(data, holder)),
-        ),
+        evidence=_lines_of_setting(data, unmanaged, name),
+        remedy=(Step.run(sentence, *manage_again(data, name)), *maintenance_checks(data, name)),
     )
 
 
-def _line_of_meta(data: ClusterData, resource: ConfiguredResource) -> tuple[Evidence, ...]:
-    return setting_of_resource(data, resource.source, "target-role", "is-managed") or quotes(data, [resource.source])
+def _lines_of_setting(data: ClusterData, setting: Setting, name: str) -> tuple[Evidence, ...]:
+    """Return the line that shows the `setting` of the primitive `name`: in the configuration, a command, or the status."""
+    for holder in setting.holders:
+        if (owner := resource_of(data, holder.owner)) and holder.attribute in owner.meta:
+            return setting_of_resource(data, owner.source, holder.attribute) or quotes(data, [owner.source])
+    if setting.record and setting.record.command:
+        return quotes(data, [setting.record.command.source])
+    return status_line_of(data, name, "topped")  # "Stopped" or "stopped"
 
 
 def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
@@ -147,6 +137,7 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
                 ),
                 *manage_again(data, *names),
             ),
+            *maintenance_checks(data, *names),
             Step(
                 Phrase(
                     "To stop the cluster but leave the services running, put the whole cluster in maintenance mode first."

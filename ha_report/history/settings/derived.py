@@ -1,0 +1,90 @@
+"""Brings the nodes, resources, constraints and fail counts at the end of the files in line with the settings."""
+
+from collections.abc import Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import configured_constraints
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, base_name
+from ha_report.history.settings.constraints import keys_of_constraint
+from ha_report.history.settings.failures import key_of_count
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, Position, SettingKey
+from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
+from ha_report.history.settings.order import placed_statuses
+from ha_report.history.settings.present import settings_of
+
+
+def with_modes(data: ClusterData, nodes: Sequence[NodeState]) -> list[NodeState]:
+    """Return `nodes`, each in standby or maintenance if it is by the settings of `data`."""
+    return [node._replace(state=_state_of(data, node)) for node in nodes]
+
+
+def _state_of(data: ClusterData, node: NodeState) -> str | None:
+    kinds = Kind.STANDBY, Kind.MAINTENANCE
+    settings = {kind.value: settings_of(data).setting(SettingKey(kind, node=node.name)) for kind in kinds}
+    has_record = any(setting.last for setting in settings.values())
+    if node.is_on_fail_standby or not has_record:
+        return node.state
+    mode = next((name for name, setting in settings.items() if setting.value), None)
+    if node.is_active:
+        return mode or "online"
+    if node.lowercase_state.startswith("offline ("):
+        return f"offline ({mode})" if mode else "offline"
+    return node.state
+
+
+def after_clean_ups(data: ClusterData) -> list[NodeState]:
+    """Return the nodes of `data`, without the standby of on-fail where all failures have been erased since."""
+    nodes = []
+    for node in data.nodes:
+        failures = (
+            settings_of(data).matching(SettingKey(Kind.FAILURE, None, node.name, None))
+            if node.is_on_fail_standby
+            else {}
+        )
+        is_over = bool(failures) and not any(setting.value for setting in failures.values())
+        nodes += with_modes(data, [node._replace(state="online")]) if is_over else [node]
+    return nodes
+
+
+def with_flags(data: ClusterData, rows: Sequence[ResourceState]) -> list[ResourceState]:
+    """Return `rows`, each disabled or unmanaged as the settings of `data` say."""
+    settings, last = settings_of(data), max((each.position for each in placed_statuses(data)), default=Position(0))
+    flagged = []
+    for row in rows:
+        disabled = settings.setting(SettingKey(Kind.DISABLED, base_name(row.id)))
+        keys = [CLUSTER_MAINTENANCE, SettingKey(Kind.UNMANAGED, base_name(row.id))]
+        keys += [SettingKey(Kind.MAINTENANCE, node=row.node)] if row.node else []
+        holds = [settings.setting(key) for key in keys]
+        managed = row.managed
+        if not row.blocked and any(
+            hold.record and hold.record.command and hold.record.position > last for hold in holds
+        ):
+            managed = False if any(hold.value for hold in holds) else None
+        flagged.append(
+            row._replace(disabled=(disabled.value or None) if disabled.last else row.disabled, managed=managed)
+        )
+    return flagged
+
+
+def lasting_constraints(data: ClusterData) -> list[Constraint]:
+    """Return the configured constraints of `data` that nobody has lifted, and the bans and preferences shown elsewhere."""
+    settings = settings_of(data)
+    rows = {}
+    for row in configured_constraints(data):
+        keys = keys_of_constraint(row)
+        if not keys or any(map(settings.is_on, keys)):
+            rows[row] = keys
+    configured = {key for keys in rows.values() for key in keys}
+    others = []
+    for key in (key for kind in CONSTRAINT_KINDS for key in settings.keys_on(kind) if key not in configured):
+        setting = settings.setting(key)
+        others += [record.constraint for record in (setting.last, setting.record) if record and record.constraint][:1]
+    placed = {name for row in (*rows, *others) if row.id and row.id.startswith("cli-") for name in row.resources}
+    # pcs warns of any constraint of a move, so that is no further one
+    return [*rows, *(row for row in others if row.score or placed.isdisjoint(row.resources))]
+
+
+def lasting_fail_counts(data: ClusterData) -> list[FailCount]:
+    """Return the fail counts of the last status in `data` that no clean-up or restart of their node has erased since."""
+    return [count for count in data.fail_counts if settings_of(data).setting(key_of_count(count)).value is not False]

@@ -1,0 +1,157 @@
+"""The records on failures: each failed operation puts one on record, and a clean-up or the node's restart erases it."""
+
+from collections.abc import Iterable, Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
+from ha_report.cluster.model.core import FailCount, FailedOperation, Source, base_name
+from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
+from ha_report.common.times import microseconds
+from ha_report.history.model import Membership
+from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.fencing import fencings
+from ha_report.history.settings.fold import Fold
+from ha_report.history.settings.from_commands import requests_of
+from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
+from ha_report.history.settings.order import PlacedStatus, logged, placed_statuses, position_in_session
+from ha_report.history.time_bounds import Bounds, at, first_of, within
+from ha_report.history.transcripts import transcripts_of
+
+CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
+_ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
+
+
+@per_cluster
+def failure_fold(data: ClusterData) -> Fold:
+    """Return the failures that the cluster in `data` has had on record."""
+    failed = [record for operation in data.failed_operations for record in records_of_failure(data, operation)]
+    failed += _fail_count_records(data)
+    if not failed:
+        return Fold([])
+    nodes = dict.fromkeys(record.key.node for record in failed if record.key.node)
+    restarts = [record for node in nodes for record in restart_records(data, node)]
+    return Fold([*failed, *_logged_erasures(data), *restarts, *_absences(data), *requests_of(data, Kind.FAILURE)])
+
+
+def key_of_failure(operation: FailedOperation) -> SettingKey:
+    """Return the key under which the failed `operation` is on record."""
+    return SettingKey(Kind.FAILURE, base_name(operation.resource), operation.node or "", operation.operation)
+
+
+def key_of_count(count: FailCount) -> SettingKey:
+    """Return the key of a fail `count`."""
+    return SettingKey(Kind.FAILURE, base_name(count.resource), count.node)
+
+
+def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[SettingRecord]:
+    """Return the records of a failed `operation`: one for each status of a session that lists it, else one at its time.
+
+    Without a time, it is as old as the status that lists it, at least.
+    """
+    key, time = key_of_failure(operation), at(microseconds(operation.time) if operation.time else None)
+    record = logged(key, time, next(iter(operation.sources), None), value=True)._replace(is_change=True)
+    positions = sorted(filter(None, (_position_of_listing(data, source) for source in operation.sources)))
+    if positions:
+        first = record._replace(position=positions[0], origin=Origin.OUTPUT, time=Bounds(None, time.latest_us))
+        return [first, *(first._replace(position=position, is_change=False) for position in positions[1:])]
+    if operation.time is None:
+        listings = (_status_positions(data).get(source.file, Position(END_OF_TIME, 1)) for source in operation.sources)
+        return [record._replace(position=max(listings, default=record.position))]
+    return [record]
+
+
+def _position_of_listing(data: ClusterData, source: Source) -> Position | None:
+    """Return the position of the status in a session that has a failed action at `source`."""
+    status = _statuses_by_failure(data).get(source)
+    return position_in_session(data, status) if status else None
+
+
+@per_cluster
+def _statuses_by_failure(data: ClusterData) -> dict[Source, Source]:
+    shown = (status for transcript in transcripts_of(data).values() for status in transcript.statuses)
+    return {failure: status.source for status in shown for failure in status.failures}
+
+
+@per_cluster
+def _status_positions(data: ClusterData) -> dict[str, Position]:
+    return {status.snapshot.file: position for status, position in placed_statuses(data)}
+
+
+def _fail_count_records(data: ClusterData) -> Iterator[SettingRecord]:
+    for status, position in placed_statuses(data):
+        for count in status.snapshot.fail_counts if status.snapshot.input_name is None else ():
+            if count.value not in CLEARED_COUNT_VALUES:
+                time = Bounds(None, status.time_us)
+                yield SettingRecord(key_of_count(count), True, position, Origin.OUTPUT, time, status.source)
+
+
+def _logged_erasures(data: ClusterData) -> Iterator[SettingRecord]:
+    """Yield the clean-ups and expiries in the logs, and the fencings, after which the controller erases a node's history."""
+    for event in timed_events_of(data, "resource-cleaned", "fail-count"):
+        keys = []
+        if event.kind == "resource-cleaned":
+            keys = [SettingKey(Kind.FAILURE, event.base_resource, event.value or event.writer or "", None)]
+        elif event.value in CLEARED_COUNT_VALUES:
+            key = SettingKey(Kind.FAILURE, event.base_resource, event.node or "", event.operation)
+            keys = [key, key._replace(name="")]
+        yield from (logged(key, at(event.time_us), Source(event.file, event.line), value=False) for key in keys)
+    for fencing in fencings(data):
+        if fencing.succeeded and fencing.node:
+            yield logged(SettingKey(Kind.FAILURE, None, fencing.node, None), at(fencing.end_us), None, value=False)
+
+
+@per_cluster
+def restart_records(data: ClusterData, node: str) -> list[SettingRecord]:
+    """Return when the cluster forgot all failures on `node`, as that node was stopped, rebooted or fenced."""
+    records = []
+    for absence in absences_of(data, node):
+        has_restarted = absence.boots or any(period.state == Membership.STARTING for period in absence.periods)
+        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or has_restarted:
+            fenced_us = absence.fenced.end_us if absence.fenced else None
+            back_us = absence.end.latest_us if absence.end else None
+            time = within(absence.begin.earliest_us, first_of(fenced_us, back_us) or absence.noticed_us)
+            key = SettingKey(Kind.FAILURE, None, node, None)
+            if time.latest_us:
+                records.append(logged(key, time, absence.periods[0].source, value=False))
+    return records
+
+
+def _absences(data: ClusterData) -> Iterator[SettingRecord]:
+    """Yield the end of the failures that a whole status no longer lists.  It may lag, and others may list them with it."""
+    for placed in _statuses_with_all_failures(data):
+        status, position = placed
+        if status.snapshot.file not in transcripts_of(data):
+            position = Position(status.order_us - PROPAGATION_DELAY - 1)
+        spared = frozenset(_keys_listed_with(data, placed))
+        for node in (node for node, state in status.node_states.items() if state == "online"):
+            key, time = SettingKey(Kind.FAILURE, None, node, None), Bounds(None, status.time_us)
+            yield SettingRecord(key, False, position, Origin.OUTPUT, time, status.source, spared=spared)
+
+
+def _statuses_with_all_failures(data: ClusterData) -> Iterable[PlacedStatus]:
+    """Return the last dated status that would list any failure; a text may be an excerpt, unless it ends as a status does."""
+    whole = []
+    for placed in placed_statuses(data):
+        status, snapshot = placed.status, placed.status.snapshot
+        is_cib_of_series = status.is_cib and snapshot.input_name is None and bool(data.series.earlier)
+        is_whole = snapshot.format == "crm_mon-xml" or is_cib_of_series or snapshot.marks.lists_failures
+        if is_whole and status.time_us and not (snapshot.is_cut_off or snapshot.limited_to or snapshot.unread_failures):
+            whole.append(placed)
+    return whole[-1:]
+
+
+def _keys_listed_with(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingKey]:
+    """Yield all keys of the resources and nodes for which the `placed` status, or one of its moment, lists a failure."""
+    in_session = placed.status.snapshot.file in transcripts_of(data)
+    since = placed.position if in_session else Position(placed.position.time_us - PROPAGATION_DELAY)
+    later = [status.snapshot for status, position in placed_statuses(data) if position >= since]
+    files = {snapshot.file for snapshot in later}
+    listed = {key_of_count(count)[:3] for snapshot in later for count in snapshot.fail_counts}
+    for operation in data.failed_operations:
+        positions = (
+            _position_of_listing(data, source) or since for source in operation.sources if source.file in files
+        )
+        if any(position >= since for position in positions):
+            listed.add(key_of_failure(operation)[:3])
+    yield from (SettingKey(*place) for place in listed)
+    yield from (key for key in map(key_of_failure, data.failed_operations) if key[:3] in listed)

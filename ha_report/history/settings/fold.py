@@ -1,0 +1,163 @@
+"""The fold: puts records in order, and decides what held when.  The latest record wins."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from operator import attrgetter
+
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONG_TRANSITION
+from ha_report.history.settings.model import (
+    Certainty,
+    Holder,
+    Origin,
+    Period,
+    Setting,
+    SettingKey,
+    SettingRecord,
+)
+from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, last_of, within
+
+
+class Fold:
+    """The settings after some records, and the periods in which each was on."""
+
+    def __init__(self, records: Iterable[SettingRecord]) -> None:
+        """Apply `records` by their positions; those with the same position keep their order."""
+        self.settings: dict[SettingKey, Setting] = {}
+        self.periods: dict[SettingKey, list[Period]] = defaultdict(list)
+        # By resource, the keys that a pattern can still change.  This keeps the work in step with the records.
+        self._open_keys: dict[str | None, dict[SettingKey, None]] = defaultdict(dict)
+        self._keys: dict[str | None, list[SettingKey]] = defaultdict(list)  # by resource
+        self._interrupted: set[SettingKey] = set()  # they were on until they became unknown
+        for record in sorted(records, key=attrgetter("position")):
+            if record.key.is_pattern:
+                for key in self._keys_changed_by(record):
+                    self._apply(record._replace(key=key))
+            else:
+                self._apply(record)
+
+    def keys_of(self, resource: str | None) -> list[SettingKey]:
+        """Return the keys about `resource` that have any record; for None, all keys."""
+        return list(self.settings) if resource is None else self._keys.get(resource, [])
+
+    def _keys_changed_by(self, record: SettingRecord) -> list[SettingKey]:
+        pattern = record.key
+        if record.value is None:
+            return [key for key in self.keys_of(pattern.resource) if pattern.covers(key) and key not in record.spared]
+        groups = self._open_keys.values() if pattern.resource is None else [self._open_keys[pattern.resource]]
+        return [key for keys in groups for key in keys if pattern.covers(key) and key not in record.spared]
+
+    def _apply(self, record: SettingRecord) -> None:
+        key = record.key
+        before = self.settings.get(key)
+        if before is None:
+            before = Setting()
+            self._keys[key.resource].append(key)
+        after = self.settings[key] = setting_after(before, record)
+        if after.value is False and after.certainty is Certainty.SHOWN:
+            self._open_keys[key.resource].pop(key, None)
+        else:
+            self._open_keys[key.resource][key] = None
+        if after.value != before.value:
+            self._note_switch(before, after, record)
+
+    def _note_switch(self, before: Setting, after: Setting, record: SettingRecord) -> None:
+        periods = self.periods[record.key]
+        sources: tuple[Source, ...] = (record.source,) if record.source else ()
+        was_in_vain = (
+            before.certainty is Certainty.REQUESTED and record.origin is Origin.OUTPUT and not record.is_change
+        )
+        was_interrupted = record.key in self._interrupted
+        self._interrupted.discard(record.key)
+        if before.value and after.value is None:
+            self._interrupted.add(record.key)
+        if after.value and periods and (was_in_vain or was_interrupted):
+            periods[-1] = periods[-1]._replace(end=None, ended_at=None, sources=periods[-1].sources[:1] or sources)
+        elif after.value:
+            periods.append(Period(after.since, None, sources, record))
+        elif before.value and was_in_vain:
+            periods.pop()
+        elif before.value or was_interrupted:
+            end = after.since if after.value is False else Bounds(after.since.earliest_us, None)
+            sources = (*periods[-1].sources, *sources)
+            periods[-1] = periods[-1]._replace(end=end, sources=sources, ended_at=record.position)
+        elif before.last is None and record.is_change:
+            periods.append(Period(UNKNOWN_TIME, after.since, sources, record, record.position))
+
+
+def periods_in(records: Iterable[SettingRecord]) -> list[Period]:
+    """Return when the one setting that `records` are about was on."""
+    return next(iter(Fold(records).periods.values()), [])
+
+
+def setting_after(setting: Setting, record: SettingRecord) -> Setting:
+    """Return `setting` as it is after `record`."""
+    if _is_stale(record, setting) or (record.origin is Origin.SIGN and record.value == setting.value):
+        return setting
+    if record.value is None or _is_unordered_conflict(record, setting):
+        changed = Setting(suspects=(*setting.holders, *setting.suspects))
+    else:
+        changed = _turned_on(setting, record) if record.value else _turned_off(setting, record)
+    is_same = changed.value == setting.value and setting.record is not None
+    if is_same and (record.origin is Origin.REQUEST or changed.value != record.value):
+        return changed._replace(
+            certainty=setting.certainty, since=setting.since, record=setting.record, last=setting.last
+        )
+    certainty = Certainty.REQUESTED if record.origin is Origin.REQUEST else Certainty.SHOWN
+    known_until_us = setting.last.time.latest_us if setting.last else None
+    since = within(last_of(record.time.earliest_us, known_until_us), record.time.latest_us)
+    return changed._replace(
+        certainty=Certainty.UNKNOWN if changed.value is None else certainty,
+        since=setting.since if is_same else since,
+        record=setting.record if is_same else record,
+        last=record,
+    )
+
+
+def _turned_on(setting: Setting, record: SettingRecord) -> Setting:
+    if record.holders and record.origin in (Origin.OUTPUT, Origin.UNORDERED):  # it shows all holders but its suspects
+        hidden = tuple(holder for holder in setting.holders if holder in record.suspects)
+        holders = (*record.holders, *hidden)
+    elif record.suspects and not record.holders:
+        holders = tuple(holder for holder in setting.holders if holder in record.suspects)
+    else:
+        holders = tuple(dict.fromkeys((*setting.holders, *record.holders)))
+    suspects = _without(record.suspects or setting.suspects, holders)
+    released = _without(setting.released, holders)
+    if not (holders or _without(suspects, released)):  # somebody has set it anew
+        released = ()
+    return Setting(value=True, holders=holders, suspects=_without(suspects, released), released=released)
+
+
+def _turned_off(setting: Setting, record: SettingRecord) -> Setting:
+    if not record.holders:
+        return Setting(value=False)
+    holders, suspects = _without(setting.holders, record.holders), _without(setting.suspects, record.holders)
+    released = tuple(dict.fromkeys((*setting.released, *record.holders)))
+    if holders or (setting.value and setting.to_release and not set(setting.to_release) & set(record.holders)):
+        return Setting(value=True, holders=holders, suspects=suspects, released=released)
+    return Setting(value=False, suspects=suspects, released=released)
+
+
+def _without(holders: tuple[Holder, ...], others: tuple[Holder, ...]) -> tuple[Holder, ...]:
+    return tuple(holder for holder in holders if holder not in others)
+
+
+def _is_stale(record: SettingRecord, setting: Setting) -> bool:
+    """Say whether `record` contradicts `setting` so soon after its change that it may not reflect that change yet."""
+    if setting.last is None or setting.record is None or record.value == setting.value:
+        return False
+    if record.origin is Origin.SIGN:
+        changed = setting.record
+        if changed.time.latest_us is None or record.time.latest_us is None:
+            return setting.certainty is Certainty.REQUESTED or changed.position == record.position
+        return record.time.latest_us - changed.time.latest_us < LONG_TRANSITION
+    is_upper_bound = record.time.earliest_us is None and record.origin is not Origin.REQUEST
+    logged_us, shown_us = setting.last.time.latest_us, record.time.latest_us
+    was_logged = setting.last.origin is not Origin.REQUEST and setting.last.time.earliest_us is not None
+    return is_upper_bound and was_logged and bool(logged_us and shown_us and logged_us >= shown_us - CLOCK_SKEW)
+
+
+def _is_unordered_conflict(record: SettingRecord, setting: Setting) -> bool:
+    was_typed = setting.record is not None and setting.record.origin is Origin.REQUEST
+    return record.origin is Origin.UNORDERED and was_typed and record.value != setting.value

@@ -1,0 +1,98 @@
+"""Gathers the records of each kind of setting, and folds them.
+
+The history of resources is built from these folds, so nothing here may ask for it.  Failures do: see `failures.py`.
+"""
+
+from collections.abc import Iterator
+from functools import partial
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.history.settings import from_configuration, from_logs, from_statuses
+from ha_report.history.settings.constraints import constraint_records
+from ha_report.history.settings.fold import Fold
+from ha_report.history.settings.from_commands import requests_of
+from ha_report.history.settings.model import (
+    CLUSTER_MAINTENANCE,
+    Kind,
+    Period,
+    Position,
+    Setting,
+    SettingKey,
+    SettingRecord,
+)
+from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
+from ha_report.history.settings.order import AFTER_ALL
+from ha_report.history.time_bounds import is_later, is_same_or_later
+
+
+@per_cluster
+def fold_of(data: ClusterData, kind: Kind) -> Fold:
+    """Return the settings of a `kind` other than failures."""
+    records = [*requests_of(data, kind), *_reported(data, kind)]
+    if kind in (Kind.STANDBY, Kind.DISABLED):
+        records += from_logs.signs_in_starts(data, {record.key for record in records if record.value})
+    return Fold(records)
+
+
+def _reported(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
+    if kind in CONSTRAINT_KINDS:
+        yield from (record for record in _constraint_records(data) if record.key.kind is kind)
+    elif kind in (Kind.STANDBY, Kind.MAINTENANCE):
+        yield from from_logs.node_mode_records(data, kind)
+        yield from from_statuses.node_mode_records(data, kind)
+    else:
+        yield from from_configuration.meta_records(data, kind)
+    if kind is Kind.MAINTENANCE:
+        for source in (from_logs, from_statuses, from_configuration):
+            yield from source.cluster_maintenance_records(data)
+    elif kind is Kind.DISABLED:
+        yield from from_logs.disabled_records(data)
+        yield from from_statuses.disabled_records(data)
+    elif kind is Kind.DEMOTED:
+        yield from from_statuses.demoted_records(data)
+    elif kind is Kind.UNMANAGED:
+        yield from from_logs.unmanaged_records(data)
+        yield from from_statuses.unmanaged_records(data, partial(_may_be_in_maintenance, data))
+
+
+@per_cluster
+def _constraint_records(data: ClusterData) -> list[SettingRecord]:
+    return list(constraint_records(data))
+
+
+def _may_be_in_maintenance(data: ClusterData, position: Position) -> bool:
+    """Say whether the cluster was in maintenance at `position`.  A configuration without a time may be from then."""
+    return any(period.first.position == AFTER_ALL or _covers(period, position) for period in cluster_maintenance(data))
+
+
+def _covers(period: Period, position: Position) -> bool:
+    return period.first.position <= position and (period.ended_at is None or position < period.ended_at)
+
+
+def periods_of(data: ClusterData, key: SettingKey) -> list[Period]:
+    """Return when the setting `key` was on."""
+    return fold_of(data, key.kind).periods.get(key, [])
+
+
+def is_disabled(data: ClusterData, name: str) -> bool:
+    """Say whether target-role keeps the primitive `name` stopped at the end of the files."""
+    return fold_of(data, Kind.DISABLED).settings.get(SettingKey(Kind.DISABLED, name), Setting()).value is True
+
+
+def was_on(data: ClusterData, key: SettingKey, position: Position) -> bool:
+    """Say whether the setting `key` was on at `position`."""
+    return any(_covers(period, position) for period in periods_of(data, key))
+
+
+def cluster_maintenance(data: ClusterData) -> list[Period]:
+    """Return when the whole cluster in `data` was in maintenance mode."""
+    return periods_of(data, CLUSTER_MAINTENANCE)
+
+
+def was_in_maintenance(data: ClusterData, time_us: int) -> bool:
+    """Say whether the cluster was surely in maintenance mode at `time_us`."""
+    return any(
+        not is_later(period.begin.latest_us, time_us)
+        and (period.end is None or is_same_or_later(period.end.earliest_us, time_us))
+        for period in cluster_maintenance(data)
+    )

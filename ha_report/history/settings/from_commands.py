@@ -1,0 +1,65 @@
+"""The records that typed commands report: requests, until an output shows their result."""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import PROMOTED, Snapshot, base_name
+from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.history.settings.lineage import lineage_of
+from ha_report.history.settings.model import Kind, Position, SettingRecord
+from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
+from ha_report.history.settings.order import position_in_session
+from ha_report.history.time_bounds import Bounds
+from ha_report.history.transcripts import transcripts_of
+from ha_report.knowledge.actions import Action, Verb
+
+
+def requests_of(data: ClusterData, *kinds: Kind) -> list[SettingRecord]:
+    """Return the requests in `data` on settings of the `kinds`."""
+    return [record for record in _all_requests(data) if record.key.kind in kinds]
+
+
+@per_cluster
+def _all_requests(data: ClusterData) -> list[SettingRecord]:
+    requests: list[SettingRecord] = []
+    for transcript in transcripts_of(data).values():
+        present: Snapshot | None = None  # the last status, until a command may have moved something
+        for step in transcript.steps:
+            if isinstance(step, ShownStatus):
+                present = step.snapshot
+            elif isinstance(step, TypedCommand):
+                for action in step.actions:
+                    requests += _requests(data, step, _with_current_node(data, action, present))
+                present = None if step.interrupts or any(action.resumes for action in step.actions) else present
+    return requests
+
+
+def _with_current_node(data: ClusterData, action: Action, status: Snapshot | None) -> Action:
+    """Give a ban that names no node the one on which `status` shows its resource."""
+    if action.verb is not Verb.BAN or action.node or not action.resource or status is None:
+        return action
+    members = set(lineage_of(data).members(action.resource))
+    rows = [row for row in status.resources if row.runs and base_name(row.id) in members]
+    nodes = {row.node for row in rows if row.role in PROMOTED} or {row.node for row in rows}
+    return action._replace(node=nodes.pop()) if len(nodes) == 1 else action
+
+
+def _requests(data: ClusterData, command: TypedCommand, action: Action) -> Iterator[SettingRecord]:
+    position = position_in_session(data, command.source) or Position(END_OF_TIME)
+    time = Bounds(command.earliest_us, command.latest_us)
+    for request in records_of_action(action, lineage_of(data)):
+        record = request._replace(position=position, time=time, source=command.source, command=command)
+        if record.value and record.key.kind in CONSTRAINT_KINDS:
+            record = record._replace(constraint=_constraint(record, action, command))
+        yield record
+
+
+def _constraint(record: SettingRecord, action: Action, command: TypedCommand) -> Constraint:
+    """Return the constraint that `command` makes by `action`, as the crm shell would show it."""
+    kind, resource, node, name = record.key
+    role = "role=Promoted " if action.name == "Promoted" else ""
+    score, short_score = ("-INFINITY", "-inf") if kind is Kind.BAN else ("INFINITY", "inf")
+    text = f"location {name} {resource} {role}{short_score}: {node}"
+    return Constraint(name or None, "location", score, text, (str(resource),), node or None, command.source, not node)

@@ -1,0 +1,138 @@
+"""The keys of settings, the records that sources report of them, and what the fold makes of these."""
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.transcript import TypedCommand
+from ha_report.history.model import BanCause
+from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds
+
+
+class Kind(Enum):
+    """What a setting is about.  The comments list the fields of `SettingKey` that it uses."""
+
+    STANDBY = "standby"  # node: on request; the standby of on-fail lasts as long as its FAILURE
+    MAINTENANCE = "maintenance"  # node; empty for the whole cluster
+    DISABLED = "disabled"  # resource: a primitive
+    DEMOTED = "demoted"  # resource: a primitive that target-role keeps from being promoted
+    UNMANAGED = "unmanaged"  # resource: a primitive, by its own or its parents' meta attributes
+    BAN = "ban"  # resource, node, name: of the constraint; node and name are empty if they are not known
+    PREFERENCE = "preference"  # likewise, for the constraint that a move to a node leaves
+    FAILURE = "failure"  # resource, node, name: of the operation, or empty for a fail count
+    # These are folded in the same way, but only for their facts.
+    FAILURE_BAN = "failure ban"  # resource, node
+    NO_QUORUM = "no quorum"  # node
+    TICKET = "ticket"  # name
+
+
+class SettingKey(NamedTuple):
+    """Names a setting.  With None in a field, it is a pattern for all keys that agree in the other fields."""
+
+    kind: Kind
+    resource: str | None = ""
+    node: str | None = ""
+    name: str | None = ""
+
+    @property
+    def is_pattern(self) -> bool:
+        """Whether the key stands for several."""
+        return None in self
+
+    def covers(self, key: "SettingKey") -> bool:
+        """Say whether `key` is this one, or fits this pattern."""
+        return all(own in (None, other) for own, other in zip(self, key, strict=True))
+
+
+CLUSTER_MAINTENANCE = SettingKey(Kind.MAINTENANCE)
+
+
+class Holder(NamedTuple):
+    """An element of the CIB that turns a setting on.  The step that ends the setting must change each of its holders."""
+
+    owner: str  # a node, a resource, or its group or clone
+    attribute: str  # such as "target-role"; or one of the following
+
+
+UNTIL_REBOOT = "until reboot"  # a node's transient attribute
+LEFT_BY_MOVE = "left by move"  # a constraint that `crm_resource --clear` removes
+WRITTEN = "written"  # any other constraint
+
+
+class Origin(Enum):
+    """How a record knows of its value."""
+
+    LOG = "log"  # a line tells of the change, or of the value at that time
+    OUTPUT = "output"  # a status or a configuration shows it
+    SIGN = "sign"  # an effect that the value allows, such as a start; it may be under way when the value changes
+    REQUEST = "request"  # a typed command, or a step of a plan
+    UNORDERED = "unordered"  # a configuration beside a pasted session: nothing shows which of them is later
+
+
+class Position(NamedTuple):
+    """The place of a record among the others: by time, and within a paste by line."""
+
+    time_us: int
+    line: int = 0
+
+
+class SettingRecord(NamedTuple):
+    """What one source reports of a setting."""
+
+    key: SettingKey
+    value: bool | None  # None: it may have changed
+    position: Position
+    origin: Origin
+    time: Bounds = UNKNOWN_TIME  # when it was switched; an output gives only an upper bound
+    source: Source | None = None
+    # If it is on: what holds it.  If it is off: which holders are gone; none stands for all.
+    holders: tuple[Holder, ...] = ()
+    suspects: tuple[Holder, ...] = ()  # an output does not tell which of these hold it; the likeliest is first
+    is_change: bool = False  # it shows that the value was the opposite before
+    spared: frozenset[SettingKey] = frozenset()  # the keys to which a pattern does not apply
+    command: TypedCommand | None = None
+    constraint: Constraint | None = None
+    ban_cause: BanCause | None = None
+
+
+class Certainty(Enum):
+    """How well the value of a setting is known."""
+
+    SHOWN = "shown"  # by an output or a log
+    REQUESTED = "requested"  # a command asked for it, and no output has shown the result
+    UNKNOWN = "unknown"
+
+
+class Setting(NamedTuple):
+    """What holds for a key after some records."""
+
+    value: bool | None = None
+    certainty: Certainty = Certainty.UNKNOWN
+    since: Bounds = UNKNOWN_TIME  # when it got this value
+    record: SettingRecord | None = None  # that first reported this value
+    last: SettingRecord | None = None  # the latest that counted
+    holders: tuple[Holder, ...] = ()  # known to hold it
+    suspects: tuple[Holder, ...] = ()  # may hold it; if it is on and has no holders, one of them does
+    released: tuple[Holder, ...] = ()  # known not to hold it, since a command removed them
+
+    @property
+    def proof(self) -> tuple[Source, ...]:
+        """The lines that first and last reported the value."""
+        sources = (record.source for record in (self.record, self.last) if record and record.source)
+        return tuple(dict.fromkeys(sources))
+
+    @property
+    def to_release(self) -> tuple[Holder, ...]:
+        """The holders that a step must change to end the setting: the known ones, or else the likeliest."""
+        return self.holders or self.suspects[:1]
+
+
+class Period(NamedTuple):
+    """A time in which a setting was on."""
+
+    begin: Bounds
+    end: Bounds | None
+    sources: tuple[Source, ...]
+    first: SettingRecord  # that turned it on; if nothing shows the beginning, the one that turned it off
+    ended_at: Position | None = None

@@ -1,0 +1,135 @@
+"""Maps an action, whether typed or planned, to the settings that it changes.
+
+Sources: tools/crm_resource.c, crm_resource_ban.c and crm_resource_runtime.c of Pacemaker; pcs/lib/cib/resource/common.py.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.model.core import FALSE, TRUE, UNPROMOTED, base_name
+from ha_report.history.settings.lineage import Lineage
+from ha_report.history.settings.model import (
+    CLUSTER_MAINTENANCE,
+    LEFT_BY_MOVE,
+    UNTIL_REBOOT,
+    WRITTEN,
+    Holder,
+    Kind,
+    Origin,
+    Position,
+    SettingKey,
+    SettingRecord,
+)
+from ha_report.knowledge.actions import Action, Verb
+
+NODE_MODES = {"standby": Kind.STANDBY, "maintenance": Kind.MAINTENANCE}
+# The meta attributes that are settings, and the values with which each is on.
+META_SETTINGS = (
+    (Kind.DISABLED, "target-role", ("stopped",)),
+    (Kind.DEMOTED, "target-role", tuple(role.lower() for role in UNPROMOTED)),
+    (Kind.UNMANAGED, "is-managed", FALSE),
+    (Kind.UNMANAGED, "maintenance", TRUE),
+)
+CONSTRAINT_KINDS = (Kind.BAN, Kind.PREFERENCE)
+
+
+def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
+    """Return a request for each key or pattern of keys that `action` sets.  The requests have no position yet."""
+    match action.verb:
+        case Verb.SET_NODE_ATTRIBUTE | Verb.SET_TRANSIENT_ATTRIBUTE | Verb.DELETE_TRANSIENT_ATTRIBUTE:
+            return list(_node_requests(action))
+        case Verb.SET_PROPERTY if action.name == "maintenance-mode":
+            return [_request(CLUSTER_MAINTENANCE, value=(action.value or "").lower() in TRUE)]
+        case Verb.SET_META if action.resource:
+            return list(_meta_requests(action, action.resource, lineage))
+        case Verb.CLEAR_FAILURES | Verb.REPROBE:
+            return list(_clean_up_requests(action, lineage))
+        case Verb.STOP_NODE | Verb.FENCE if action.node:
+            return list(_ended_with_cluster(action.node))
+        case Verb.UNKNOWN | Verb.SITE_COMMAND:
+            kinds = (*NODE_MODES.values(), Kind.DISABLED, Kind.DEMOTED, Kind.UNMANAGED, *CONSTRAINT_KINDS)
+            return [_request(SettingKey(kind, None, None, None), value=None) for kind in kinds]
+    return list(_constraint_requests(action))
+
+
+def _ended_with_cluster(node: str) -> Iterator[SettingRecord]:
+    """Yield the end of what the CIB forgets when the cluster stops on `node`: its transient attributes and its history."""
+    for kind in NODE_MODES.values():
+        yield _request(SettingKey(kind, "", node, None), Holder(node, UNTIL_REBOOT), value=False)
+    yield _request(SettingKey(Kind.FAILURE, None, node, None), value=False)
+
+
+def holder_of_constraint(name: str) -> Holder:
+    """Return what holds the ban or preference of the constraint `name`."""
+    return Holder("", LEFT_BY_MOVE if name.startswith(MOVE_CONSTRAINT_PREFIXES) else WRITTEN)
+
+
+def _request(key: SettingKey, *holders: Holder, value: bool | None) -> SettingRecord:
+    return SettingRecord(key, value, Position(0), Origin.REQUEST, holders=holders)
+
+
+def _node_requests(action: Action) -> Iterator[SettingRecord]:
+    kind = NODE_MODES.get(action.name or "")
+    if kind is None:
+        return
+    if action.node is None:  # the paste does not show where it was typed
+        yield _request(SettingKey(kind, node=None), value=None)._replace(spared=frozenset([CLUSTER_MAINTENANCE]))
+        return
+    holder = Holder(action.node, kind.value if action.verb is Verb.SET_NODE_ATTRIBUTE else UNTIL_REBOOT)
+    yield _request(SettingKey(kind, node=action.node), holder, value=(action.value or "").lower() in TRUE)
+
+
+def _meta_requests(action: Action, resource: str, lineage: Lineage) -> Iterator[SettingRecord]:
+    for kind, attribute, values in META_SETTINGS:
+        if action.name != attribute:
+            continue
+        is_on = (action.value or "").lower() in values
+        element = resource if attribute == "maintenance" else lineage.element_of(resource)
+        for primitive in lineage.primitives(resource):
+            owners = [element] if is_on else _released_levels(action, element, lineage.levels(primitive), lineage)
+            yield _request(SettingKey(kind, primitive), *(Holder(owner, attribute) for owner in owners), value=is_on)
+
+
+def _released_levels(action: Action, resource: str, levels: list[str], lineage: Lineage) -> list[str]:
+    """Return those `levels` of a primitive whose attribute no longer counts after `action` on `resource`."""
+    if action.name == "is-managed":  # all tools apply it to the members, and a value overrides the parents'
+        return levels
+    if action.name == "maintenance":
+        return [resource]
+    own = [level for level in levels if resource in (level, lineage.element_of(level))]
+    return [*own, *levels[levels.index(resource) + 1 :]] if action.value else own
+
+
+def _clean_up_requests(action: Action, lineage: Lineage) -> Iterator[SettingRecord]:
+    """Yield the failures that `action` clears: those of the whole group or clone, unless it is told otherwise."""
+    names: list[str | None] = [None]
+    if action.resource:
+        resource = base_name(action.resource)
+        names = [*lineage.members(resource if action.value == "alone" else lineage.levels(resource)[-1])]
+    for name in names:
+        yield _request(SettingKey(Kind.FAILURE, name, action.node, action.name), value=False)
+
+
+def _constraint_requests(action: Action) -> Iterator[SettingRecord]:
+    resource, node, by_move = action.resource, action.node, Holder("", LEFT_BY_MOVE)
+    lasts = {None: True, "removed": False}.get(action.value)  # one with a lifetime may have expired
+    match action.verb:
+        case Verb.BAN:
+            name = f"cli-ban-{resource}-on-{node}" if node else ""
+            yield _request(SettingKey(Kind.BAN, resource, node or "", name), by_move, value=lasts)
+        case Verb.PREFER:
+            yield _request(SettingKey(Kind.BAN, resource, node, None), by_move, value=False)
+            yield _request(SettingKey(Kind.PREFERENCE, resource, None, None), by_move, value=False)
+            yield _request(SettingKey(Kind.PREFERENCE, resource, node, f"cli-prefer-{resource}"), by_move, value=lasts)
+        case Verb.ADD_BAN_CONSTRAINT:
+            yield _request(SettingKey(Kind.BAN, resource, node, action.name), Holder("", WRITTEN), value=True)
+        case Verb.CLEAR_BANS if action.value != "expired":
+            for kind in CONSTRAINT_KINDS:
+                yield _request(SettingKey(kind, resource, node, None), by_move, value=False)
+            if node:  # this may be the node of a ban that names none
+                yield _request(SettingKey(Kind.BAN, resource, "", None), value=None)
+        case Verb.REMOVE_CONSTRAINT:
+            yield from (_request(SettingKey(kind, None, None, action.name), value=False) for kind in CONSTRAINT_KINDS)
+        case Verb.DELETE_RESOURCE:
+            for kind in (*CONSTRAINT_KINDS, Kind.DISABLED, Kind.UNMANAGED, Kind.FAILURE):
+                yield _request(SettingKey(kind, resource, None, None), value=False)

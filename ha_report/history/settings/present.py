@@ -1,0 +1,102 @@
+"""The settings at the end of the files, and copies of them on which the planner tries its steps."""
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.history.settings.failures import failure_fold
+from ha_report.history.settings.fold import Fold, setting_after
+from ha_report.history.settings.folds import fold_of
+from ha_report.history.settings.lineage import lineage_of
+from ha_report.history.settings.model import Certainty, Kind, Setting, SettingKey, SettingRecord
+from ha_report.history.settings.of_actions import records_of_action
+from ha_report.history.transcripts import open_commands
+from ha_report.knowledge.actions import Action, Verb
+
+# What these do is not told by the settings alone: a node also leaves, and a resource is also probed or deleted.
+_WITH_OTHER_EFFECTS = (Verb.STOP_NODE, Verb.FENCE, Verb.REPROBE, Verb.DELETE_RESOURCE, Verb.SITE_COMMAND, Verb.UNKNOWN)
+
+
+class Outcome(Enum):
+    """What an action would do to the settings."""
+
+    CHANGES = "changes"
+    VOID = "void"  # all that it sets has that value already
+    REQUESTED = "requested"  # somebody has typed the same, and no status follows
+    UNKNOWN = "unknown"  # it sets no setting, or one whose value is not known
+
+
+class Trial(NamedTuple):
+    """The result of trying an action."""
+
+    outcome: Outcome
+    settings: "Settings"  # after the action
+
+
+class Settings:
+    """Answers what holds for each key.  An instance never changes."""
+
+    def __init__(
+        self, data: ClusterData, changed: dict[SettingKey, Setting] | None = None, done: frozenset[Action] = frozenset()
+    ) -> None:
+        """A copy has the keys that were `changed` by the actions that are `done`."""
+        self._data, self._changed, self._done = data, changed or {}, done
+
+    def setting(self, key: SettingKey) -> Setting:
+        """Return the value of `key`, with its certainty, start and proof."""
+        return self._changed.get(key) or self._fold(key.kind).settings.get(key, Setting())
+
+    def is_on(self, key: SettingKey) -> bool:
+        """Say whether `key` is shown to be on, or was last requested to be."""
+        return self.setting(key).value is True
+
+    def matching(self, pattern: SettingKey) -> dict[SettingKey, Setting]:
+        """Return the settings that have any record, and whose keys fit `pattern`."""
+        keys = dict.fromkeys([*self._fold(pattern.kind).keys_of(pattern.resource), *self._changed])
+        return {key: self.setting(key) for key in keys if pattern.covers(key)}
+
+    def keys_on(self, kind: Kind) -> list[SettingKey]:
+        """Return the keys of `kind` that are on."""
+        return [key for key, setting in self.matching(SettingKey(kind, None, None, None)).items() if setting.value]
+
+    @property
+    def requests(self) -> list[Action]:
+        """The actions that were typed after the last status."""
+        return [action for command in open_commands(self._data) for action in command.actions]
+
+    def tried(self, action: Action) -> Trial:
+        """Return what `action` would do, and the settings after it."""
+        changed, outcomes = dict(self._changed), set()
+        for record in records_of_action(action, lineage_of(self._data)):
+            settings = self.matching(record.key) if record.key.is_pattern else {record.key: self.setting(record.key)}
+            for key, before in settings.items():
+                if key not in record.spared:
+                    changed[key] = setting_after(before, record._replace(key=key))
+                    outcomes.add(self._outcome(before, changed[key], record))
+        if action.verb in _WITH_OTHER_EFFECTS or not outcomes:
+            outcomes = {Outcome.UNKNOWN}
+        if outcomes == {Outcome.UNKNOWN} and action in self.requests and action not in self._done:
+            outcomes = {Outcome.REQUESTED}
+        outcome = next(
+            each for each in (Outcome.CHANGES, Outcome.UNKNOWN, Outcome.REQUESTED, Outcome.VOID) if each in outcomes
+        )
+        return Trial(outcome, Settings(self._data, changed, self._done | {action}))
+
+    def _outcome(self, before: Setting, after: Setting, record: SettingRecord) -> Outcome:
+        if before.value is None or after.value is None:
+            return Outcome.UNKNOWN
+        if before.value != after.value or not set(before.holders) <= set(after.holders):
+            return Outcome.CHANGES
+        if not record.value and not set(before.suspects).isdisjoint(record.holders):
+            return Outcome.UNKNOWN
+        command = before.last.command if before.last and before.certainty is Certainty.REQUESTED else None
+        return Outcome.REQUESTED if command in open_commands(self._data) else Outcome.VOID
+
+    def _fold(self, kind: Kind) -> Fold:
+        return failure_fold(self._data) if kind is Kind.FAILURE else fold_of(self._data, kind)
+
+
+@per_cluster
+def settings_of(data: ClusterData) -> Settings:
+    """Return the settings at the end of the files in `data`."""
+    return Settings(data)
