@@ -6,28 +6,21 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
-from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.last_state import has_node_list
-from ha_report.history.mode_switches import (
-    changes_of_setting,
-    cluster_maintenance,
-    node_with_id,
-    switch_in_status,
-    switched_on_periods,
-    switches_in_changes,
-)
 from ha_report.history.model import Membership, Span
 from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.history.nodes.away_periods import is_shown_online
 from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.nodes.reboot_causes import boot_ends
 from ha_report.history.periods import history_of
-from ha_report.history.statuses import statuses
+from ha_report.history.settings.folds import cluster_maintenance, fold_of
+from ha_report.history.settings.model import Kind
 from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
@@ -216,7 +209,7 @@ def standbys(data: ClusterData) -> list[Fact]:
         )
         for failed, end in failures_with_on_fail(data, "standby")
     ]
-    return sorted_with_ids([*_mode_facts(data, FactKind.STANDBY, "standby"), *by_failure])
+    return sorted_with_ids([*_mode_facts(data, FactKind.STANDBY, Kind.STANDBY), *by_failure])
 
 
 def maintenances(data: ClusterData) -> list[Fact]:
@@ -225,35 +218,12 @@ def maintenances(data: ClusterData) -> list[Fact]:
         Fact(FactKind.MAINTENANCE, period.begin, period.end, sources=period.sources)
         for period in cluster_maintenance(data)
     )
-    return sorted_with_ids([*cluster_wide, *_mode_facts(data, FactKind.MAINTENANCE, "maintenance")])
+    return sorted_with_ids([*cluster_wide, *_mode_facts(data, FactKind.MAINTENANCE, Kind.MAINTENANCE)])
 
 
-def _mode_facts(data: ClusterData, kind: FactKind, mode: str) -> Iterator[Fact]:
-    by_subject = changes_of_setting(data, f"attributes {mode}")
-    changes = {}
-    for subject, node_changes in by_subject.items():
-        node = node_with_id(data, subject) if subject.isdecimal() else subject
-        changes[node] = node_changes
-    observed = _observed_modes(data)
-    for node in dict.fromkeys([*known_nodes(data), *changes]):
-        observations = [
-            switch_in_status(time_us, source, is_on=seen_mode == mode)
-            for time_us, seen_mode, source in observed.get(node, ())
-        ]
-        for period in switched_on_periods([*observations, *switches_in_changes(changes.get(node, ()))]):
-            yield Fact(kind, period.begin, period.end, node=node, specifics=ModeCause.REQUEST, sources=period.sources)
-
-
-@per_cluster
-def _observed_modes(data: ClusterData) -> dict[str, list[tuple[int | None, str, Source]]]:
-    """Return the mode of each member in the scheduler's lines and in the statuses."""
-    by_node: dict[str, list[tuple[int | None, str, Source]]] = {}
-    for event in events_of(data, "online-status"):
-        if event.node and event.value in ACTIVE_NODE_STATES and event.time_us is not None:
-            by_node.setdefault(event.node, []).append((event.time_us, event.value, Source(event.file, event.line)))
-    for status in statuses(data):
-        for node, state in status.node_states.items():
-            if state.startswith(ACTIVE_NODE_STATES) and "on-fail" not in state:
-                time_us = None if status.time_us is None else status.order_us
-                by_node.setdefault(node, []).append((time_us, state.partition(" ")[0], status.source))
-    return by_node
+def _mode_facts(data: ClusterData, kind: FactKind, mode: Kind) -> Iterator[Fact]:
+    for key, periods in fold_of(data, mode).periods.items():
+        for period in periods if key.node else ():
+            yield Fact(
+                kind, period.begin, period.end, node=key.node, specifics=ModeCause.REQUEST, sources=period.sources
+            )

@@ -23,7 +23,6 @@ from ha_report.facts.specifics import Run
 from ha_report.facts.unwatched_stops import last_seen_stopped_us, unwatched_lines
 from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.mode_switches import cluster_maintenance
 from ha_report.history.model import (
     INACTIVE_STATES,
     RUNNING_STATES,
@@ -40,6 +39,7 @@ from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.monitor_durations import longest_logged_interval_us, monitor_delay_us
 from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import cluster_maintenance
 from ha_report.history.statuses import recorded_operation_times
 from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.history.unanswered_starts import REQUEST_KINDS

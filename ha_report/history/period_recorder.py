@@ -11,7 +11,6 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
-from ha_report.history.mode_switches import left_resources_running
 from ha_report.history.model import (
     ANY_NODE,
     INACTIVE_STATES,
@@ -37,6 +36,7 @@ from ha_report.history.statuses import (
 )
 from ha_report.history.stop_causes import StopCauses
 from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
+from ha_report.history.unwatched_periods import left_resources_running
 
 # What a new state of a node means for the resources that ran on it.
 _RESOURCE_STATE_BY_NODE_STATE = {

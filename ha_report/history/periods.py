@@ -16,7 +16,6 @@ from ha_report.history.coverage.sources import Coverage, coverage_of
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.history.earlier_runs import LostResource, fenced_while_cut_off_us, lost_resources, undisturbed_runs
 from ha_report.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
-from ha_report.history.nodes.dc_and_modes import node_mode_spans
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.node_periods import node_periods
 from ha_report.history.nodes.signs_of_life import last_sign_of_life, silent_since
@@ -25,6 +24,7 @@ from ha_report.history.overdue_starts import overdue_starts
 from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.history.results import result_observations
 from ha_report.history.scheduler_sightings import runs_seen_by_scheduler
+from ha_report.history.settings.spans import node_mode_spans
 from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
 from ha_report.history.stop_causes import StopCauses
 from ha_report.history.time_bounds import is_later

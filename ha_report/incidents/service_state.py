@@ -113,7 +113,7 @@ def _confirmed_us(data: ClusterData) -> int | None:
     for name in history.periods:
         times_us += [period.begin_us for period in history.last(name).values()]
     times_us += [periods[-1].begin_us for periods in history.nodes.values() if periods]
-    times_us += [spans[-1].begin_us for spans in history.modes.values() if spans]
+    times_us += [spans[-1].begin_us for spans in history.modes.values() if spans and spans[-1].is_exact]
     return max(filter(None, times_us), default=None)
 
 

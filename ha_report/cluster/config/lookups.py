@@ -197,11 +197,6 @@ def _meta_of(data: ClusterData, name: str, attribute: str) -> str:
     return next((level.meta[attribute] for level in resource_and_parents(data, name) if attribute in level.meta), "")
 
 
-def is_disabled(data: ClusterData, name: str) -> bool:
-    """Say whether target-role keeps a resource stopped."""
-    return _meta_of(data, name, "target-role").lower() == "stopped"
-
-
 def is_promotable(data: ClusterData, name: str) -> bool:
     """Say whether a resource is a promotable clone, or is inside one."""
     return any(

@@ -200,6 +200,11 @@ class NodeState(NamedTuple):
         return self.lowercase_state.startswith("standby")
 
     @property
+    def is_on_fail_standby(self) -> bool:
+        """Whether the on-fail of a failed operation has put the node in standby."""
+        return "on-fail" in self.lowercase_state
+
+    @property
     def is_in_maintenance(self) -> bool:
         """Whether it is a member in maintenance."""
         return self.lowercase_state.startswith("maintenance")
@@ -305,6 +310,7 @@ class StatusMarks:
     bans: list[ListedBan] | None = None  # None: it has no such list
     moved: dict[str, Source] = field(default_factory=dict)  # the resources whose move constraints pcs warns of
     red_nodes: dict[str, Source] = field(default_factory=dict)  # whose health is red
+    lists_failures: bool = False  # it reaches as far as the failed actions, so it has all of them
 
 
 @dataclass(frozen=True)

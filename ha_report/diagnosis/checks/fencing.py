@@ -5,7 +5,6 @@ from ha_report.cluster.config.corosync import has_quorum_device
 from ha_report.cluster.config.lookups import (
     agent_type,
     fencing_option,
-    is_disabled,
     properties_of,
     property_source,
     states_of,
@@ -61,6 +60,7 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
+from ha_report.history.settings.folds import is_disabled
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 from ha_report.placement.cib_at_time import latest_cib

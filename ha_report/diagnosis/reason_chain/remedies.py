@@ -33,6 +33,7 @@ from ha_report.diagnosis.advice import (
     start,
     start_cluster,
 )
+from ha_report.diagnosis.advice.nodes import watch_attributes
 from ha_report.diagnosis.causes.probed_causes import start_obstacles
 from ha_report.diagnosis.reason_chain.corrections import attribute_step, misspelt_preferences
 from ha_report.history.last_state import cluster_nodes
@@ -106,9 +107,8 @@ def _cleanup_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 
 def _clear_move_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
-    sentence = Phrase(
-        "Unless {resource} must still stay off {node}, lift that ban:", resource=_resource(reason), node=_node(reason)
-    )
+    words = {"resource": _resource(reason), "node": reason.node}
+    sentence = Phrase("Unless {resource} must still stay off {node|that node}, lift that ban:", **words)
     yield Step.run(sentence, clear_bans(data, _resource(reason), reason.node))
 
 
@@ -157,6 +157,10 @@ def _end_standby_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 
 def _health_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
+    if reason.name is None and latest_cib(data) is None:
+        sentence = Phrase("Find the attribute that begins with #health and is red, and repair what it reports:")
+        yield Step.search(sentence, watch_attributes(data))
+        return
     sentence = Phrase(
         "Make sure that the problem which {name|#health} reports on {node} is gone. Then delete that attribute:",
         name=reason.name,

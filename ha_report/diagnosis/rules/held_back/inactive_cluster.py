@@ -18,7 +18,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import events_of, quotes, written_by
 from ha_report.cluster.model.configuration import StackFacts
-from ha_report.cluster.model.core import Event, Evidence, Source
+from ha_report.cluster.model.core import Event, Evidence, NodeState, Source
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import abbreviated_list, listed
@@ -32,6 +32,7 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
 from ha_report.diagnosis.findings.trouble_context import facts_made_from, holding, latest_of, trouble_of_refusal
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
+from ha_report.diagnosis.rules.held_back.standby_and_maintenance import clean_up_to_end_standby
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
@@ -229,6 +230,15 @@ def _quorum_loss_events(data: ClusterData) -> list[Event]:
     return [event for event in events if event.kind != "quorum" or event.value in NO_QUORUM_VALUES][-2:]
 
 
+def _steps_to_end_standbys(data: ClusterData, nodes: list[NodeState]) -> Iterator[Step]:
+    if requested := [node.name for node in nodes if not node.is_on_fail_standby]:
+        yield Step.run(
+            Phrase("End the standby of {nodes} once the work there is finished:", nodes=listed(requested)),
+            *(command for node in requested for command in node_command(data, "unstandby", node)),
+        )
+    yield from (clean_up_to_end_standby(data, node.name) for node in nodes if node.is_on_fail_standby)
+
+
 def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report that all nodes that are up are in standby, while resources are down."""
     up = [node for node in data.nodes if node.is_active]
@@ -251,10 +261,7 @@ def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
         Phrase("No node is left that can run resources."),
         lines,
         (
-            Step.run(
-                Phrase("End the standby of {nodes} once the work there is finished:", nodes=listed(standby)),
-                *(command for node in standby for command in node_command(data, "unstandby", node)),
-            ),
+            *_steps_to_end_standbys(data, up),
             *(step for node in outside for step in rejoin(data, node)),
         ),
         node=standby[0],
