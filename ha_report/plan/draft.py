@@ -12,6 +12,7 @@ from ha_report.incidents.client_services import ClientService, service_of, servi
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.actions import Action
+from ha_report.plan.effects import end_of_maintenance
 from ha_report.plan.lasting_causes import (
     is_given_up,
     lost_nodes_of,
@@ -130,7 +131,8 @@ class _Planner:
         """Return a way for each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
-        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings), *self._path_repairs]
+        steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings)]
+        steps += (*end_of_maintenance(self._data, steps), *self._path_repairs)
         if not steps and self._down and all(was_survived(self._data, each) for each in self._shown):
             return [search_for_obstacle(self._data, self._down[0])]
         return steps

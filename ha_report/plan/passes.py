@@ -6,6 +6,7 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.plan.before_starts import with_faults_repaired, with_settings_corrected
 from ha_report.plan.draft import Draft, for_purpose
+from ha_report.plan.effects import effective_steps
 from ha_report.plan.final_check import with_check
 from ha_report.plan.leftover_moves import with_preferences_removed
 from ha_report.plan.lock_files import (
@@ -34,7 +35,7 @@ def _remove_leftovers_of_moves(request: PlanRequest, draft: Draft, steps: Steps)
     """Remove a preference before its node opens, and any other at the end."""
     plan = with_preferences_removed(request.data, steps, draft.services)
     if request.account:
-        tidying = steps_after_moves(request.data, request.account, request.findings, plan, draft.services)
+        tidying = steps_after_moves(request.data, request.account, request.findings, draft.services)
         plan += for_purpose(Purpose.REPAIR, tidying)
     return plan
 
@@ -82,6 +83,10 @@ def _adapt_to_cluster(request: PlanRequest, _draft: Draft, steps: Steps) -> Iter
     return advice.for_this_cluster(request.data, steps)
 
 
+def _try_on_settings(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return effective_steps(request.data, steps)
+
+
 def _join_nodes(_request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
     return once_for_all_nodes(steps)
 
@@ -108,6 +113,7 @@ PASSES: dict[str, Callable[[PlanRequest, Draft, Steps], Iterable[Step]]] = {
     "rejoin replicas": _rejoin_replicas,
     "correct rejected settings": _correct_rejected_settings,
     "adapt the commands to the cluster": _adapt_to_cluster,
+    "try each step on the settings": _try_on_settings,
     "join the same step for several nodes": _join_nodes,
     "rehearse": _rehearse,
     "add a check": _add_check,

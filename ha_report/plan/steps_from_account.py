@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraints, name_and_parent_names
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import configurations, parameters_of
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
 from ha_report.diagnosis import advice
@@ -85,13 +85,9 @@ def steps_after_moves(
     data: ClusterData,
     account: IncidentAccount,
     findings: Sequence[Finding],
-    earlier: Sequence[Step],
     services: Sequence[ClientService] = (),
 ) -> Steps:
-    """Return the steps that remove the preferences that the `earlier` steps leave behind.
-
-    They are those of the incident's moves, and of any move of the `services`.
-    """
+    """Return the steps that remove the preferences of the moves in `account`, and of any move of the `services`."""
     moved = set()
     for link in account.links:
         for fact_id in link.statement.facts:
@@ -101,22 +97,11 @@ def steps_after_moves(
     for service in services:
         for name in service.resources:
             moved.update(name_and_parent_names(data, name))
-    moved.difference_update(_unpinned_resources(data, earlier))
     steps: list[Step] = []
     for finding in findings:
         if finding.claim.scope.is_mere_preference and finding.resource in moved:
             steps += finding.steps
     return tuple(steps)
-
-
-def _unpinned_resources(data: ClusterData, steps: Sequence[Step]) -> Iterator[str | None]:
-    """Yield the resources from which some steps remove the constraint of a move."""
-    actions = [action for step in steps for action in step.actions]
-    yield from (action.resource for action in actions if action.verb is Verb.CLEAR_BANS)
-    removed = {action.name for action in actions if action.verb is Verb.REMOVE_CONSTRAINT}
-    for constraint in constraints(data, "location"):
-        if constraint.id in removed and str(constraint.id).startswith(MOVE_CONSTRAINT_PREFIXES):
-            yield from constraint.resources
 
 
 def fence_race_steps(data: ClusterData, account: IncidentAccount) -> Steps:

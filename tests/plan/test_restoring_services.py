@@ -134,7 +134,7 @@ def test_a_service_that_the_way_displaces_gets_a_way_too(plan):
         location("not-here", "web", "elm"),
     )
     first, second = plan(["web", "mail"], *constraints, elm=node(STANDBY), fir=node(ran=history("mail")))
-    assert first["outcome"]["text"].endswith("It stops mail on fir.")
+    assert "It stops mail on fir." in first["outcome"]["text"]
     assert second["outcome"]["text"].startswith("The cluster then starts mail on elm.")
 
 

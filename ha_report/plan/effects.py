@@ -1,0 +1,114 @@
+"""Tries each step on a copy of the settings, which needs no CIB, and keeps those that change something or may."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis import advice
+from ha_report.diagnosis.reason_chain.remedies import remedies
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE
+from ha_report.history.settings.present import Outcome, Settings
+from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.placement.reasons.reason import Reason
+from ha_report.plan.procedures import resumes
+from ha_report.plan.starting_state import down_services
+from ha_report.results.command import Command
+from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
+
+_NEEDLESS = (Outcome.VOID, Outcome.REQUESTED)
+
+
+def effective_steps(data: ClusterData, steps: Steps) -> Steps:
+    """Return `steps` without the commands that change nothing.  Those that were just typed give way to one status check."""
+    settings = present_state(data).settings
+    kept: list[Step] = []
+    repeated: list[Step] = []
+    for index, step in enumerate(steps):
+        outcomes, after = _tried(settings, step.actions)
+        if _has_to_stay(step, kept, steps[index + 1 :]):
+            kept.append(step)
+        elif Outcome.REQUESTED in outcomes.values() and all(each in _NEEDLESS for each in outcomes.values()):
+            repeated.append(step)
+            kept += _reminder(step, kept)
+        else:
+            kept += _without_needless_commands(settings, step)
+        settings = after
+    may_be_restored = any(action.releases for action in settings.requests) and bool(down_services(data))
+    return _with_status_check(data, kept, repeated) if repeated or may_be_restored else tuple(kept)
+
+
+def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
+    """Return what each of `actions` does in its turn, and the settings after all of them."""
+    outcomes = {}
+    for action in actions:
+        outcomes[action], settings = settings.tried(action)
+    return outcomes, settings
+
+
+def _has_to_stay(step: Step, earlier: Sequence[Step], later: Steps) -> bool:
+    """Say whether `step` is needed even if the settings are as it wants them.
+
+    A stop or standby guards the work on a machine after it.  And a resource can fail again between the plan's own
+    clean-up and a further repair.
+    """
+    if step.is_clean_up:
+        clean_ups = [index for index, each in enumerate(earlier) if each.is_clean_up]
+        return bool(clean_ups) and any(map(_is_repair, earlier[clean_ups[-1] :]))
+    holds = any(not action.resumes and action.verb is not Verb.REMOVE_CONSTRAINT for action in step.actions)
+    return holds and any(command.changes_machine for command in commands_in((step, *later)))
+
+
+def _is_repair(step: Step) -> bool:
+    return step.kind is StepKind.TASK and not resumes(step)
+
+
+def _without_needless_commands(settings: Settings, step: Step) -> Iterator[Step]:
+    """Yield what is left of `step` and its alternatives, if anything."""
+    choices = [each for choice in (step, *step.alternatives) if (each := _needed_part(settings, choice))]
+    if choices:
+        yield replace(choices[0].in_place_of(step), alternatives=tuple(choices[1:]))
+
+
+def _needed_part(settings: Settings, choice: Step) -> Step | None:
+    outcomes, _ = _tried(settings, choice.actions)
+
+    def is_needed(command: Command) -> bool:
+        return any(outcomes.get(action) not in _NEEDLESS for action in command.actions)
+
+    commands = tuple(filter(is_needed, choice.commands))
+    if commands == choice.commands:
+        return choice
+    if all(command.action.only_reads for command in commands):
+        return None
+    if choice.is_clean_up:  # its sentence still names the members that the clean-up of another one covers
+        named = (each for each in choice.commands if settings.tried(each.action).outcome not in _NEEDLESS)
+        return replace(choice, sentence=advice.clean_up_step(*named).sentence, commands=commands)
+    return replace(choice, commands=commands)
+
+
+def _reminder(step: Step, earlier: Sequence[Step]) -> Iterator[Step]:
+    """Yield what is left of a clean-up that was typed before the repair of its cause."""
+    if step.is_clean_up and any(_is_repair(each) and each.restores == step.restores for each in earlier):
+        sentence = Phrase("If the status lists a new failure, repeat the clean-up once the cause is repaired.")
+        yield Step(sentence).in_place_of(step)
+
+
+def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Sequence[Step]) -> Steps:
+    """Put the check before all `steps` but the saving of data: the typed commands may have made them needless."""
+    check = Step.search(Phrase("Check the status, as the result of the last command is not shown:"), advice.watch(data))
+    saving = [step for step in steps if step.purpose is Purpose.PROTECT]
+    others = [step for step in steps if step.purpose is not Purpose.PROTECT]
+    first = next((step for step in (*others, *repeated) if step.purpose is not Purpose.PREVENT), None)
+    check = check.in_place_of(first) if first else check.with_purpose(Purpose.VERIFY)
+    return *saving, *advice.for_this_cluster(data, [replace(check, stands_for=tuple(repeated))]), *others
+
+
+def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
+    """Return the step that ends maintenance mode, if it would outlast the `restoring` steps and keep them from working."""
+    _, settings = _tried(present_state(data).settings, (action for step in restoring for action in step.actions))
+    waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
+    if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):
+        return ()
+    return tuple(step.in_place_of(waiting[-1]) for step in remedies(data, Reason("maintenance-mode", "")))
