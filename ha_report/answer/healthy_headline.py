@@ -287,6 +287,6 @@ def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]
             continue
         if history_of(data).disabled_or_removed(name):
             disabled.append(name)
-        else:
+        elif present.is_down(name):
             down.append(name)
     return down, disabled

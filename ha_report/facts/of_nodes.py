@@ -5,25 +5,31 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import longest_detection_us
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
-from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
+from ha_report.cluster.event_lookups import END_OF_TIME, any_between, between, events_of, logged_about
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.nodes.membership_changes import MEMBER_STATES, node_names
+from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, NEW_MEMBERSHIP
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
+from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.last_state import has_node_list
 from ha_report.history.model import Membership, Span
 from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.history.nodes.away_periods import is_shown_online
 from ha_report.history.nodes.dc_and_modes import dc_times
+from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.reboot_causes import boot_ends
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import cluster_maintenance, fold_of
 from ha_report.history.settings.model import Kind
+from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
+_MEMBERSHIP_KINDS = ("membership", "node-state", "online-status", "dc-set", "action-confirmed")
 
 
 @per_cluster
@@ -65,13 +71,53 @@ def _absence_fact(data: ClusterData, absence: Absence) -> Fact:
     )
 
 
-def _is_back_alone(data: ClusterData, absence: Absence) -> bool:
-    """Say whether a node came back from a boot when all others had left, and none of them ever returned."""
-    back_us = absence.end.earliest_us if absence.end else None
-    if back_us is None or not absence.boots:
+def _is_back_alone(data: ClusterData, absence: Absence) -> bool | None:
+    """Say whether a node met no other when it came back; None if no witness shows whether it did."""
+    if absence.end is None or absence.end.latest_us is None:
         return False
-    nodes = {*known_nodes(data), *history_of(data).nodes} - {absence.node}
-    return bool(nodes) and has_node_list(data) and all(_is_gone_for_good(data, node, back_us) for node in nodes)
+    node, back_us = absence.node, absence.end.latest_us
+    others = {*known_nodes(data), *history_of(data).nodes} - {node}
+    since_us = absence.end.earliest_us or back_us
+    are_others_gone = bool(others) and all(_is_gone_for_good(data, other, since_us) for other in others)
+    if absence.boots and are_others_gone and has_node_list(data):
+        return True
+    if absence == absences_of(data, node)[-1] and any(view.overlooked_by for view in last_views(data)):
+        return None  # the nodes greeted each other, but share no membership
+    if _has_met_others(data, node, since_us - NEW_MEMBERSHIP, back_us + LOSS_REPORTED):
+        return False
+    if alone_until_us(data, node, back_us + NEW_MEMBERSHIP):
+        return True
+    return None
+
+
+def _has_met_others(data: ClusterData, node: str, begin_us: int, end_us: int) -> bool:
+    """Say whether a line or a status of a period shows a node in one membership with another."""
+    if node in remote_nodes(data):  # it is back only when a member has connected to it
+        return True
+    events = between(events_of(data, *_MEMBERSHIP_KINDS), begin_us, end_us)
+    is_logged = any(node in members and len(members) > 1 for members in (_members_in(data, each) for each in events))
+    return is_logged or any_between(_times_in_company(data).get(node, []), begin_us, end_us)
+
+
+def _members_in(data: ClusterData, event: Event) -> set[str | None]:
+    """Return the nodes that a line shows in one membership."""
+    if event.kind == "membership":
+        ids = event.value_text.split() if "Members[" in event.text else []
+        names = {node_names(data).get(node_id, node_id) for node_id in ids}
+        return {event.writer, *names} if len(names) > 1 else set()
+    is_member = event.kind in ("dc-set", "action-confirmed") or event.value in (*MEMBER_STATES, *ACTIVE_NODE_STATES)
+    return {event.writer, event.node} if is_member else set()
+
+
+@per_cluster
+def _times_in_company(data: ClusterData) -> dict[str, list[int]]:
+    """Return by node the times of the statuses that show it as a member together with another."""
+    times_us: dict[str, list[int]] = {}
+    for status in statuses(data):
+        members = [node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES)]
+        for node in members if len(members) > 1 else ():
+            times_us.setdefault(node, []).append(status.order_us)
+    return times_us
 
 
 def _is_gone_for_good(data: ClusterData, node: str, time_us: int) -> bool:

@@ -11,19 +11,18 @@ from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
-from ha_report.facts.of_failures import last_failure
-from ha_report.facts.of_nodes import id_of_absence
+from ha_report.facts.of_failures import failed_facts, last_failure
+from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
 from ha_report.facts.outages_in_sessions import outages_in_session, stopped_since_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
-from ha_report.facts.specifics import StopCause
+from ha_report.facts.specifics import Operation, StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
@@ -40,7 +39,12 @@ from ha_report.history.time_bounds import (
 )
 from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unanswered_starts import unanswered_start_us
-from ha_report.history.unlogged_operations import are_unlogged_nodes_stopped, nodes_with_controller, unlogged_spans
+from ha_report.history.unlogged_operations import (
+    is_witnessed_since,
+    last_witness_left_us,
+    nodes_with_controller,
+    unlogged_spans,
+)
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
 from ha_report.history.unseen_primaries import may_have_unseen_primary
 
@@ -97,7 +101,7 @@ def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: i
     is_unconfirmed = False  # whether nothing shows that the resource is still down at the end of the files
     if fact.lasts and not fact.is_intended and is_status_outdated:
         end_us = data.window_us[1]
-        is_unconfirmed = not are_unlogged_nodes_stopped(data)
+        is_unconfirmed = not is_witnessed_since(data, stopped_us)
     doubt_end_us = _end_of_doubt_us(data, name, fact, stopped_us, end_us)
     if doubt_end_us is None:
         yield fact
@@ -125,8 +129,32 @@ def _end_of_doubt_us(
         return None
     until_us = may_have_run_until(data, name, stopped_us, end_us)
     if until_us and fact.lasts:
-        return first_of(until_us, stopped_since_us(data).get(name))
+        return first_of(until_us, stopped_since_us(data).get(name), _last_failed_start_us(data, name, stopped_us))
     return until_us
+
+
+def _last_failed_start_us(data: ClusterData, name: str, stopped_us: int) -> int | None:
+    """Return when a resource last failed to start, if the files show that it cannot have run since.
+
+    The cluster starts only what runs nowhere.  A later run would have ended by a failure, a change or a node's absence,
+    which the last status or the log of any member would show.
+    """
+    status = last_status(data)
+    last = _latest_failure(data)
+    if status is None or status.snapshot.last_edit is None or last is None or name in multi_node_resources(data):
+        return None
+    failed_us = last.span[1]
+    if (last.resource, last.operation) != (name, Operation.START) or failed_us < stopped_us:
+        return None
+    is_changed = status.order_us - status.snapshot.last_edit.age_us > failed_us
+    has_absence = any(absence.span[1] >= failed_us for absence in all_absence_facts(data))
+    is_logged = coverage_of(data).covers(str(last.node), failed_us, status.order_us)
+    return failed_us if is_logged and not (is_changed or has_absence) else None
+
+
+@per_cluster
+def _latest_failure(data: ClusterData) -> Fact | None:
+    return max(failed_facts(data).values(), key=lambda failure: failure.span[1], default=None)
 
 
 def _split_at_end_of_doubt(data: ClusterData, fact: Fact, doubt_end_us: int) -> Iterator[Fact]:

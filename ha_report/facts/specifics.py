@@ -118,7 +118,7 @@ class NodeExit(NamedTuple):
 
     onset: Onset
     shutdown: MachineShutdown | None = None
-    is_back_alone: bool = False  # all other nodes were away when it ended
+    is_back_alone: bool | None = False  # it met no other node when it ended; None: not known
 
 
 class ModeCause(_Choice):

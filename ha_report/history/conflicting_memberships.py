@@ -10,9 +10,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, Source, has_name
+from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
 from ha_report.history.changes.earlier_settings import was_quorum_ignored
+from ha_report.history.coverage.lone_views import lone_spans
 from ha_report.history.nodes.fencing import fencings_while_away
 from ha_report.history.nodes.node_views import View, separate_memberships, settled_views
 from ha_report.history.nodes.partitions import Partition, is_blocked_by_lost_quorum, partitions, stops_without_quorum
@@ -104,8 +106,12 @@ def is_split_brain(data: ClusterData, partition: Partition) -> bool:
         return not partition.without_quorum or was_quorum_ignored(data, partition.begin_us)
     fencings = fencings_while_away(data, partition.begin_us, partition.end_us)
     fenced = any(fencing.succeeded and fencing.begin_us >= partition.begin_us for fencing in fencings)
-    return (
-        not partition.without_quorum
-        and not fenced
-        and any(event.kind == "second-dc" for departure in partition.departures for event in departure.proof)
-    )
+    proof = (event for departure in partition.departures for event in departure.proof)
+    has_second_dc = any(event.kind == "second-dc" and not _was_alone_before(data, event) for event in proof)
+    return has_second_dc and not (partition.without_quorum or fenced)
+
+
+def _was_alone_before(data: ClusterData, meeting: TimedEvent) -> bool:
+    """Say whether the node that meets a second DC had been waiting for quorum, as after a boot, and so ran nothing."""
+    was_alone = lone_spans(data, str(meeting.writer)).touches(meeting.time_us - NEW_MEMBERSHIP, meeting.time_us)
+    return was_alone and not was_quorum_ignored(data, meeting.time_us)

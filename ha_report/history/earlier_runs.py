@@ -14,6 +14,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_event
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import (
     Membership,
     NodePeriod,
@@ -144,14 +145,22 @@ def is_failed_monitor(data: ClusterData, result: Observation) -> bool:
 
 
 def ends_earlier_run(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
-    """Say whether the periods of a resource on a node begin with a log line about the end of a run."""
+    """Say whether the periods of a resource on a node begin with the end of a run, in the time of the logs."""
     first = periods[0]
-    if not (has_exact_begin(first) and is_logged(data, first)):
+    if not has_exact_begin(first):
         return False
     if first.operation in ("monitor", "asyncmon"):
-        failures = failures_at(data, first.resource, first.node)
-        return first.cause == PeriodCause.FAILURE and not any(failure.is_probe for failure in failures[:1])
-    return first.cause == PeriodCause.LOST_NODE or first.operation in ("stop", "demote")
+        # If the node's log is missing, only a status may record the failure.
+        is_recent = is_logged(data, first) or _is_in_other_logs(data, first.node, first.begin_us)
+        is_probe = any(failure.is_probe for failure in failures_at(data, first.resource, first.node)[:1])
+        return is_recent and first.cause == PeriodCause.FAILURE and not is_probe
+    return is_logged(data, first) and (first.cause == PeriodCause.LOST_NODE or first.operation in ("stop", "demote"))
+
+
+def _is_in_other_logs(data: ClusterData, node: str, time_us: int) -> bool:
+    """Say whether the logs of other nodes go on at a time, but not that of `node`."""
+    coverage = coverage_of(data)
+    return not coverage.is_logged(node, time_us) and any(coverage.is_logged(other, time_us) for other in coverage.nodes)
 
 
 def is_logged(data: ClusterData, period: ResourcePeriod) -> bool:

@@ -19,7 +19,6 @@ from ha_report.history.last_state import (
     has_node_list,
     is_node_up,
 )
-from ha_report.history.last_witness import last_witness_left_us
 from ha_report.history.model import (
     ANY_NODE,
     INACTIVE_STATES,
@@ -30,8 +29,11 @@ from ha_report.history.model import (
     State,
 )
 from ha_report.history.nodes.absences import absence_at
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
+from ha_report.history.time_bounds import last_of
+from ha_report.history.unlogged_operations import is_away_at_end, is_witnessed_since
 
 
 class ResourceLocation(NamedTuple):
@@ -94,24 +96,27 @@ class FinalResources:
         is_blocked = any(not current_away_periods(self._data, node) for node in found_dead)
         if is_blocked and base_name(resource) not in multi_node_resources(self._data):
             return True
-        return True if self._is_idle_elsewhere(location) else None
+        return True if self._is_idle_elsewhere(resource) else None
 
     def is_stopped(self, resource: str) -> bool | None:
         """Like `is_down`, but None while a node may have remains of the resource.  Ask this before acting on it."""
         location = self.location(resource)
         if location.runs:
             return False
-        if location.possibly or not self._is_idle_elsewhere(location):
+        if location.possibly or not self._is_idle_elsewhere(resource):
             return None
         return True
 
-    def _is_idle_elsewhere(self, location: ResourceLocation) -> bool:
+    def _is_idle_elsewhere(self, resource: str) -> bool:
         """Say whether a resource can be active only where the files show it.  An unknown node must be away for that."""
-        if not location.every_node_known or last_witness_left_us(self._data):
+        location = self.location(resource)
+        if not (location.every_node_known and all(is_away_at_end(self._data, node) for node in location.unknown)):
             return False
-        return all(
-            current_away_periods(self._data, node) and not is_node_up(self._data, node) for node in location.unknown
-        )
+        history, name = history_of(self._data), base_name(resource)
+        idle_since_us = None  # no node starts what is disabled
+        if history.disabled_or_removed(name) is None:
+            idle_since_us = last_of(*(period.begin_us for period in history.last(name).values()))
+        return is_witnessed_since(self._data, idle_since_us)
 
     def is_fence_device_down(self, name: str) -> bool:
         """Return whether a resource is a fence device that should run, and does not."""
@@ -134,8 +139,8 @@ class FinalResources:
                 continue
             is_down = self.is_down(name)
             if is_down is None:
-                has_run_or_failed = name in failed or self._was_ever_active(name)
-                if has_run_or_failed and not self._is_on_maintenance_node(name):
+                is_in_trouble = name in failed or self._was_ever_active(name) or is_blocked_by_lost_quorum(self._data)
+                if is_in_trouble and not self._is_on_maintenance_node(name):
                     down.append(name)
             elif is_down:
                 down.append(name)

@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ROUNDING, STATUS_AGE
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ONE_MOMENT, ROUNDING, STATUS_AGE
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
 from ha_report.history.model import (
@@ -129,7 +129,9 @@ class PeriodRecorder:
             last = periods[-1]
             if last.state not in RUNNING_STATES or is_same_or_later(last.confirmed_us, time_us):
                 continue
-            if not self._coverage.covers(node, last.confirmed_us, time_us):
+            # The probes of one transition end a moment apart, with no stop in between.
+            until_us = time_us - ONE_MOMENT if result.operation == "monitor" else time_us
+            if not self._coverage.covers(node, last.confirmed_us, until_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:

@@ -7,10 +7,20 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import any_between, distinct_events, events_of, written_by
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
+    START_OF_TIME,
+    any_between,
+    distinct_events,
+    events_of,
+    time_or_end,
+    timed_between,
+    written_by,
+)
 from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.model.return_codes import NO_RESULT_YET
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUND_TRIP, ROUNDING
 from ha_report.common.times import microseconds
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
 from ha_report.history.log_times import corrected_time
@@ -54,7 +64,10 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
-    confirmed = [event for event in _results_from_dc_log(data) if _fills_gap(data, event, coverage, logged)]
+    found_running = filter(_is_probe_that_found_run, distinct_events(events_of(data, "action-failed")))
+    reports = [*found_running, *_results_from_dc_log(data)]
+    logged.match_reports(reports)
+    confirmed = [event for event in reports if _fills_gap(data, event, coverage, logged)]
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
     failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
@@ -132,7 +145,8 @@ def _state_after(operation: str | None, rc: int | None) -> tuple[State, str | No
 def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
     if event.kind == "action-requested" and event.rc is None:  # it has no answer
         operation = None
-        state, role, cause = State.POSSIBLY_RUNNING, None, None
+        state, cause = State.POSSIBLY_RUNNING, None
+        role = "Started" if event.operation == "stop" else None
     else:
         operation = event.operation
         state, role, cause = _state_after(operation, event.rc)
@@ -183,6 +197,7 @@ class _LoggedResults:
         self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
         self._untimed: set[tuple[object, ...]] = set()
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        self._reported: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
             if event.rc != OcfRc.OK and event.time_us:
                 self._failures[event.base_resource, event.node, event.operation].append(event.time_us)
@@ -192,11 +207,25 @@ class _LoggedResults:
                 else:
                     self._times[self._key(event, call)].append(event.time_us)
 
+    def match_reports(self, reports: Sequence[Event]) -> None:
+        """Note when the DC reported results, so that one line of a node is not taken for several operations."""
+        for report in timed_between(sorted(reports, key=time_or_end), START_OF_TIME, END_OF_TIME):
+            self._reported[self._key(report, None)].append(report.time_us)
+
     def has_result(self, event: Event) -> bool:
         """Say whether the node's own log has the result that another line reports."""
-        return self._is_near(event, None, LARGE_CLOCK_SKEW) or (
-            event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET)
-        )
+        if event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET):
+            return True
+        return self._is_near(event, None, LARGE_CLOCK_SKEW) and not self._follows_last_result(event)
+
+    def _follows_last_result(self, report: Event) -> bool:
+        """Say whether the DC had already reported the node's last result of an operation, and now reports another."""
+        key = self._key(report, None)
+        if report.time_us is None or not self._times.get(key):
+            return False
+        last_us = self._times[key][-1]
+        is_reported = any_between(self._reported[key], last_us - CLOCK_SKEW, last_us + CLOCK_SKEW)
+        return is_reported and report.time_us > last_us + CLOCK_SKEW
 
     def has_answer(self, request: Event) -> bool:
         """Say whether the node's own log has a result soon after a request."""
@@ -256,7 +285,21 @@ def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
                 starts = (request for request in ended if request.operation == "start" and _is_result(request))
                 yield from (request._replace(status=_NODE_LOST) for request in starts)
     # A request without a result may still be under way.
-    yield from (request for request in pending.values() if request.operation not in _STOPPING_OPERATIONS)
+    yield from (request for request in pending.values() if _leaves_state_open(data, request))
+
+
+def _leaves_state_open(data: ClusterData, request: Event) -> bool:
+    """Say whether a request without a result puts its resource in doubt: a start, or a stop that may be over by now."""
+    if request.operation not in _STOPPING_OPERATIONS:
+        return True
+    is_overdue = is_later(data.window_us[1], time_or_end(request) + ROUND_TRIP)
+    return request.operation == "stop" and is_overdue and request.base_resource not in multi_node_resources(data)
+
+
+def _is_probe_that_found_run(event: Event) -> bool:
+    """Say whether the DC reports that a resource runs where the cluster has not started it."""
+    is_probe = event.kind == "action-failed" and event.operation == "monitor" and not event.interval_ms
+    return is_probe and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 
 
 def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> bool:

@@ -1,6 +1,7 @@
-"""Finds when no log would show the operations of a node.
+"""Finds when the files have no witness of what a node did.  Runs, outages, segments and the final state ask here.
 
 An operation is logged on its node and on the DC of the time, so either log is enough.  An absent node runs none.
+A node without quorum witnesses only itself: it is no DC of the others, and those that it misses need not be absent.
 """
 
 from collections.abc import Iterator
@@ -16,21 +17,24 @@ from ha_report.cluster.event_lookups import (
     time_or_end,
     written_by,
 )
-from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import (
     ROUND_TRIP,
     SETTLED,
 )
+from ha_report.history.coverage.lone_views import lone_spans
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.coverage.spans import SpanUs, merge_spans
-from ha_report.history.last_state import cluster_nodes, has_stopped_cluster
+from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.history.last_state import cluster_nodes, current_away_periods, has_stopped_cluster, is_node_up
 from ha_report.history.model import (
     Membership,
 )
-from ha_report.history.nodes.absences import absences_of, is_view_of_minority
+from ha_report.history.nodes.absences import Absence, Onset, absences_of, is_view_of_minority
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import statuses
+from ha_report.history.time_bounds import is_same_or_later, last_of
 
 _DC_ONLY_KINDS = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
 # In these states of the controller its node is the DC, or none is.
@@ -67,7 +71,7 @@ def blind_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     cut_off = (
         (absence.noticed_us or START_OF_TIME, (absence.end and absence.end.latest_us) or END_OF_TIME)
         for absence in absences_of(data, node)
-        if is_view_of_minority(data, absence)
+        if _lacks_witness(data, absence)
     )
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
     splits = cut_off_without_log(data, node).overlapping(START_OF_TIME, END_OF_TIME)
@@ -94,7 +98,7 @@ def long_gaps(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs]:
     return [gap for gap in gaps if gap[1] - gap[0] > SETTLED]
 
 
-def are_unlogged_nodes_stopped(data: ClusterData) -> bool:
+def _are_unlogged_nodes_stopped(data: ClusterData) -> bool:
     """Say whether some nodes have no log for the end of the files, and a collector found the cluster stopped on each."""
     end_us = data.window_us[1] or END_OF_TIME
     unlogged = [node for node in nodes_with_blind_spans(data) if blind_spans(data, node).touches(end_us, end_us)]
@@ -136,17 +140,80 @@ def absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
     for absence in absences_of(data, node):
         begin_us = absence.begin.latest_us or END_OF_TIME
         end_us = absence.end.earliest_us if absence.end else END_OF_TIME
-        if end_us is not None and begin_us <= end_us and not is_view_of_minority(data, absence):
+        if end_us is not None and begin_us <= end_us and not _lacks_witness(data, absence):
             spans.append((begin_us, end_us))
     return TimeIndex(spans, lambda span: span)
 
 
+def _lacks_witness(data: ClusterData, absence: Absence) -> bool:
+    """Say whether only nodes without quorum show an absence, so that the cluster may have gone on at the other side."""
+    if is_view_of_minority(data, absence):
+        return True
+    if not (_is_merely_unseen(absence) and is_blocked_by_lost_quorum(data)):
+        return False
+    voters = nodes_with_controller(data)
+    unseen = [node for node in voters if any(map(_is_merely_unseen, absences_of(data, node)[-1:]))]
+    return 2 * len(unseen) >= len(voters)  # half is enough with two_node, or with a quorum device
+
+
+def _is_merely_unseen(absence: Absence) -> bool:
+    """Say whether a node is unclean at the end of the files, and nobody saw it leave."""
+    is_only_unclean = all(period.state is Membership.UNCLEAN for period in absence.periods)
+    return is_only_unclean and absence.onset is Onset.UNKNOWN and absence.end is None
+
+
+def is_away_at_end(data: ClusterData, node: str) -> bool:
+    """Say whether a witness shows that a node is no member at the end of the files, and nothing shows it to be up."""
+    if not current_away_periods(data, node) or is_node_up(data, node):
+        return False
+    return not any(_lacks_witness(data, absence) for absence in absences_of(data, node)[-1:])
+
+
+def is_witnessed_since(data: ClusterData, time_us: int | None) -> bool:
+    """Say whether the files show the end state of all nodes: by their logs, or by a status that follows a time."""
+    if last_witness_left_us(data):
+        return False
+    if time_us is None or any(is_same_or_later(status.order_us, time_us) for status in statuses(data)[-1:]):
+        return True
+    end_us = data.window_us[1]
+    if end_us is None or not coverage_of(data).has_any_log:  # the scheduler's lines, which speak of all nodes
+        return True
+    is_unlogged = any(
+        max(begin_us, time_us) < end_us - ROUND_TRIP
+        for node in nodes_with_blind_spans(data)
+        for begin_us, _ in blind_spans(data, node).overlapping(end_us + 1, end_us + 1)
+    )
+    return not is_unlogged or _are_unlogged_nodes_stopped(data)
+
+
+@per_cluster
+def last_witness_left_us(data: ClusterData) -> int | None:
+    """Return when the last node with a log left for good, if others went on and no later status shows them."""
+    history = history_of(data)
+    logged_nodes = [node for node in history.nodes if coverage_of(data).has_log(node)]
+    last_absences = [absence for node in logged_nodes for absence in absences_of(data, node)[-1:]]
+    final_absences = [
+        absence for absence in last_absences if absence.end is None and absence.onset is not Onset.CUT_OFF
+    ]
+    if len(final_absences) < len(logged_nodes) or not any(
+        periods[-1].state == Membership.ONLINE for periods in history.nodes.values()
+    ):
+        return None
+    left_us = last_of(*(absence.begin.earliest_us for absence in final_absences))
+    noticed_us = last_of(*(absence.noticed_us for absence in final_absences))
+    later_statuses = (status for status in statuses(data) if noticed_us is None or status.order_us > noticed_us)
+    if any(state.startswith(ACTIVE_NODE_STATES) for status in later_statuses for state in status.node_states.values()):
+        return None
+    return left_us
+
+
 @per_cluster
 def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
-    """Return the times in which the DC was a node whose log is available."""
+    """Return the times in which the DC was a node with quorum whose log is available."""
     spans: list[SpanUs] = []
     for node in nodes_with_controller(data):
-        logged = TimeIndex(coverage_of(data).covered_spans(node), lambda span: span)
+        alone = lone_spans(data, node).overlapping(START_OF_TIME, END_OF_TIME)
+        logged = TimeIndex(subtract_spans(coverage_of(data).covered_spans(node), alone), lambda span: span)
         for begin_us, end_us in _dc_or_election_times(data, node):
             spans += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
     return merge_spans(spans, ROUND_TRIP)

@@ -31,6 +31,7 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
     INACTIVE_STATES,
     POSSIBLY_ACTIVE_STATES,
+    ResourcePeriod,
     State,
     TimedResourcePeriod,
     has_begin,
@@ -123,14 +124,20 @@ def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: 
 
 @per_cluster
 def _stops_without_start(data: ClusterData, resource: str) -> TimeIndex[TimedResourcePeriod]:
-    """Return the periods that began with a stop on a node where the resource was not known to run."""
+    """Return the periods that began with a stop or a failed monitor on a node where the resource was not known to run."""
     stops = (
         period
         for node_periods in history_of(data).periods.get(resource, {}).values()
         for before, period in zip([None, *node_periods], node_periods, strict=False)
-        if period.operation == "stop" and (before is None or before.state not in POSSIBLY_ACTIVE_STATES)
+        if (period.operation == "stop" or _is_failed_monitor(data, period))
+        and (before is None or before.state not in POSSIBLY_ACTIVE_STATES)
     )
     return TimeIndex(filter(has_begin, stops), lambda period: (period.begin_us, period.begin_us))
+
+
+def _is_failed_monitor(data: ClusterData, period: ResourcePeriod) -> bool:
+    """Say whether a period began with the failure of a recurring monitor, which checks only what was running."""
+    return period.operation == "monitor" and ends_earlier_run(data, [period])
 
 
 @per_cluster
@@ -162,7 +169,7 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
         return end_us
     would_show_stop = not blind_spans(data, node).touches(begin_us, settled.begin_us or end_us)
     # Unlike a probe, a recurring monitor checks only what was running.
-    ends_run = settled.operation == "stop" or (settled.operation == "monitor" and ends_earlier_run(data, [settled]))
+    ends_run = settled.operation == "stop" or _is_failed_monitor(data, settled)
     was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and not ends_run)
     if settled.state == State.POSSIBLY_RUNNING:
         return settled.end_us or end_us

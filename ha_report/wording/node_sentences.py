@@ -56,7 +56,10 @@ def _describe_departure(slots: Slots) -> Phrase:
 def _describe_rejoin(slots: Slots) -> Phrase | None:
     if not (slots.fact.end and slots.fact.end.latest_us):
         return None
-    if slots.fact.specifics_as(NodeExit).is_back_alone:
+    is_alone = slots.fact.specifics_as(NodeExit).is_back_alone
+    if is_alone is None:
+        return Phrase("{node} came back {when|}", **slots.words)
+    if is_alone:
         return Phrase("{node} came back alone {when|}", **slots.words)
     return Phrase("{node} rejoined the cluster {when|}", **slots.words)
 

@@ -23,6 +23,7 @@ from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Ticket
+from ha_report.history.final_status import members_of
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.node_views import configured_non_members
@@ -43,6 +44,8 @@ _MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attr
 @per_cluster
 def with_origins(data: ClusterData, reason: Reason, depth: int = 0) -> Reason:
     """Attach the full chain of causes to a reason that applies at the end of the files."""
+    if reason.kind == "node-offline" and any(reason.node in side for side in members_of(data).sides):
+        return reason._replace(kind="node-apart", text=Phrase("{node} runs apart from the others", node=reason.node))
     causes = reason.because
     if not causes and depth < _MAX_DEPTH and (find := _ORIGINS.get(reason.kind)):
         causes = tuple(find(data, reason))

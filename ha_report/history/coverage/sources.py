@@ -1,7 +1,8 @@
 """`Coverage`: the periods that each node's own logs cover.
 
-A log covers the time from its first line to its last.  An idle node writes nothing, so it also covers the silence around
-these, unless the log is known to have been cut there, or another file records something that it should have shown.
+A log covers the time from its first line to its last.  An idle node writes nothing, so it also covers the silence before
+its first line, and that after its last if a manifest or a status shows that it was read later.  It covers no silence in
+which it is known to have been cut, or in which another file records something that it should have shown.
 """
 
 from bisect import bisect_right
@@ -14,7 +15,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of, written_by
-from ha_report.cluster.model.core import InputFile
+from ha_report.cluster.model.core import InputFile, Snapshot
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LONGEST_COLLECTION, ONE_COLLECTION, SETTLED
 from ha_report.files.rotation import file_order, is_next_in_rotation
@@ -63,6 +64,11 @@ class Coverage:
     def has_any_log(self) -> bool:
         """Whether any log has lines of a controller."""
         return bool(self._logs)
+
+    @property
+    def nodes(self) -> list[str]:
+        """The nodes of whose controllers any log has lines."""
+        return list(self._logs)
 
     def has_log(self, node: str) -> bool:
         """Say whether any log has lines of the node's controller."""
@@ -142,14 +148,29 @@ class Coverage:
 
     def _end_us(self, node: str, log: _NodeLog) -> int:
         data = self._data
-        is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
-        has_status = is_latest and node in self._nodes_with_status
-        read_us = END_OF_TIME if has_status else log.last_us + LONGEST_COLLECTION
-        end_us = min(read_us, recorded_period(data, log.file).end_us or END_OF_TIME)
+        end_us = min(self._read_us(node, log), recorded_period(data, log.file).end_us or END_OF_TIME)
         last_status_us = self._last_status_us or log.last_us
         if log.file.is_cut_off and last_status_us - log.last_us > ONE_COLLECTION:
             return log.last_us
         return end_us if self._activity.allows(node, (log.last_us, end_us)) else log.last_us
+
+    def _read_us(self, node: str, log: _NodeLog) -> int:
+        """Return when a log was read; the time of its last line if nothing shows a later one."""
+        is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
+        if is_latest and node in self._nodes_with_status:
+            return END_OF_TIME
+        has_manifest = log.file.path.startswith(tuple(self._data.manifests))
+        if has_manifest or self._has_status_since(log.last_us):
+            return log.last_us + LONGEST_COLLECTION
+        return log.last_us
+
+    def _has_status_since(self, time_us: int) -> bool:
+        """Say whether somebody took a status after a time, or around then.  A scheduler input is written unasked."""
+        return any(each.time_us is None or each.time_us >= time_us - ONE_COLLECTION for each in self._taken_statuses)
+
+    @cached_property
+    def _taken_statuses(self) -> list[Snapshot]:
+        return [snapshot for snapshot in self._data.snapshots if snapshot.shows_state and not snapshot.input_name]
 
     @cached_property
     def _activity(self) -> RecordedActivity:

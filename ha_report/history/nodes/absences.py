@@ -20,6 +20,7 @@ from ha_report.cluster.time_tolerances import (
     ONE_MOMENT,
     ROUNDING,
 )
+from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.away_periods import (
@@ -382,6 +383,7 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     joins = join_times(data, absence.node)
     index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
+    back_us = back_us or alone_until_us(data, absence.node, after.begin_us)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first

@@ -2,8 +2,9 @@
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import logged_by
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_BLIP, SETTLED
 from ha_report.common.times import MILLISECOND
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.signs_of_life import pause_ms, silent_since
 from ha_report.history.time_bounds import Bounds, first_of, within
@@ -13,7 +14,8 @@ from ha_report.logs.reader.merged_logs import log_reader
 def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bounds:
     """Return when a node froze, if it woke up only to be fenced; else `halt`, the time at which it went down.
 
-    If anything on the node logged during the pause, only corosync stood still, and the services ran on.
+    If anything on the node logged during the pause, only corosync stood still, and the services ran on.  Without a witness,
+    the services may have ended with the pause or with the machine.
     """
     if lost.latest_us is None or halt.latest_us is None:
         return halt
@@ -24,6 +26,8 @@ def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bo
         missed_us = lost.latest_us if lost.latest_us < woke_us else _missed_us(data, node, paused_us, woke_us)
         if missed_us and paused_us <= missed_us and _is_silent(data, node, Window(missed_us, woke_us)):
             return within(first_of(paused_us, halt.earliest_us), missed_us)
+        if missed_us is None and _is_unwitnessed_freeze(data, node, paused_us, woke_us):
+            return within(first_of(paused_us, halt.earliest_us), halt.latest_us)
     return halt
 
 
@@ -31,6 +35,13 @@ def _missed_us(data: ClusterData, node: str, paused_us: int, woke_us: int) -> in
     """Return since when a node was silent that was lost during a pause, but rejoined before it was fenced."""
     losses = (loss for loss in departures(data) if loss.node == node and paused_us <= loss.time_us < woke_us)
     return next((silent_since(data, loss) for loss in losses), None)
+
+
+def _is_unwitnessed_freeze(data: ClusterData, node: str, paused_us: int, woke_us: int) -> bool:
+    """Say whether a machine stood still while no other node's log would show that it was lost."""
+    coverage = coverage_of(data)
+    has_witness = any(other != node and coverage.is_logged(other, woke_us) for other in coverage.nodes)
+    return not has_witness and woke_us - paused_us > LONGEST_BLIP
 
 
 def _is_silent(data: ClusterData, node: str, period: Window) -> bool:

@@ -7,8 +7,9 @@ from collections import defaultdict
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import SCHEDULER_INPUT, Source
+from ha_report.cluster.model.core import SCHEDULER_INPUT, Event, Source
 from ha_report.cluster.time_tolerances import ROUNDING, SHUTDOWN_DELAY, STATUS_AGE
+from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
 from ha_report.history.nodes.node_sightings import (
@@ -31,8 +32,21 @@ def node_periods(data: ClusterData, coverage: Coverage) -> dict[str, list[NodePe
     """Return the states of each node in order of time."""
     recorder = _NodeRecorder(coverage)
     for sighting in sorted(node_sightings(data, coverage), key=itemgetter(0, 1)):
-        recorder.add(sighting)
+        if not _is_overruled_view(data, coverage, sighting):
+            recorder.add(sighting)
     return dict(recorder.periods)
+
+
+def _is_overruled_view(data: ClusterData, coverage: Coverage, sighting: Sighting) -> bool:
+    """Say whether a node without quorum calls a peer unclean, while a node with quorum knows better."""
+    viewer = sighting.source.writer if isinstance(sighting.source, Event) else None
+    if sighting.state is not Membership.UNCLEAN or viewer is None or viewer == sighting.node:
+        return False
+    time_us = sighting.order_us
+    if alone_until_us(data, viewer, time_us) is None:
+        return False
+    others = (node for node in coverage.nodes if node != viewer and coverage.is_logged(node, time_us))
+    return any(alone_until_us(data, node, time_us) is None for node in others)
 
 
 class _NodeRecorder:
@@ -127,7 +141,8 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
     elif sighting.basis in (JOINED, MEMBER):
         is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
         is_reported = sighting.basis == JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
-        has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
+        is_first_contact = is_unseen and sighting.basis == JOINED
+        has_joined = is_first_contact or ((is_unseen or is_reported) and age_us > STATUS_AGE)
         is_unchanged = old in AWAY_STATES - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
         is_new_loss = new == Membership.LOST and age_us > SHUTDOWN_DELAY  # it was back, though no line shows that

@@ -13,9 +13,11 @@ from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about, logged_by
 from ha_report.cluster.model.configuration import MembersSeen, StackFacts
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Snapshot
+from ha_report.cluster.nodes.membership_changes import LOST_STATES
 from ha_report.cluster.nodes.membership_faults import is_kept_apart
 from ha_report.cluster.time_order import is_after, latest_rows
-from ha_report.cluster.time_tolerances import COLLECTION_BY_HAND, ROUNDING
+from ha_report.cluster.time_tolerances import COLLECTION_BY_HAND, LOSS_REPORTED, ONE_COLLECTION, ROUNDING
+from ha_report.history.coverage.sources import coverage_of
 
 
 class View(NamedTuple):
@@ -23,6 +25,7 @@ class View(NamedTuple):
 
     node: str
     snapshot: Snapshot
+    overlooked_by: frozenset[str] = frozenset()  # the nodes that took it for offline while it printed this
 
     def state_of(self, node: str) -> str | None:
         """Return the state in which this view shows `node`, in lower case; None if it does not list the node."""
@@ -46,8 +49,11 @@ class View(NamedTuple):
     def contradicts(self, other: "View") -> bool:
         """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
 
-        A node that has never met the other one does not list it, and lacks quorum.
+        A node that has never met the other one does not list it, and lacks quorum.  One that the other has been
+        ignoring may still list it as it last was.
         """
+        if other.node in self.overlooked_by:
+            return other.shows_itself_as_member
         state = self.state_of(other.node)
         is_missing = self.snapshot.cluster.quorum is False if state is None else "offline" in state
         return is_missing and other.shows_itself_as_member
@@ -71,7 +77,22 @@ def last_views(data: ClusterData) -> tuple[View, ...]:
         owner = nodes.get(output.file) if files[output.file] == 1 else output.host
         if node := owner or _reporting_node(output):
             views[node] = View(node, output)
-    return tuple(views.values())
+    return tuple(
+        view._replace(overlooked_by=frozenset(name for name, other in views.items() if _overlooks(data, other, view)))
+        for view in views.values()
+    )
+
+
+def _overlooks(data: ClusterData, later: View, view: View) -> bool:
+    """Say whether a `later` view shows a node offline, although no log has it leave after its own `view`."""
+    begin_us, end_us = view.snapshot.time_us, later.snapshot.time_us
+    if not (begin_us and end_us and 0 < end_us - begin_us <= ONE_COLLECTION and later.contradicts(view)):
+        return False
+    span = begin_us - LOSS_REPORTED, end_us + ROUNDING
+    changes = logged_about(data, view.node, *span, "node-state")
+    has_left = any(change.value in LOST_STATES for change in changes)
+    has_stopped = bool(logged_by(data, view.node, *span, "stack-stopping", "stack-stopped"))
+    return not (has_left or has_stopped) and coverage_of(data).covers(later.node, span[0], end_us)
 
 
 @per_cluster

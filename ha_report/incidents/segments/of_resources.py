@@ -5,10 +5,11 @@ Each source of evidence gives candidate segments, which may overlap.  `overlay` 
 
 from bisect import bisect_right
 from collections.abc import Iterator
+from itertools import pairwise
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import is_promotable, resource_of
+from ha_report.cluster.config.lookups import is_promotable, multi_node_resources, resource_of
 from ha_report.cluster.config.promotion_support import logged_as_promotable
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
@@ -21,9 +22,10 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Stall, StallSign
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.history.model import ANY_NODE, RUNNING_STATES, PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, first_of
-from ha_report.history.unlogged_operations import unlogged_spans
+from ha_report.history.unlogged_operations import absence_spans, cut_off_without_log, unlogged_spans
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.lapses import lapses_of
@@ -112,6 +114,7 @@ def _segments(
         candidates.append(Segment(*stall.span, Served.UNKNOWN, Why.FROZEN, name, fact=stall))
     for span, why in _unmonitored_spans(data, name, runs):
         candidates.append(Segment(*span, Served.UNKNOWN, why, name))
+    candidates += [Segment(*span, Served.UNKNOWN, Why.UNLOGGED, name) for span in _survived_failures(data, name)]
     for run in runs:
         running = certain_span(run)
         if running:
@@ -164,7 +167,7 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
         since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
         # Since the last gap, a log would have shown its start, unless that of an earlier run is known.
         was_running = seen_us and (run is runs[0] or since_us > runs[0].span[0])
-        if seen_us and was_running:
+        if seen_us and was_running and not _may_have_started_unlogged(data, run, (since_us, seen_us)):
             yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
     all_runs = facts_of_resource(data, name, FactKind.RAN) or runs
     if all_runs:
@@ -174,6 +177,35 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
             yield Segment(first.span[0] - SERVICE_STARTUP, serves_us, Served.UNKNOWN, Why.NOT_STARTED, name, fact=first)
         yield Segment(first.time_us or START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.UNLOGGED, name)
     yield Segment(START_OF_TIME, END_OF_TIME, Served.UNKNOWN, Why.RESTING, name)
+
+
+def _may_have_started_unlogged(data: ClusterData, run: Fact, span: SpanUs) -> bool:
+    """Say whether a run may have begun in a period that the logs cover, although they show no start.
+
+    Its node was away, or the resource was in another state there, or the first sign of it is a probe.
+    """
+    node = run.node or ANY_NODE
+    if absence_spans(data, node).touches(*span) or cut_off_without_log(data, node).touches(*span):
+        return True
+    periods = history_of(data).periods[str(run.resource)].get(node, [])
+    first = bisect_right(periods, span[0], key=begin_order)
+    for period in periods[first : bisect_right(periods, span[1], key=begin_order)]:
+        is_other_state = period.state not in RUNNING_STATES and begin_order(period) < span[1]
+        if run.begin.latest_us and (is_other_state or period.operation == "monitor"):
+            return True
+    return False
+
+
+def _survived_failures(data: ClusterData, name: str) -> Iterator[SpanUs]:
+    """Yield the times from a failed monitor to a good one, without a restart in between.  A clone has other instances."""
+    if name in multi_node_resources(data):
+        return
+    for periods in history_of(data).periods.get(name, {}).values():
+        for failed, after in pairwise(periods):
+            is_failed_monitor = (failed.operation, failed.cause) == ("monitor", PeriodCause.FAILURE)
+            has_recovered = after.operation == "monitor" and after.state in RUNNING_STATES
+            if is_failed_monitor and has_recovered and failed.begin_us and after.begin_us:
+                yield failed.begin_us, after.begin_us
 
 
 @per_cluster

@@ -104,8 +104,15 @@ def failed_resources_without_quorum(data: ClusterData) -> list[str]:
     if not is_blocked_by_lost_quorum(data):
         return []
     failed = {failure.resource for failure in failures(data) if not failure.is_probe}
+    return [name for name in _stopped_in_partition(data) if name in failed]
+
+
+def _stopped_in_partition(data: ClusterData) -> list[str]:
+    """Return the resources that are active on no node that the files show, fence devices last."""
     present = present_state(data)
-    return [name for name in present.stopped if name in failed and present.is_stopped(name)]
+    locations = {name: present.location(name) for name in present.stopped}
+    stopped = [name for name, location in locations.items() if not (location.runs or location.possibly)]
+    return sorted(stopped, key=lambda name: not is_user_service(data, name))
 
 
 def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str]) -> Iterator[Finding]:
@@ -117,6 +124,9 @@ def no_quorum_findings(data: ClusterData, stopped: list[str], failed: list[str])
         if not is_quorum_known(data):
             yield from _waiting_node_findings(data)
         return
+    # These may run on the nodes that the partition cannot see.
+    unsure = [name for name in _stopped_in_partition(data) if present_state(data).is_stopped(name) is None]
+    stopped = [*stopped, *(name for name in unsure if name not in failed)]
     # What is disabled would not start with quorum either.
     stopped = [name for name in stopped if not history_of(data).disabled_or_removed(name)]
     missing = [reason.node for reason in missing_vote_reasons(data) if reason.node]
