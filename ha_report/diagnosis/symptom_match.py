@@ -23,7 +23,8 @@ MAX_SEARCHED_LENGTH = 2048  # characters of a message: longer than a stack trace
 _SHELL_ERROR = lazy_compile(r"/(?:resource\.d/+(?:[\w.-]+/+)?|init\.d/+)([\w.-]+): (?:line )?\d+: ")
 _WILDCARD = lazy_compile(r"[*?]|\[.*\]")
 _SHORTEST_MATCH = 10  # characters; with an unknown agent, a shorter match could come from any program
-_FILE_AND_LINE = lazy_compile(r"/\S+(?::| line )\d+: ")
+# What several programs write: an error in a line of a file, and those of findif, which the address agents share.
+_SHARED_WORDS = lazy_compile(r"/\S+(?::| line )\d+: |Unable to find (?:nic|cidr_netmask)|\[findif\] failed")
 _STEM = lazy_compile(r"[A-Za-z]+")
 _SHORTEST_STEM = 5
 GROUP_NUMBER = lazy_compile(r"_\d+$")  # suffix of regex groups that are alternatives for one value
@@ -128,15 +129,15 @@ def _find_symptom(
 def _may_apply(symptom: Symptom, match: re.Match[str], resource: str | None) -> bool:
     """Say whether a symptom can apply to a resource with an unknown agent.
 
-    A name such as "p_rabbitmq" rules out iSCSI.  Any program can report an error as "FILE:LINE: text", so such a
-    message must name the symptom's program, or else the resource must.
+    A name such as "p_rabbitmq" rules out iSCSI.  A message that several programs write must name the symptom's
+    program, or else the resource must.
     """
     named = [stem for stem in _agent_name_stems() if resource and stem in resource.lower()]
     if "ocf:*" not in symptom.agents and (len(match[0]) < _SHORTEST_MATCH or is_generic_match(match)):
         return False
     if symptom.breadth != BREADTH_ONE_AGENT:
         return True
-    if _FILE_AND_LINE.match(match[0]) and not symptom.is_site_specific:
+    if _SHARED_WORDS.match(match[0]) and not symptom.is_site_specific:
         return any(stem in f"{resource or ''} {match.string}".lower() for stem in _stems_of(symptom))
     if not named:
         return True

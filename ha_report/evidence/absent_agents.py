@@ -22,7 +22,7 @@ def absent_agent_file(data: ClusterData, failure: Failure) -> tuple[str, Evidenc
     no other resource may have been "not installed" there at that time.
     """
     path = agent_file(failure.agent)
-    lines_by_path = {}
+    lines_by_path: dict[str, Evidence] = {}
     for result in result_lines(data, failure):
         for line in logged_just_before(data, Source(result.file, result.line)):
             host = data.fields_of(line.text).node

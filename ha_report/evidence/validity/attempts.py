@@ -9,6 +9,7 @@ from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LOG_LAG, ROUNDING, TROUBLE_ONSET, USUAL_TIMEOUT
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.operations.agent_log import is_of_other_operation
 from ha_report.history.run_intervals import RunInterval
 from ha_report.logs.reader.message import LogMessage
 
@@ -39,6 +40,7 @@ def of_attempt(data: ClusterData, trouble: Trouble, messages: list[LogMessage]) 
     if trouble.operation == "start":
         messages = _after_previous_stop(messages)
     messages = [message for message in messages if not _is_of_passed_monitor(trouble, message)]
+    messages = [message for message in messages if not _is_of_other_run(data, trouble, message)]
     if not messages:
         return []
     earlier = list(_earlier_results(data, trouble, messages[0].second_us))
@@ -80,6 +82,13 @@ def _is_of_passed_monitor(trouble: Trouble, message: LogMessage) -> bool:
         return False
     is_remark = bool(message.resource) and message.level not in _COMPLAINT_LEVELS
     return is_remark and trouble.time_us - message.time_us > max(interval_ms * 1000, LOG_LAG)
+
+
+def _is_of_other_run(data: ClusterData, trouble: Trouble, message: LogMessage) -> bool:
+    """Say whether a log shows that the agent wrote `message` in another operation.  Its service may log at any time."""
+    if trouble.failure is None or not message.resource:
+        return False
+    return any(is_of_other_operation(data, copy, trouble.failure.first) for copy in (message.source, *message.twins))
 
 
 def _earlier_results(data: ClusterData, trouble: Trouble, since_us: int) -> Iterator[TimedEvent]:

@@ -59,23 +59,41 @@ def agent_lines_before_result(
     return tuple(by_message.values())
 
 
-def is_of_other_operation(data: ClusterData, message: Event, operation: FailedOperation) -> bool:
+def is_of_other_operation(data: ClusterData, message: Source, operation: FailedOperation) -> bool:
     """Say whether the log of an agent's `message` has another operation between that line and the result of `operation`.
 
-    The complaints of a start count for the monitor after it: such a start may only have seemed to work.
+    If that log lacks the result, the line is another operation's if it stands between that one's request and result.
     """
     steps = _local_steps(data, base_name(operation.resource)).get((operation.node, message.file), [])
     reports = (Source(*source) for source in operation.sources)
     report = min((each for each in reports if each.file == message.file and _has_line(steps, each.line)), default=None)
-    if report is None or message.operation is not None:
-        return False
+    if report is None:
+        enclosing = _enclosing_result(steps, message.line)
+        return (
+            enclosing is not None
+            and enclosing.operation != operation.operation
+            and not _may_mislead(enclosing, operation)
+        )
     if message.line < report.line:
         previous = _previous_result(data, operation, report)
-        if previous is None or previous.line < message.line:
-            return False
-        return (operation.operation, previous.operation, previous.rc) != ("monitor", "start", OcfRc.OK)
+        return previous is not None and previous.line > message.line and not _may_mislead(previous, operation)
     later = steps[bisect_right(steps, report.line, key=_LINE) : bisect_left(steps, message.line, key=_LINE)]
     return any(step.operation != operation.operation for step in later)
+
+
+def _may_mislead(result: Event, operation: FailedOperation) -> bool:
+    """Say whether `result` is of the start before a failed monitor, which may only have seemed to work."""
+    return (operation.operation, result.operation, result.rc) == ("monitor", "start", OcfRc.OK)
+
+
+def _enclosing_result(steps: list[Event], line: int) -> Event | None:
+    """Return the result among `steps` of the operation that ran at `line`, by its request.  A probe has none there."""
+    index = bisect_left(steps, line, key=_LINE)
+    if index == len(steps) or (result := steps[index]).rc is None:
+        return None
+    is_probe = result.operation == "monitor" and result.interval_ms == 0
+    was_requested = index > 0 and (steps[index - 1].rc, steps[index - 1].operation) == (None, result.operation)
+    return result if is_probe or was_requested else None
 
 
 def _has_line(steps: list[Event], line: int) -> bool:

@@ -289,7 +289,8 @@ def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
         return False
     if failure.knows_operation and event.operation not in (failure.operation, None):
         return False
-    if failure.knows_operation and is_of_other_operation(data, event, failure.first):
+    is_untagged = event.operation is None and failure.knows_operation
+    if is_untagged and is_of_other_operation(data, Source(event.file, event.line), failure.first):
         return False
     intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
     return len(intervals) <= 1 or failure.operation != "monitor"
