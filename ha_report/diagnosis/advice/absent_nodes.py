@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import collected_nodes, corosync_node_list
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, token_timeout_at
-from ha_report.cluster.time_tolerances import UNNOTICED_TROUBLE
+from ha_report.cluster.time_tolerances import STACK_START_OR_STOP, UNNOTICED_TROUBLE
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
@@ -164,8 +164,10 @@ def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterat
     """Yield the steps to bring back a node that was fenced after a failure, and has been away ever since."""
     absences = [fact for fact in facts_of(data, FactKind.ABSENT) if fact.node == node and fact.span[1] > failed_us]
     fencings = [fact for fact in facts_of(data, FactKind.FENCED) if fact.node == node and fact.span[1] >= failed_us]
-    is_away_since_fencing = fencings and absences and absences[0].lasts
-    if not is_away_since_fencing or is_node_up(data, node) is not False:
+    if not (fencings and absences and absences[-1].lasts) or is_node_up(data, node) is not False:
+        return
+    # A node that is back before its fencing is confirmed leaves again at once.
+    if len(absences) > 1 and (absences[-1].begin.latest_us or 0) > fencings[0].span[1] + STACK_START_OR_STOP:
         return
     if outside_cluster(data, node):
         yield from rejoin(data, node)
