@@ -28,11 +28,14 @@ reserved_postgresql_slots() (
     echo $((for_superusers + for_roles))
 )
 
+# Ends the sample of a server that has the $1 clients that its files allow.  Its limit may have been raised at run time.
+end_at_limit() { echo "limit_in_files $1"; end_as_full; }
+
 # Ends the sample if the server $1 has all the clients that its configuration $2 allows.
 require_redis_slot() {
     local redis_limit
     redis_limit=$(last_setting "$2" 'maxclients[[:blank:]]')
-    ! has_all_clients "$1" "${redis_limit:-10000}" '....' || end_as_full
+    ! has_all_clients "$1" "${redis_limit:-10000}" '....' || end_at_limit "${redis_limit:-10000}"
 }
 
 # The same for Galera, whose members talk to each other on other ports.
@@ -43,7 +46,7 @@ require_galera_slot() {
         ${galera_file:+"--defaults-file=$galera_file"} mysqld server mariadb mariadbd galera && arguments_of_server "$1") || return 0
     galera_limit=$(printf '%s\n' "$galera_options" | last_option max.connections)
     galera_port=$(printf '%s\n' "$galera_options" | last_option port)
-    ! has_all_clients "$1" "${galera_limit:-151}" "$(printf %04X "${galera_port:-3306}")" || end_as_full
+    ! has_all_clients "$1" "${galera_limit:-151}" "$(printf %04X "${galera_port:-3306}")" || end_at_limit "${galera_limit:-151}"
 }
 
 # Says whether the server $1 has $2 clients, on Unix sockets and on the ports that match $3 in hexadecimal.  One more

@@ -23,7 +23,14 @@ from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import AilingInstance
 
 _ORDER = list(Ailment)
-_MAY_STILL_SERVE = (Ailment.SUSPENDED, Ailment.READ_ONLY, Ailment.NO_SPACE, Ailment.SILENT, Ailment.REFUSES_CLIENTS)
+_MAY_STILL_SERVE = (
+    Ailment.SUSPENDED,
+    Ailment.READ_ONLY,
+    Ailment.NO_SPACE,
+    Ailment.AT_LIMIT,
+    Ailment.SILENT,
+    Ailment.REFUSES_CLIENTS,
+)
 
 
 @per_cluster
@@ -44,8 +51,12 @@ def _faults_of(data: ClusterData, resource: str, node: str) -> Iterator[Unnotice
     """Yield the faults of an instance.  A server's answer overrules what its processes and its log suggest."""
     looks, messages = database_looks(data), postgresql_messages(data, resource, node)
     look = looks.get((resource, node))
+    refusals = [run for run in refusal_runs(data) if (run.resource, run.node, run.end) == (resource, node, None)]
     if look:
-        yield from sampled_faults(look, {peer: each for (name, peer), each in looks.items() if name == resource})
+        refuses_at_limit = any(run.first.row.limit == "connections" for run in refusals)
+        for fault in sampled_faults(look, {peer: each for (name, peer), each in looks.items() if name == resource}):
+            is_proved = fault.ailment is Ailment.AT_LIMIT and refuses_at_limit
+            yield fault._replace(ailment=Ailment.NO_SLOTS) if is_proved else fault
     if not (look and look.last.text("connections")):
         yield from process_faults(data, resource, node)
         yield from slot_faults(data, messages)
@@ -53,9 +64,8 @@ def _faults_of(data: ClusterData, resource: str, node: str) -> Iterator[Unnotice
         yield from setting_faults(messages)
     yield from mount_faults(data, resource, node)
     yield from space_faults(data, resource, node)
-    for run in refusal_runs(data):
-        if (run.resource, run.node, run.end) == (resource, node, None):
-            yield UnnoticedFault(Ailment.REFUSES_CLIENTS, run.proof, time_us=run.first.time_us)
+    for run in refusals:
+        yield UnnoticedFault(Ailment.REFUSES_CLIENTS, run.proof, time_us=run.first.time_us)
 
 
 def stops_clients(data: ClusterData, resource: str, node: str) -> bool:

@@ -28,6 +28,7 @@ _CLAUSES = {
     Ailment.FLOW_CONTROL: Phrase("flow control held up its writes"),
     Ailment.NOT_READY: Phrase("it refused queries (wsrep_ready was OFF)"),
     Ailment.NO_SLOTS: Phrase("it had no connection slot left for clients"),
+    Ailment.AT_LIMIT: Phrase("it had as many clients as its configuration allows"),
     Ailment.SILENT: Phrase("it did not answer two status queries in time"),
 }
 
@@ -60,7 +61,7 @@ def ailment_lapses(data: ClusterData) -> Iterator[Lapse]:
 
 def with_refusals(data: ClusterData, seen: Sequence[Lapse]) -> list[Lapse]:
     """Add the runs of refused clients to what looks have `seen`.  A run dates a lack of slots, and the look proves it."""
-    full = [lapse for lapse in seen if lapse.kind == Ailment.NO_SLOTS.value]
+    full = [lapse for lapse in seen if lapse.kind in (Ailment.NO_SLOTS.value, Ailment.AT_LIMIT.value)]
     lapses, dated = [], set()
     for run in refusal_runs(data):
         looks = [lapse for lapse in full if _was_seen_during(run, lapse)]

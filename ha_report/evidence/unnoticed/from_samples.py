@@ -25,8 +25,12 @@ def sampled_faults(look: DatabaseLook, peers: Mapping[str, DatabaseLook]) -> Ite
         if line := look.lasting(name).get(value):
             yield UnnoticedFault(ailment, (line,))
     if _stays_full(look):
+        limit = max(sample.number("limit_in_files") for sample in look)
         yield UnnoticedFault(
-            Ailment.NO_SLOTS, look.last.proof("connections", "result"), value=look.last.number("connections")
+            Ailment.AT_LIMIT if limit else Ailment.NO_SLOTS,
+            (*look.last.proof("connections", "result"), *look.first.proof("limit_in_files")),
+            value=look.last.number("connections"),
+            limit=limit,
         )
     yield from _stuck_processes(look)
     if "master" in look.lasting("role"):

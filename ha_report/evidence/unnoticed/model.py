@@ -19,6 +19,7 @@ class Ailment(Enum):
     FLOW_CONTROL = "flow control"
     NOT_READY = "not ready"
     NO_SLOTS = "no slots"
+    AT_LIMIT = "at its limit"  # that of its files; it was not asked, and may have been given a higher one
     SILENT = "silent"
     REFUSES_CLIENTS = "refuses clients"  # as only its log shows
     SETTING_TOO_LOW = "setting too low"  # so the standby has paused its replay
@@ -36,5 +37,5 @@ class UnnoticedFault(NamedTuple):
     culprit: str = ""  # a program, a mount point, a setting or a node
     pids: tuple[str, ...] = ()  # of the suspended processes behind it
     value: int = 0  # the memory or the connections in use, or the standby's setting
-    limit: int = 0  # maxmemory, or the primary's setting
+    limit: int = 0  # maxmemory, the clients that its files allow, or the primary's setting
     time_us: int | None = None  # when it began; for a full file system, the service's last complaint

@@ -158,6 +158,7 @@ def node_with_four_clients(tmp_path):
 @pytest.mark.parametrize(("slots", "is_full"), [(4, True), (5, False), (2, False)], ids=["full", "free", "raised"])
 def test_a_server_whose_sockets_show_it_full_is_not_asked(node_with_four_clients, agent, slots, is_full):
     text, calls = node_with_four_clients.ask(agent, f"{INFO} 10", slots=slots)
+    assert (f"limit_in_files {slots}" in text) == is_full
     assert (text.count("result full"), len(calls)) == ((2, 0) if is_full else (0, 1))
 
 

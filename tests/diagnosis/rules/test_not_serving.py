@@ -110,6 +110,15 @@ def test_a_server_that_ends_up_full_gets_no_all_clear(tmp_path, first):
     assert "no connection slot left" in GreenCluster(tmp_path).answering(first, "result full; connections 97").says()
 
 
+def test_the_limit_in_the_files_does_not_prove_a_server_full(tmp_path):
+    samples = "connections 97; limit_in_files 95; result full", "connections 97; result full"
+    screen = GreenCluster(tmp_path).answering(*samples).says()
+    assert "has all 95 clients that its configuration allows" in screen
+    assert "unless its limit was raised" in screen
+    assert "no connection slot left" not in screen
+    assert "not serving" not in screen
+
+
 @pytest.mark.parametrize("rows", [[WAITING], [WAITING] * 5, [("T", "gzip")]])
 def test_what_may_be_harmless_in_a_list_of_processes_is_no_alarm(tmp_path, rows):
     assert GreenCluster(tmp_path).having(**processes(SERVER, *rows)).says().startswith("Nothing is down")

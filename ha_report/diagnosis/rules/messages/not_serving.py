@@ -55,8 +55,9 @@ def service_not_serving(data: ClusterData) -> Iterator[Finding]:
             continue  # clients-refused tells it
         is_note = fault.ailment is Ailment.REPLAY_PAUSED  # backups do that on purpose
         lesser = "notice" if is_note else "warning"
+        is_urgent = stops_clients(data, resource, node) or fault.ailment in (Ailment.NO_SPACE, Ailment.AT_LIMIT)
         draft = Finding(
-            severity="error" if stops_clients(data, resource, node) or fault.ailment is Ailment.NO_SPACE else lesser,
+            severity="error" if is_urgent else lesser,
             node=node,  # and no resource, as it explains none of its failures or outages
             time=utc(fault.time_us),
             evidence=fault.proof,
@@ -190,7 +191,24 @@ def _not_ready(instance: _Instance) -> Cause:
 
 
 def _no_slots(instance: _Instance) -> Cause:
-    title = Phrase("{resource} on {node} has no connection slot left for clients", **instance.words)
+    return _with_clients(
+        instance, Phrase("{resource} on {node} has no connection slot left for clients", **instance.words)
+    )
+
+
+def _at_limit(instance: _Instance) -> Cause:
+    title = Phrase(
+        "{resource} on {node} has all {limit} clients that its configuration allows",
+        limit=instance.fault.limit,
+        **instance.words,
+    )
+    details = Phrase(
+        "It turns further clients away, unless its limit was raised at run time. ha-report did not connect to it."
+    )
+    return _with_clients(instance, title)._replace(details=details)
+
+
+def _with_clients(instance: _Instance, title: str) -> Cause:
     if client := main_client(instance.data, instance.resource, instance.node, instance.fault.value):
         return _held_slots(instance, title, client)
     sentence = Phrase(
@@ -267,6 +285,7 @@ _CAUSES = {
     Ailment.FLOW_CONTROL: _flow_control,
     Ailment.NOT_READY: _not_ready,
     Ailment.NO_SLOTS: _no_slots,
+    Ailment.AT_LIMIT: _at_limit,
     Ailment.SILENT: _silent,
     Ailment.SETTING_TOO_LOW: _setting_too_low,
     Ailment.REPLAY_PAUSED: _replay_paused,

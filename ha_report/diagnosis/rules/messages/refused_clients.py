@@ -24,7 +24,7 @@ from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd
 from ha_report.results.step import Step
 
 _MAX_RUNS = 20  # the latest get a finding; `list` has all
-_FILL_THE_SLOTS = (Ailment.COMMITS_WAIT, Ailment.FLOW_CONTROL, Ailment.NO_SLOTS)
+_FILL_THE_SLOTS = (Ailment.COMMITS_WAIT, Ailment.FLOW_CONTROL, Ailment.NO_SLOTS, Ailment.AT_LIMIT)
 
 
 @rule("clients-refused")

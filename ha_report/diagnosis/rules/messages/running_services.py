@@ -91,7 +91,7 @@ def _has_known_fault(data: ClusterData, run: RunInterval) -> bool:
     fault = unnoticed_faults(data).get((run.resource, run.node))
     if fault and fault.ailment is Ailment.CANNOT_SAVE:
         return failed_save(data, run.resource, run.node) is not None
-    told = Ailment.COMMITS_WAIT, Ailment.NO_SLOTS, Ailment.NO_SPACE, Ailment.SETTING_TOO_LOW
+    told = Ailment.COMMITS_WAIT, Ailment.NO_SLOTS, Ailment.AT_LIMIT, Ailment.NO_SPACE, Ailment.SETTING_TOO_LOW
     return fault is not None and fault.ailment in told
 
 
