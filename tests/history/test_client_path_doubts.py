@@ -44,6 +44,19 @@ def test_the_output_of_ss_shows_a_server_that_misses_its_address(tmp_path):
 
 
 @pytest.mark.parametrize(
+    ("bound", "verdict"), [("*", HOLDS), ("0.0.0.0%eth0", HOLDS), ("0.0.0.0%lo", UNKNOWN), ("*%eth7", UNKNOWN)]
+)
+def test_a_socket_that_is_bound_to_an_interface_does_not_count_for_the_others(tmp_path, bound, verdict):
+    table = add(
+        "node01/sockets.txt",
+        "Netid State Recv-Q Send-Q Local Address:Port Peer Address:Port Process\n"
+        f'tcp LISTEN 0 9 {bound}:80 0.0.0.0:* users:(("apache2",pid=7,fd=5))\n',
+    )
+    with data_with(tmp_path, *SERVED, table) as (data, _):
+        assert present_paths(data)[0].check(Question.LISTENER).verdict is verdict
+
+
+@pytest.mark.parametrize(
     ("unit", "verdict"),
     [("pacemaker.service", BROKEN), ("user@33.service", BROKEN), ("intranet.service", UNKNOWN)],
 )

@@ -10,7 +10,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.node_system import Listener
-from ha_report.cluster.nodes.node_network import Ip, ip_of
+from ha_report.cluster.nodes.node_lookups import listeners_on
+from ha_report.cluster.nodes.node_network import Ip, base_interface_name, ip_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.client_path.in_use import WEB_PORTS, is_for_clients
 from ha_report.history.client_path.model import Check, Question, Verdict
@@ -151,8 +152,21 @@ def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Chec
         if unreached and not any(map(is_proxy, taking)):
             return _check_on(Verdict.NOTED, unreached)
     # /proc does not show whether a socket on all IPv6 addresses has IPV6_V6ONLY.
-    sure = tuple(each.source for each in taking if each.address != "::" or ":" in address)
+    of_family = (each for each in taking if each.address != "::" or ":" in address)
+    sure = tuple(each.source for each in of_family if not _is_bound_to_other_interface(data, node, each, address))
     return Check(Question.LISTENER, Verdict.HOLDS if sure else Verdict.UNKNOWN, sure)
+
+
+def _is_bound_to_other_interface(data: ClusterData, node: str, socket: Listener, address: str) -> bool:
+    """Say whether ss shows the port of `socket` only as bound to interfaces that lack `address`: "0.0.0.0%eth0:80"."""
+    rows = (row for row in listeners_on(data, node) if (row.protocol, row.port) == (socket.protocol, socket.port))
+    bindings = (row.address.partition("%") for row in rows)
+    interfaces = {
+        name.strip("]") for bound, _, name in bindings if takes(socket._replace(address=bound.strip("[]")), address)
+    }
+    network = network_now(data, node)
+    held = network.find_address(address) if network else None
+    return bool(interfaces) and interfaces.isdisjoint(("", base_interface_name(held.interface) if held else ""))
 
 
 def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Listener]) -> list[Listener]:
