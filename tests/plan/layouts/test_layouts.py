@@ -172,6 +172,16 @@ def test_the_old_data_can_go_elsewhere_and_replaces_no_earlier_copy(staged, scri
     assert node.do('is_old_data "$NODE/far away/data.old.2"; cat "$NODE/far away/data.old/"*') == "earlier\n"
 
 
+def test_a_primary_whose_data_would_not_fit_is_not_copied(staged):
+    node = staged(REBUILD)
+    node.do("install -o postgres /dev/null /mnt/primary/data/sparse; truncate -s 200M /mnt/primary/data/sparse")
+    try:
+        node.do("stand_in df 'echo disk 200000 100000 100000'")
+        assert_refused(node, "The data of node02 needs 2")
+    finally:
+        node.do("rm /mnt/primary/data/sparse")
+
+
 @pytest.mark.sweeps
 def test_data_on_which_a_server_has_run_since_an_interruption_is_saved_too(staged):
     node = staged(REBUILD)

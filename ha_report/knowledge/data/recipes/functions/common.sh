@@ -112,6 +112,25 @@ check_room() {
     stop "The old data needs $needed_kb kB, and $saved_in has $free_kb kB. Make room, or set saved_in in this script."
 }
 
+# Sets room_kb: how large a new copy in $data can be, once the old data is removed and $1 kB of it are saved.
+measure_room_for_copy() {
+    volume=$data
+    [ -e "$data" ] || volume=${data%/*}/
+    room_kb=$({ df -Pk "$volume" | awk 'END { print $4 }' && du -skx "$data" 2>/dev/null; } |
+        awk '{ sum += $1 } END { printf "%.0f", sum }')
+    [ "$(stat -c %d "$volume")" != "$(stat -c %d "${saved_in:-${data%/*}/}")" ] || room_kb=$((room_kb - $1))
+}
+
+# Stops unless the new copy fits.  $1 is its size in kB, if that is known; $2 is what is still to be saved.
+check_room_for_copy() {
+    measure_room_for_copy "$2"
+    if [ -z "$1" ]; then
+        say "There will be $room_kb kB for the data of $primary. This script cannot tell how much that is."
+    elif [ "$1" -ge "$room_kb" ]; then
+        stop "The data of $primary needs $1 kB, and $data would have $room_kb kB. Make room, or set saved_in in this script."
+    fi
+}
+
 flush() {
     sync -f "$1" 2>/dev/null || sync
 }
@@ -129,6 +148,7 @@ finish_saving() {
 save_and_remove_files() {
     sizes=$(for_data_files -exec du -sk {} +) || stop "Could not measure the data."
     check_room "$sizes"
+    check_room_for_copy '' "$needed_kb"
     keep_off_node
     [ -n "$sizes" ] || return 0
     run mkdir -m 700 "$saved.part"

@@ -108,17 +108,19 @@ accepts_replication() {
     as_owner timeout 10 "$psql" -XAtw -d "$source $source_options replication=true" -c IDENTIFY_SYSTEM
 }
 
-# Begins a copy and drops it.  For -P, the primary first opens each of its directories.  The copy takes two connections.
+# Begins a copy and drops it.  For -P, the primary first measures each of its directories.  The copy takes two connections.
 check_primary() {
     answer=$({
         as_owner "$pg_basebackup" -w -d "$source $source_options" -D - -F tar -X fetch -c fast -P | {
             [ "$(head -c 1 | wc -c)" = 1 ] && accepts_replication && say "The copy can begin."
+            timeout 3 cat >/dev/null # until the first report of progress, which has the size
         } >&2
     } 2>&1)
     case $answer in
     *'The copy can begin.'* | *'single tablespace to stdout'*) ;;
     *) stop "$primary could not send a copy, so this script has changed nothing. $answer" ;;
     esac
+    copy_kb=$(say "$answer" | sed -n 's,.*[0-9]/\([0-9][0-9]*\) kB .*,\1,p' | tail -n 1)
 }
 
 # Only a start of the server writes postmaster.opts.  Without it, the data is what an earlier run has left.
@@ -131,6 +133,7 @@ save_data() {
     sizes=$(du -sk "$data" "$wal/" "$data"/pg_tblspc/*/ 2>/dev/null)
     [ -n "$sizes" ] || [ ! -e "$data" ] || stop "Could not measure the data."
     check_room "$sizes"
+    check_room_for_copy "$copy_kb" "$needed_kb"
     keep_off_node
     [ -e "$data" ] || run install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$data"
     run cp -aT --reflink=auto "$data" "$saved.part"
@@ -146,6 +149,7 @@ save_data() {
 
 resume() {
     say "An earlier run has saved the old data in $saved."
+    check_room_for_copy "$copy_kb" 0
     keep_off_node
 }
 
