@@ -127,6 +127,14 @@ def test_each_hidden_fault_is_reported_once_in_six_lines():
     assert "nonlocal" not in done.stdout
 
 
+def test_a_server_that_may_start_without_its_address_is_not_promised_a_third_node(tmp_path):
+    third = ("node01/cib.xml", "</nodes>", '<node id="3" uname="node03"/></nodes>')
+    edited(tmp_path, third, bundle="stale")
+    texts = [" ".join(paragraph.split()) for paragraph in run("audit", tmp_path).stdout.split("\n\n")]
+    [text] = [text for text in texts if "listen on 192.168.100.101" in text]
+    assert re.match("At risk.*will not work on node02", text)
+
+
 def test_why_answers_with_the_same_tests():
     assert "rds cannot read" in " ".join(run("why", BUNDLES / "stale.tar.xz", "rds", "node02").stdout.split())
 

@@ -15,6 +15,7 @@ from ha_report.cluster.nodes.node_lookups import listeners_on, sysctl_of
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, network_at, network_of
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import ports_of, possible_hosts, resource_pids
+from ha_report.cluster.service_names import programs_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking, repairs
@@ -33,6 +34,8 @@ from ha_report.results.step import Step
 _KINDS = {Question.CARRIER: "no-carrier", Question.ROUTE: "no-default-route", Question.FIREWALL: "firewall"}
 _NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
 _FIRST_UNPRIVILEGED_PORT = "net.ipv4.ip_unprivileged_port_start"
+# Other servers, such as Privoxy or PostgreSQL, may start without one of their addresses, and only be unreachable on it.
+_EXIT_WITHOUT_ADDRESS = frozenset(("apache2", "haproxy", "httpd", "mysqld", "nginx"))
 _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
 
 
@@ -265,7 +268,11 @@ def _foreign_address_fault(service: SpareComparison, need: EndpointNeed, address
     else:
         return None
     step = Step(Phrase("Use the service's cluster address there, or that of {node}.", **words))
-    return service.fault("no-address", address, sentence, [need.source], step)
+    fails_to_start = not _EXIT_WITHOUT_ADDRESS.isdisjoint(programs_of(service.inquiry.trouble.agent))
+    is_only_spare = len(known_nodes(service.data)) <= len(service.nodes)  # so it is lost, whether or not it starts
+    return service.fault(
+        "no-address", address, sentence, [need.source], step, is_certain=fails_to_start or is_only_spare
+    )
 
 
 def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
