@@ -14,6 +14,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import PingLoss
 from ha_report.history.last_state import cluster_nodes, is_node_up
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.nodes.node_views import last_views
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 
@@ -35,7 +36,8 @@ def recovery_of(data):
     """Return the files of the recovery by their names; none if the case has no time or no node to which they can refer."""
     times_us = [data.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(data))]
     times_us += [event.time_us or 0 for snapshot in data.snapshots for event in snapshot.fencings]
-    nodes = list(dict.fromkeys((*cluster_nodes(data), *(fencing.node for fencing in fencings(data)))))
+    apart = (view.node for view in last_views(data))  # nodes that never met list only themselves
+    nodes = list(dict.fromkeys((*cluster_nodes(data), *apart, *(fencing.node for fencing in fencings(data)))))
     if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(data)):
         return {}
     begin = datetime.fromtimestamp(max(times_us) // 1_000_000, data.zone) + PAUSE
