@@ -211,6 +211,12 @@ def test_the_downtime_covers_a_slow_monitor(tmp_path):
     assert "kim stopped it" in text
 
 
+def test_the_downtime_covers_the_timeout_of_a_monitor_whose_run_time_is_not_known(tmp_path):
+    files = cluster(SECONDARY, PRIMARY, TAKEOVER)
+    files["cib.txt"] = [text.replace("interval=60", "interval=60 timeout=400") for text in files["cib.txt"]]
+    assert "Was down: msl, for 20 s to 8.3 min" in report(tmp_path, files)
+
+
 def test_the_postmortem_begins_with_the_reason_for_the_takeover(tmp_path):
     log = [sudo(580, "ha1adm", "HDB stop"), *TAKEOVER, result(610, "start", "hana", outcome="not running")]
     with data_of(write(tmp_path, cluster(FORMER, PRIMARY, log))) as data:
