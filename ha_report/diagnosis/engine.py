@@ -19,6 +19,7 @@ from ha_report.diagnosis.claims.joint_steps import with_steps_completed
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
+from ha_report.diagnosis.claims.undated_outputs import with_unknown_age
 from ha_report.diagnosis.findings.postponed_failures import postpone
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over
 from ha_report.diagnosis.rule_definition import Rule
@@ -200,7 +201,7 @@ class _ClaimGraph:
 def _with_outcome(data: ClusterData, draft: Finding) -> Finding:
     """Add to a rule's finding whether it is over, and what it keeps down."""
     finding = without_needless_repair(data, with_recovery_time(data, draft))
-    return with_outages(data, adjust_if_over(data, finding))
+    return with_outages(data, with_unknown_age(data, adjust_if_over(data, finding)))
 
 
 def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:

@@ -37,7 +37,8 @@ def monitor_delay_us(
     run_us = failed_run_us(data, resource, node, failed_us)
     least_us = MONITOR_RUN
     if _has_vendor_agent(data, resource):
-        least_us += SLOW_COMMAND + run_us
+        # These agents wait for SAP or a database.  Without a record, only its timeout bounds the failed run.
+        least_us += SLOW_COMMAND + (run_us or _timeout_us(data, resource, failed_us) or unknown_timeout_us)
     return max(least_us, usual_us + max(run_us, usual_us))
 
 
