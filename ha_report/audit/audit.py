@@ -1,12 +1,13 @@
 """Combines the simulated failures and the configuration checks into one audit result."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from datetime import datetime
-from functools import reduce
 
 from ha_report import __version__
 from ha_report.audit.accepted_deviations import Deviation, apply_deviations
+from ha_report.audit.merged_problems import merged_by_check
+from ha_report.audit.planned_fixes import with_planned_fixes
+from ha_report.audit.problem_order import causes_first
 from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.audit.timeout_margins import margins_of
@@ -21,12 +22,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.common.times import local_zone, utc
-from ha_report.common.translation import Phrase
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.results.audit import Audit, FenceTrial, Problem
 from ha_report.results.check_result import CheckLevel, CheckOutcome, CheckResult
-from ha_report.results.command import Command
-from ha_report.results.step import Step, Steps
 
 # Checks that overlap with the simulation, each with the kinds of obstacles that report the same fault.
 _OBSTACLES_BY_CHECK = {
@@ -50,7 +48,6 @@ _OBSTACLES_BY_CHECK = {
     "on-fail-block": ("on-fail",),
     "on-fail-ignore": ("on-fail",),
 }
-_MAX_MERGED = 4  # sentences in one title
 _PER_ITEM_CHECKS = (
     "files-present",
     "accounts-present",
@@ -75,6 +72,7 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
     all_problems.sort(key=lambda problem: list(CheckLevel).index(problem.level))
     today = datetime.now(local_zone()).date()
     problems, notes = apply_deviations(in_original_lines(all_problems, data.line_maps), deviations, data.cluster.name, today)  # fmt: skip
+    open_problems = merged_by_check(problem for problem in problems if problem.accepted is None)
     untested = sorted({resource for resource, _ in untested_takeovers(data)})
     return Audit(
         version=__version__,
@@ -84,7 +82,7 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
         nodes=tuple(known_nodes(data)),
         services=rehearsal.services,
         scenarios=rehearsal.scenarios,
-        problems=_merge_by_check(problem for problem in problems if problem.accepted is None),
+        problems=tuple(causes_first(data, list(with_planned_fixes(data, open_problems)))),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
@@ -109,35 +107,8 @@ def _problem_from_check(fault: CheckResult) -> Problem:
         proof=fault.proof,
         fix=fault.fix,
         references=fault.references,
+        causes=((fault.id, fault.resource, fault.node),),
     )
-
-
-def _merge_by_check(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """Return one entry for the faults that one check finds on several nodes or in several settings."""
-    groups: dict[object, list[Problem]] = {}
-    for number, problem in enumerate(problems):
-        key = number if problem.scenarios else (problem.rule, problem.level, str(problem.why))
-        groups.setdefault(key, []).append(problem)
-    parts = (group[at : at + _MAX_MERGED] for group in groups.values() for at in range(0, len(group), _MAX_MERGED))
-    return tuple(reduce(_merge_pair, part) for part in parts)
-
-
-def _merge_pair(first: Problem, second: Problem) -> Problem:
-    return first._replace(
-        sentence=Phrase.joined((Phrase("{sentence}.", sentence=first.sentence), second.sentence)),
-        resources=tuple(dict.fromkeys((*first.resources, *second.resources))),
-        nodes=tuple(dict.fromkeys((*first.nodes, *second.nodes))),
-        proof=tuple(dict.fromkeys((*first.proof, *second.proof))),
-        fix=_merged_steps((*first.fix, *second.fix)),
-    )
-
-
-def _merged_steps(steps: Steps) -> Steps:
-    """Make one step of those that differ only in their commands."""
-    commands: dict[Step, list[Command]] = {}
-    for step in steps:
-        commands.setdefault(replace(step, commands=()), []).extend(step.commands)
-    return tuple(replace(step, commands=tuple(dict.fromkeys(found))) for step, found in commands.items())
 
 
 def _is_about_same_item(problem: Problem, fault: CheckResult) -> bool:

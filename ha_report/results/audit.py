@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.check_result import CheckLevel, CheckResult
+from ha_report.results.finding import Finding
 from ha_report.results.step import Steps
 
 
@@ -110,9 +111,11 @@ class Problem(NamedTuple):
     fix: Steps = ()
     references: tuple[str, ...] = ()
     scenarios: tuple[int, ...] = ()  # indexes of the scenarios in which it occurs
-    causes: tuple[tuple[str, str | None, str | None], ...] = ()  # of the rehearsal: kind, resource and node of each
+    causes: tuple[tuple[str, str | None, str | None], ...] = ()  # the kind or check, resource and node of each
     accepted: str | None = None  # the site's reason for accepting it
     items: tuple[str, ...] = ()  # of the rehearsal: the paths, accounts and packages that are at fault
+    alike: tuple[str, ...] = ()  # the sentences of the further faults that it stands for
+    findings: tuple[Finding, ...] = ()  # the troubles that have led to it; masking needs the lines that they quote
 
 
 class AuditedService(NamedTuple):
@@ -154,7 +157,7 @@ class Audit(NamedTuple):
     nodes: tuple[str, ...]
     services: tuple[AuditedService, ...]
     scenarios: tuple[Scenario, ...]
-    problems: tuple[Problem, ...]  # the worst first
+    problems: tuple[Problem, ...]  # the worst first, but each after its causes
     accepted: tuple[Problem, ...]
     passed: tuple[CheckResult, ...]
     not_made: tuple[CheckResult, ...]

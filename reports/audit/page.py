@@ -3,34 +3,61 @@
 Its matrix has a row for each service, a column for the loss of each node, and one for the service's own failure.
 """
 
+from enum import Enum
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase
-from ha_report.results.audit import Audit, AuditedService, Problem, ServiceImpact, ServiceOutcome
+from ha_report.results.audit import (
+    Audit,
+    AuditedService,
+    Precondition,
+    PreconditionState,
+    Problem,
+    ServiceImpact,
+    ServiceOutcome,
+)
 from ha_report.results.check_result import CheckLevel
 from reports.audit import sentences
 from reports.findings.remedy_steps import RemedyStep, has_shell_alternatives, numbered
 from reports.html.environment import environment, render_page
 from reports.text.language import language_of
 
-STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "audit.css")
+STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "print.css", "audit.css")
 SCRIPTS = ("page_data.js", "copy.js")
-_SIGNS = {"bad": "✕", "warn": "!", "soft": "○", "good": "✓"}
+
+
+class Sign(Enum):
+    """A sign of the matrix, with its colour and its one meaning; the worst first."""
+
+    WILL_FAIL = "✕", "bad", Phrase("will fail")
+    AT_RISK = "!", "warn", Phrase("at risk")
+    NOT_KNOWN = "?", "warn", Phrase("not known")
+    INTENDED = "=", "soft", Phrase("accepted, or as configured")
+    NOT_TRIED = "○", "soft", Phrase("not tried")
+    TURNED_OFF = "∅", "soft", Phrase("not used")
+    CHECKED = "✓", "good", Phrase("checked")
+    UNAFFECTED = "–", "none", Phrase("not affected")
+
+    def __init__(self, symbol: str, style: str, meaning: str) -> None:
+        self.symbol, self.style, self.meaning = symbol, style, meaning
+
+
+_SIGNS_OF_PRECONDITIONS = {
+    PreconditionState.YES: Sign.CHECKED,
+    PreconditionState.NO: Sign.WILL_FAIL,
+    PreconditionState.NOT_KNOWN: Sign.NOT_KNOWN,
+    PreconditionState.NOT_USED: Sign.TURNED_OFF,
+}
 
 
 class Cell(NamedTuple):
-    """What one failure does to one service."""
+    """What one failure does to one service, to quorum or to fencing."""
 
-    style: str  # "bad", "warn", "soft" or "good"
+    sign: Sign
     text: str
-    remark: str | None
-    problem: int | None  # its number on the page
+    remark: str | None = None
+    problem: int | None = None  # its number on the page
     proof: str = ""  # when the service last ran there
-
-    @property
-    def sign(self) -> str:
-        """The symbol that distinguishes the styles without colours."""
-        return _SIGNS[self.style]
 
 
 class ServiceRow(NamedTuple):
@@ -72,25 +99,45 @@ def service_rows(audit: Audit) -> list[ServiceRow]:
         for service in audit.services
         if service.nodes
     ]
-    return sorted(
-        rows, key=lambda row: min(min(map(_cell_rank, filter(None, (*row.losses, row.resource_failure))), default=2), 2)
-    )
+    return sorted(rows, key=_row_rank)
+
+
+def _row_rank(row: ServiceRow) -> int:
+    """Return the rank of the worst cell of `row`; all rows without a problem have the same."""
+    cells = filter(None, (*row.losses, row.resource_failure))
+    return min([list(Sign).index(Sign.NOT_KNOWN), *map(_cell_rank, cells)])
 
 
 def _cell_rank(cell: Cell) -> int:
-    return list(_SIGNS).index(cell.style)
+    return list(Sign).index(cell.sign)
 
 
 def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> Cell:
     if is_accepted:
-        return Cell("soft", sentences.outcome_text(impact), Phrase("accepted"), problem)
-    if impact.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or impact.ending is ServiceOutcome.NOT_NOTICED:
-        style = "bad" if impact.level is CheckLevel.WILL_FAIL else "warn"
-    elif impact.ending is ServiceOutcome.CONTINUES and impact.start is None:
-        style = "good"  # only what runs already gets a tick
-    else:
-        style = "soft"
-    return Cell(style, sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
+        return Cell(Sign.INTENDED, sentences.outcome_text(impact), Phrase("accepted"), problem)
+    return Cell(_sign_of(impact), sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
+
+
+def _sign_of(impact: ServiceImpact) -> Sign:
+    if impact.level is CheckLevel.WILL_FAIL:
+        return Sign.WILL_FAIL
+    if impact.level is CheckLevel.AT_RISK or impact.ending is ServiceOutcome.NOT_NOTICED:
+        return Sign.AT_RISK
+    if impact.level is CheckLevel.ADVICE:
+        return Sign.INTENDED
+    if impact.ending is ServiceOutcome.NOT_KNOWN:
+        return Sign.NOT_KNOWN
+    runs_already = impact.ending is ServiceOutcome.CONTINUES and impact.start is None
+    return Sign.CHECKED if runs_already else Sign.NOT_TRIED
+
+
+def precondition_cell(precondition: Precondition | None, *, needs_trial: bool) -> Cell | None:
+    """Return the cell for `precondition`; with `needs_trial`, only a device that has answered gets a tick."""
+    if precondition is None:
+        return None
+    if needs_trial and precondition.holds is PreconditionState.YES and not precondition.is_tried:
+        return Cell(Sign.NOT_TRIED, precondition.sentence, Phrase("Not tried."))
+    return Cell(_SIGNS_OF_PRECONDITIONS[precondition.holds], precondition.sentence)
 
 
 def render(audit: Audit, language: str = "en") -> str:
@@ -107,6 +154,8 @@ def render(audit: Audit, language: str = "en") -> str:
         words=sentences,
         steps_of=steps_of,
         levels=list(CheckLevel),
+        signs=Sign,
+        precondition_cell=precondition_cell,
         rows=service_rows(audit),
         losses=[scenario for scenario in audit.scenarios if not scenario.resources],
         has_shells=any(has_shell_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),

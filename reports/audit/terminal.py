@@ -8,7 +8,7 @@ from reports.audit import sentences
 from reports.audit.brief import brief_lines
 from reports.findings.remedy_steps import numbered
 from reports.terminal.finding import quoted_line
-from reports.terminal.step_lines import step_lines
+from reports.terminal.step_lines import script_note_lines, step_lines
 from reports.terminal.style import Terminal
 
 
@@ -39,10 +39,13 @@ def _problem_lines(problem: Problem, terminal: Terminal) -> Iterator[str]:
     yield ""
     yield from terminal.wrapped(sentences.title(problem), "", "  ", sentences.STYLES[problem.level])
     yield from terminal.wrapped(Phrase.joined((problem.why, f"[{problem.rule}]")), "  ")
+    for sentence in problem.alike:
+        yield from terminal.wrapped(sentence, "  - ", "    ")
     for line in problem.proof:
         yield from quoted_line(line._replace(text=line.text.strip()), (), terminal)
     for step in numbered(problem.fix):
         yield from step_lines(step, terminal)
+    yield from script_note_lines(numbered(problem.fix), terminal)
 
 
 def _accepted_lines(audit: Audit, terminal: Terminal) -> Iterator[str]:

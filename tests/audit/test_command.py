@@ -84,7 +84,7 @@ def test_a_fault_that_the_rehearsal_shows_is_not_reported_again_by_its_check(tmp
 
 def test_json_follows_its_schema_and_links_problems_to_scenarios():
     found = document(DEMO)
-    first = found["problems"][0]
+    first = next(problem for problem in found["problems"] if problem["scenarios"])
     assert (found["schema"], found["verdict"], first["resources"]) == ("ha-report-audit/1", "will fail", ["r_ip"])
     assert found["scenarios"][first["scenarios"][0]]["services"][0]["ending"] == "runs nowhere"
     assert found["margins"][0]["subject"] == "r_ip"

@@ -116,13 +116,15 @@ def _host_lists(device: ConfiguredResource) -> list[str]:
 
 def devices_for(data: ClusterData, node: str) -> list[ConfiguredResource]:
     """Return the enabled devices that may be able to fence a node."""
+    return [device for device in _devices_configured_for(data, node) if not is_disabled(data, device.id)]
+
+
+def _devices_configured_for(data: ClusterData, node: str) -> list[ConfiguredResource]:
     targets = _targets(data)
     return [
         device
         for device in devices(data)
-        if node.lower() in (targets[device.id] or {node.lower()})
-        and not is_disabled(data, device.id)
-        and agent_type(device.agent) not in NON_POWER_AGENTS
+        if node.lower() in (targets[device.id] or {node.lower()}) and agent_type(device.agent) not in NON_POWER_AGENTS
     ]
 
 
@@ -206,7 +208,7 @@ def _check_device_for_each_node(data: ClusterData) -> Verdicts:
     else:
         remote = [resource.id for resource in primitives(data) if resource.agent == REMOTE_AGENT]
         for node in (*full_nodes(data), *remote):
-            if devices_for(data, node):
+            if _devices_configured_for(data, node):  # device-state reports those that are disabled
                 yield PASSED
             else:
                 yield _no_device_violation(data, node, is_remote=node in remote)
@@ -226,7 +228,7 @@ def _check_device_state(data: ClusterData) -> Verdicts:
     failed = {*failed_devices(data), *(base_name(row.resource) for row in data.fail_counts if row.value != "0")}
     for device in devices(data):
         if is_disabled(data, device.id):
-            yield Violation("disabled", [device.source], [enable_fence_device(data, device.id)], resource=device.id)
+            yield _disabled_device_violation(data, device)
         elif device.id in failed:
             last = [row for row in data.failed_operations if base_name(row.resource) == device.id][-1:]
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
@@ -235,6 +237,18 @@ def _check_device_state(data: ClusterData) -> Verdicts:
             yield PASSED
         else:
             yield MissingInput("crm_mon.txt")
+
+
+def _disabled_device_violation(data: ClusterData, device: ConfiguredResource) -> Violation:
+    unfenced = [
+        node
+        for node in full_nodes(data)
+        if device in _devices_configured_for(data, node)
+        and not (devices_for(data, node) or uses_watchdog_fencing(data, node))
+    ]
+    fix = [enable_fence_device(data, device.id)]
+    kind = "disabled-last" if unfenced else "disabled"
+    return Violation(kind, [device.source], fix, resource=device.id, nodes=listed(unfenced))
 
 
 @check("device-placement", needs_configuration, needs_fencing)

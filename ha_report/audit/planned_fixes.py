@@ -1,0 +1,109 @@
+"""Gives a problem that an earlier failure has left behind the planner's steps, so that the repair precedes the clean-up."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import primitives_in
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import constraints_of, for_this_cluster
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.claim_subjects import affected_resources
+from ha_report.plan.planner import plan_of
+from ha_report.plan.request import PlanRequest
+from ha_report.plan.spares import FailureBan, findings_behind, lifts
+from ha_report.results.audit import Problem
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, StepKind, Steps
+
+MAX_PLANS = 10  # each rehearses the whole cluster
+_KINDS_OF_TROUBLE = ("node-lost", "no-promotion-score")  # obstacles that only the diagnosis can explain
+
+
+def with_planned_fixes(data: ClusterData, problems: Sequence[Problem]) -> Iterator[Problem]:
+    """Yield `problems`, each with at least one step."""
+    findings = findings_of(data) if any(map(_is_left_by_trouble, problems)) else []
+    planned_count = 0
+    for problem in problems:
+        causes = _findings_behind(data, problem, findings)
+        if not causes:
+            yield problem._replace(fix=problem.fix or _search_steps(data, problem))
+        elif planned_count < MAX_PLANS:
+            planned_count += 1
+            yield _with_cause(problem, causes)._replace(fix=_planned_steps(data, problem, causes, findings))
+        else:
+            repair = Step(Phrase("First repair the cause. `ha-report show --all` has the steps."))
+            yield _with_cause(problem, causes)._replace(fix=(repair, *problem.fix))
+
+
+def _is_left_by_trouble(problem: Problem) -> bool:
+    return bool(_bans_of(problem) or _nodes_in_trouble(problem))
+
+
+def _bans_of(problem: Problem) -> list[FailureBan]:
+    """Return the bans that the clean-ups of `problem` lift."""
+    actions = (action for step in problem.fix if step.is_clean_up for action in step.actions)
+    return [FailureBan(action.resource, action.node) for action in actions if action.resource and action.node]
+
+
+def _nodes_in_trouble(problem: Problem) -> set[str]:
+    return {node for kind, _, node in problem.causes if node and kind in _KINDS_OF_TROUBLE}
+
+
+def _resources_of(data: ClusterData, problem: Problem) -> set[str]:
+    names = [ban.resource for ban in _bans_of(problem)] + list(problem.resources)
+    return {*names, *(member for name in names for member in primitives_in(data, name))}
+
+
+def _findings_behind(data: ClusterData, problem: Problem, findings: Sequence[Finding]) -> list[Finding]:
+    """Return the lasting troubles among `findings` that have led to `problem`."""
+    behind = findings_behind(data, _bans_of(problem), findings)
+    if nodes := _nodes_in_trouble(problem):
+        resources = _resources_of(data, problem)
+        for finding in findings:
+            lasts = finding.claim.over_us is None and not finding.claim.is_about_future
+            is_about_it = finding.resource is None or not resources.isdisjoint(affected_resources(data, finding))
+            if lasts and finding.node in nodes and is_about_it and finding not in behind:
+                behind.append(finding)
+    return [finding for finding in behind if finding.basis.names_cause] or behind
+
+
+def _with_cause(problem: Problem, causes: Sequence[Finding]) -> Problem:
+    """Return `problem` with the title and the proof of the first of `causes`, if that names one."""
+    problem = problem._replace(findings=tuple(causes))
+    cause = next((finding for finding in causes if finding.basis.names_cause), None)
+    if cause is None:
+        return problem
+    why = Phrase.joined((problem.why, Phrase("The cause: {title}.", title=cause.title)))
+    return problem._replace(why=why, proof=tuple(dict.fromkeys((*problem.proof, *cause.evidence[:1]))))
+
+
+def _planned_steps(
+    data: ClusterData, problem: Problem, causes: Sequence[Finding], findings: Sequence[Finding]
+) -> Steps:
+    """Return the plan against `causes`, and then the steps of `problem` that it lacks."""
+    plan = plan_of(PlanRequest(data, None, causes, (), findings, only=_resources_of(data, problem)))
+    steps = [step for step in plan if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY)]
+    actions = [action for step in steps for action in step.actions]
+    for step in problem.fix:
+        bans = _bans_of(problem._replace(fix=(step,)))
+        is_done = all(lifts(data, actions, ban) for ban in bans) if bans else set(step.actions) <= set(actions)
+        if not (is_done and step.actions) and step not in steps:
+            steps.append(step)
+    return tuple(steps) or _search_steps(data, problem)
+
+
+def _search_steps(data: ClusterData, problem: Problem) -> Steps:
+    """Return the next step for a `problem` whose obstacles have no remedy of their own."""
+    nodes = [node for kind, _, node in problem.causes if node and kind == "no-promotion-score"]
+    if any(kind == "only-node" for kind, _, _ in problem.causes):
+        return (Step(Phrase("Add a second node to the cluster.")),)
+    if nodes:
+        sentence = Phrase(
+            "Check that the replica on {node} is up to date. The agent's lines in the log there say why it has no promotion score.",
+            node=nodes[0],
+        )
+        return (Step(sentence, kind=StepKind.SEARCH),)
+    if not problem.resources:
+        return ()
+    sentence = Phrase("Look for what keeps {service} off the other nodes:", service=problem.resources[0])
+    return for_this_cluster(data, [Step.search(sentence, constraints_of(data, problem.resources[0]))])
