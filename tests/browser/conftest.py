@@ -1,4 +1,4 @@
-"""A real Chromium on pages that were really written; skipped where there is none."""
+"""A real Chromium or Firefox on pages that were really written; skipped where there is none."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.reading.read_sources import read_cluster_data
 from reports.text.language import LANGUAGES
-from tests.browser import driver
+from tests.browser import driver, gecko
 from tests.browser.pages import (
     media,
     page_of,
@@ -61,6 +61,33 @@ def browser(chromium):
     for log in ("browser", "performance"):
         chromium.get_log(log)
     return chromium
+
+
+@pytest.fixture(scope="session")
+def firefox(tmp_path_factory):
+    """One Firefox for all tests."""
+    downloads = tmp_path_factory.mktemp("downloads")
+    browser = gecko.started(downloads)
+    browser.downloads = downloads
+    yield browser
+    browser.quit()
+
+
+@pytest.fixture
+def saving_browser(browser, tmp_path_factory):
+    """Chromium, with a folder for its `downloads`."""
+    browser.downloads = tmp_path_factory.mktemp("downloads")
+    behaviour = {"behavior": "allow", "downloadPath": str(browser.downloads)}
+    browser.execute_cdp_cmd("Browser.setDownloadBehavior", behaviour)
+    return browser
+
+
+@pytest.fixture(params=["saving_browser", "firefox"], ids=["chromium", "firefox"])
+def each_browser(request, chromium):  # noqa: ARG001 -- it keeps these tests in the one process with browsers
+    """Chromium and Firefox in turn, for the main paths."""
+    browser = request.getfixturevalue(request.param)
+    browser.get("about:blank")
+    return browser
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.support.paths import OLD_BASH, SHARED, programs_missing
+from tests.support.paths import GECKODRIVER, OLD_BASH, SHARED, programs_missing
 
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
@@ -39,6 +39,10 @@ def profiles_missing():
     if not OLD_BASH.exists():
         return f"not found: {OLD_BASH}"
     return cluster_missing() or programs_missing("busybox", "bsdtar", "mawk", "original-awk", "locale-gen")
+
+
+def browsers_missing():
+    return programs_missing("chromium", "chromedriver", "firefox-esr", str(GECKODRIVER), "pdftotext")
 
 
 def debian_missing():
@@ -84,7 +88,7 @@ SUITES = (
     Suite("commands", "the cluster's own commands, on a scratch configuration", cluster_commands_missing, PACKAGES),
     Suite("postgresql", "the scripts of recipes with real servers", postgresql_missing, PACKAGES),
     Suite("firewall", "real firewalls", firewall_missing, PACKAGES),
-    Suite("browser", "the page in a real browser", lambda: programs_missing("chromium", "chromedriver"), PACKAGES),
+    Suite("browser", "the pages in real browsers", browsers_missing, PACKAGES),
     Suite("shellcheck", "the checks of shell files", lambda: programs_missing("shellcheck"), PACKAGES),
     Suite("shfmt", "the check of syntax for old shells", lambda: programs_missing("shfmt"), PACKAGES),
     Suite("profiles", "nodes with the programs of other vendors", profiles_missing, PACKAGES),

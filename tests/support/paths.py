@@ -7,6 +7,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 SHARED = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve()
 OLD_BASH = Path("/opt/ha-report-tests/bash-4.4/bin/bash")  # from `make system-packages`
+GECKODRIVER = Path("/opt/ha-report-tests/geckodriver/bin/geckodriver")  # likewise
 ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", "/sbin"])
 
 
