@@ -4,7 +4,6 @@ import re
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 from ha_report.knowledge.toml_files import rule_texts
 
 _PLACEHOLDER = lazy_compile(r"\{(\w+)(?:\|([^{}]*))?\}")
@@ -39,21 +38,8 @@ def generic_text(template: str, *, is_sentence: bool = False) -> str:
     return text
 
 
-def cause_in_words(rule: str, symptom: str | None = None) -> str:
-    """Describe a finding's symptom or rule. The id of an unknown rule is returned unchanged."""
-    if symptom and (title := _symptom_titles().get(symptom)):
-        return title
-    return str(rule_texts()[rule]["summary"]) if rule in rule_texts() else rule
-
-
 def without_values(template: str) -> str:
     """Replace each placeholder with its default or an ellipsis: "its port … is already in use"."""
     while (plain := _PLACEHOLDER.sub(lambda match: "…" if match[2] is None else match[2], template)) != template:
         template = plain
     return " ".join(template.split())
-
-
-@cached_by_site()
-def _symptom_titles() -> dict[str, str]:
-    titles = {symptom.id: without_values(symptom.title) for symptom in symptoms()}
-    return titles | {symptom.id: without_values(symptom.title) for symptom in daemon_symptoms()}

@@ -1,15 +1,17 @@
 """The overview page of a fleet report: its data, its HTML, and fleet.json."""
 
 import json
+import shlex
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timezone
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ha_report.diagnosis.rule_summaries import cause_in_words
+from ha_report.common.times import MONTH_NAMES
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
-from ha_report.fleet.run_query import Filters, QueryResult, json_value, open_index, ready_queries, run_query
+from ha_report.fleet.run_query import NO_FILTERS, Filters, QueryResult, json_value, open_index, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
 from reports.html.environment import environment, render_page
 from reports.text.formatting import count_text
@@ -19,16 +21,19 @@ TEMPLATES = Path(__file__).with_name("templates")
 # The absolute path stays as it is where `load_asset` joins it to the folder of the other styles.
 STYLES = ("page.css", "cards.css", "tables.css", "print.css", str(TEMPLATES / "fleet.css"))
 MAX_ROWS = 15  # of each table; `fleet query` shows all
-MAX_CLUSTERS = 500  # in the table to which the causes link
+MAX_CLUSTERS = 500  # in the table of clusters, and in the list of a cause
 
 UNREADABLE_SQL = "SELECT source, error FROM chosen_bundles WHERE error IS NOT NULL ORDER BY source"
 TOTALS_SQL = """
-SELECT count(DISTINCT cluster) FILTER (error IS NULL) AS clusters,
+SELECT (SELECT count(*) FROM (
+          SELECT cluster FROM chosen_bundles WHERE error IS NULL
+          UNION SELECT cluster FROM counted_failures UNION SELECT cluster FROM counted_errors
+       )) AS clusters,
        count(*) FILTER (error IS NULL) AS bundles,
        count(*) FILTER (error IS NOT NULL) AS unreadable,
        min(first_time) AS first, max(last_time) AS last,
-       (SELECT count(DISTINCT execution) FROM chosen_failures) AS failed_operations,
-       (SELECT count(DISTINCT conclusion) FROM chosen_findings WHERE severity = 'error') AS errors
+       (SELECT count(*) FROM counted_failures) AS failed_operations,
+       (SELECT count(*) FROM counted_errors) AS errors
 FROM chosen_bundles
 """
 # For each cluster the latest bundle with an error finding; or else with a failed operation; or else the latest.
@@ -37,10 +42,11 @@ SELECT cluster, arg_max(source, (errors > 0, failed_operations > 0, last_time, b
        arg_max(verdict, (errors > 0, failed_operations > 0, last_time, bundle)) AS verdict
 FROM chosen_bundles WHERE error IS NULL GROUP BY cluster
 """
-# The clusters in which each cause was found.
+# The clusters in which each cause was found, each with a bundle that has it: that of the example in top-causes.
 CLUSTERS_OF_CAUSES_SQL = """
-SELECT rule, symptom, list_sort(list(DISTINCT cluster)) AS names
-FROM chosen_findings WHERE severity = 'error' GROUP BY rule, symptom
+SELECT cause, list(cluster ORDER BY cluster) AS cluster_names, list(source ORDER BY cluster) AS sources
+FROM (SELECT cause, cluster, arg_min(source, (time, cluster, title)) AS source FROM counted_errors GROUP BY ALL)
+GROUP BY cause
 """
 LONGEST_NODES = 24  # characters of a list of nodes that needs no shortening
 LONGEST_NAME = 48  # likewise for a configured cluster name
@@ -67,6 +73,14 @@ class FleetPage(NamedTuple):
     updates: list[dict[str, Any]]
     worst: list[WorstCluster]
     unreadable: list[dict[str, Any]]
+    filters: Filters = NO_FILTERS
+    reports: Mapping[str, str] = MappingProxyType({})  # by source: the folder of its report, relative to the page
+
+    @property
+    def period(self) -> str:
+        """The times that were asked for, such as " from 2026-11-01 00:00 UTC"; "" for all."""
+        bounds = ("from", self.filters.since), ("until", self.filters.until)
+        return "".join(f" {word} {time.astimezone(timezone.utc):%Y-%m-%d %H:%M} UTC" for word, time in bounds if time)
 
     @property
     def cluster_versions(self) -> list[dict[str, Any]]:
@@ -76,6 +90,8 @@ class FleetPage(NamedTuple):
     @property
     def sentence(self) -> str:
         """The headline."""
+        if not self.totals["clusters"]:
+            return f"The index has no readable bundle{self.period}."
         failing = sum(1 for cluster in self.worst if cluster.row["errors"] or cluster.row["failed_operations"])
         if not failing:
             return f"No failure was recorded in {count_text(self.totals['clusters'], 'cluster')}."
@@ -91,31 +107,19 @@ def page_of(index: Path, filters: Filters) -> FleetPage:
             return rows_as_dicts(run_query(connection, ready_queries()[name].sql, {"failing": True}))
 
         bundles = {name: (verdict, source) for name, source, verdict in run_query(connection, WORST_BUNDLES_SQL).rows}
-        cause_rows = rows_as_dicts(run_query(connection, CLUSTERS_OF_CAUSES_SQL))
-        names = {(row["rule"], row["symptom"]): row["names"] for row in cause_rows}
+        places = {row["cause"]: row for row in rows_as_dicts(run_query(connection, CLUSTERS_OF_CAUSES_SQL))}
         [totals] = rows_as_dicts(run_query(connection, TOTALS_SQL))
         return FleetPage(
             totals=totals,
-            trend=[{**row, "cause": cause_text(row["usual_cause"])} for row in rows("trend")],
-            causes=[
-                {
-                    **row,
-                    "cause": cause_text(row["rule"], row["symptom"]),
-                    "cluster_names": names[row["rule"], row["symptom"]],
-                }
-                for row in rows("top-causes")
-            ],
+            trend=rows("trend"),
+            causes=[row | places[row["cause"]] for row in rows("top-causes")],
             agents=rows("by-agent"),
             versions=[{**row, "issues": known_bugs(row["package"], row["version"])} for row in rows("by-version")],
             updates=rows("after-update"),
             worst=[WorstCluster(row, *bundles.get(row["cluster"], (None, None))) for row in rows("by-cluster")],
             unreadable=rows_as_dicts(run_query(connection, UNREADABLE_SQL)),
+            filters=filters,
         )
-
-
-def cause_text(rule: str | None, symptom: str | None = None) -> str | None:
-    """Return a cause in words; None if there is none."""
-    return cause_in_words(rule, symptom) if rule else None
 
 
 def rows_as_dicts(answer: QueryResult) -> list[dict[str, Any]]:
@@ -134,7 +138,7 @@ def known_bugs(package: str, version: str) -> list[str]:
 def render(page: FleetPage, version: str) -> str:
     """Return the text of index.html."""
     templates = environment(TEMPLATES)
-    templates.filters |= {"day": day, "counted": count_text}
+    templates.filters |= {"day": day, "month": month, "counted": count_text, "for_shell": shlex.quote}
     names = [cluster.row["cluster"] for cluster in page.worst]
     return render_page(
         templates.get_template("fleet.html.j2"),
@@ -153,6 +157,12 @@ def day(time: datetime | None) -> str:
     return f"{time:%Y-%m-%d}" if time else "–"
 
 
+def month(name: str) -> str:
+    """Return the month `name`, such as "2026-12", as "Dec 2026"."""
+    year, _, number = name.partition("-")
+    return f"{MONTH_NAMES[int(number) - 1]} {year}" if number else name
+
+
 def as_json(page: FleetPage, version: str) -> str:
     """Return the text of fleet.json: all rows, also those beyond MAX_ROWS."""
     document = {
@@ -160,7 +170,7 @@ def as_json(page: FleetPage, version: str) -> str:
         "generator": {"name": "ha-report", "version": version},
         "totals": page.totals,
         "trend": page.trend,
-        "causes": page.causes,
+        "causes": [{**cause, "report": page.reports.get(cause["source"])} for cause in page.causes],
         "agents": page.agents,
         "versions": page.versions,
         "updates": page.updates,

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
+from ha_report.fleet.counted_views import COUNTED_VIEWS
 from ha_report.fleet.index_layout import ROWS_FILE, column_types, require_index
 from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES
@@ -78,7 +79,7 @@ def _ready_query(path: Path) -> ReadyQuery:
 
 @contextmanager
 def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> Iterator[Any]:
-    """Yield a connection with a view for each table of an index, and views named chosen_* with the filtered rows.
+    """Yield a connection with a view for each table of an index, and views named chosen_* and counted_* with the filtered rows.
 
     DuckDB searches the files of each view, so with `sql` there are only the views whose names are in it.
     """
@@ -93,7 +94,7 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
             kind = SQL_TYPES[python_type]
             connection.execute(f"SET VARIABLE {name} = ?::{kind}", [_naive_utc(value)])
         for table in tables_in(sql):
-            _create_views(connection, folder, table)
+            _create_views(connection, folder, table, sql)
         # DuckDB compares these paths with the patterns of `_select_statement` as text.
         allowed = [str(folder.absolute()), _glob_escaped(str(folder.absolute()))]
         connection.execute("SET allowed_directories = ?", [allowed])
@@ -104,12 +105,15 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
         connection.close()
 
 
-def _create_views(connection: Any, folder: Path, table: str) -> None:
+def _create_views(connection: Any, folder: Path, table: str, sql: str) -> None:
     try:
         connection.execute(f"CREATE VIEW {table} AS {_select_statement(folder.absolute(), table)}")
         if table in FILTERED_VIEWS:
             view, condition = FILTERED_VIEWS[table]
             connection.execute(f"CREATE VIEW {view} AS SELECT * FROM {table} WHERE {condition}")  # noqa: S608 - of constants of this module
+            if table in _counted_tables(sql):
+                _, create = COUNTED_VIEWS[table]
+                create(connection, condition)
     except import_optional("duckdb").Error as problem:
         message = str(problem).partition("\n")[0]
         raise UserError(
@@ -119,10 +123,22 @@ def _create_views(connection: Any, folder: Path, table: str) -> None:
 
 
 def tables_in(sql: str) -> list[str]:
-    """Return the tables whose names, or those of their filtered views, are in an SQL text; all if there are none."""
-    words = set(re.findall(r"\w+", sql.lower()))
+    """Return the tables that an SQL text reads, also through views; all if it names none."""
+    words = _words_in(sql)
+    for table, (view, _) in COUNTED_VIEWS.items():
+        if view in words:
+            words |= {table, "bundles"}
     named = [table for table in TABLES if words.intersection((table, *FILTERED_VIEWS.get(table, ())))]
     return named or list(TABLES)
+
+
+def _counted_tables(sql: str) -> list[str]:
+    """Return the tables whose counted views are in `sql`; all if it is empty."""
+    return [table for table, (view, _) in COUNTED_VIEWS.items() if not sql or view in _words_in(sql)]
+
+
+def _words_in(sql: str) -> set[str]:
+    return set(re.findall(r"\w+", sql.lower()))
 
 
 def _naive_utc(value: Any) -> Any:

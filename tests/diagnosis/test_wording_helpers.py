@@ -1,13 +1,13 @@
 import re
 
 from ha_report.diagnosis.engine import rules
-from ha_report.diagnosis.rule_summaries import cause_in_words
+from ha_report.fleet.cause_names import cause_in_words
 
 
 def test_a_cause_is_named_as_it_is_true_for_all_clusters():
     assert cause_in_words("split-brain") == "parts of the cluster ran separately, each with its own DC"
-    assert cause_in_words("start-failed", "httpd-port-taken") == "its port is already in use"
-    assert cause_in_words("start-failed", "exportfs-no-directory") == "the directory … does not exist"
+    assert cause_in_words("start-failed", "httpd-port-taken") == "a resource's port is already in use"
+    assert cause_in_words("start-failed", "exportfs-no-directory") == "the directory does not exist"
 
 
 def test_a_rule_of_another_version_keeps_its_name():

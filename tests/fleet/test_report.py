@@ -107,7 +107,7 @@ def test_only_its_own_page_is_replaced_and_only_on_request(tmp_path, made):
 def test_an_index_without_failures_says_so(tmp_path):
     index(tmp_path / "index")
     assert report(tmp_path / "index", tmp_path / "page").exit_code == 0
-    assert "No failure was recorded in 0 clusters." in (tmp_path / "page/index.html").read_text()
+    assert "The index has no readable bundle." in (tmp_path / "page/index.html").read_text()
 
 
 def test_the_time_window_is_respected(tmp_path, made):
@@ -119,9 +119,6 @@ def test_the_time_window_is_respected(tmp_path, made):
 
 def test_each_cause_leads_to_the_clusters_that_have_it(tmp_path, made):
     report(made, tmp_path / "page", "--reports", "0")
-    page = Page((tmp_path / "page/index.html").read_text())
-    rows = {attrs["id"] for attrs in page.of("tr") if "id" in attrs}
-    links = {attrs["href"].removeprefix("#") for attrs in page.of("a") if attrs["href"].startswith("#cluster-")}
-    assert links == rows == {"cluster-1", "cluster-2"}
     [cause] = json.loads((tmp_path / "page/fleet.json").read_text())["causes"]
     assert (cause["rule"], cause["cluster_names"]) == ("ipaddr2-no-route", ["bank", "shop"])
+    assert [source.split("/")[-1] for source in cause["sources"]] == ["bank", "shop"]

@@ -2,12 +2,12 @@
 -- An update is a version that a later bundle of the cluster has and an earlier one had not; a list of packages
 -- and a program word their versions each in their own way, and are compared each with its own.
 WITH seen AS MATERIALIZED (
-  SELECT cluster, package, told_by, bundle, bundle_end AS moment, any_value(failed_operations) AS failed_operations,
+  SELECT cluster, package, told_by, bundle, bundle_end AS moment, coalesce(any_value(failed_operations), 0) AS failed_operations,
          string_agg(DISTINCT version, ' ' ORDER BY version) AS version
   FROM (SELECT bundle, package, told_by, version FROM versions
         WHERE package IN ('pacemaker', 'corosync', 'resource-agents', 'fence-agents', 'cluster-glue', 'heartbeat', 'kernel'))
-  JOIN (SELECT bundle, cluster, last_time AS bundle_end, failed_operations FROM chosen_bundles WHERE last_time IS NOT NULL)
-    USING (bundle)
+  JOIN (SELECT bundle, cluster, last_time AS bundle_end FROM chosen_bundles WHERE last_time IS NOT NULL) USING (bundle)
+  LEFT JOIN (SELECT bundle, count(*) AS failed_operations FROM counted_failures GROUP BY bundle) USING (bundle)
   GROUP BY cluster, package, told_by, bundle, bundle_end
 ), stepped AS (
   SELECT *, lag(version) OVER (PARTITION BY cluster, package, told_by ORDER BY moment, bundle) AS previous FROM seen

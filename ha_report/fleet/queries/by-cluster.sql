@@ -4,18 +4,18 @@ SELECT cluster,
        coalesce(errors, 0) AS errors,
        coalesce(failures, 0) AS failed_operations,
        greatest(last_error, last_failure) AS last,
-       worst_cause
+       worst_cause,
+       cause
 FROM (SELECT cluster, count(*) FILTER (error IS NULL) AS bundles FROM chosen_bundles GROUP BY cluster)
 FULL JOIN (
-  SELECT cluster, count(DISTINCT execution) AS failures, max(time) AS last_failure
-  FROM chosen_failures GROUP BY cluster
+  SELECT cluster, count(*) AS failures, max(time) AS last_failure
+  FROM counted_failures GROUP BY cluster
 ) USING (cluster)
-FULL JOIN (
-  SELECT cluster,
-         count(DISTINCT conclusion) AS errors,
-         max(time) AS last_error,
-         mode(rule ORDER BY rule) AS worst_cause
-  FROM chosen_findings WHERE severity = 'error' GROUP BY cluster
+FULL JOIN (SELECT cluster, count(*) AS errors, max(time) AS last_error FROM counted_errors GROUP BY cluster) USING (cluster)
+LEFT JOIN (
+  SELECT DISTINCT ON (cluster) cluster, mode(rule ORDER BY rule) AS worst_cause, cause
+  FROM counted_errors GROUP BY cluster, cause
+  ORDER BY cluster, count(*) DESC, cause
 ) USING (cluster)
 WHERE coalesce(errors, 0) + coalesce(failures, 0) > 0 OR NOT $failing
 ORDER BY errors DESC, failed_operations DESC, cluster

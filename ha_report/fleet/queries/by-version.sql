@@ -4,6 +4,11 @@ WITH installed AS (
   FROM versions
   WHERE package IN ('pacemaker', 'corosync', 'resource-agents', 'fence-agents', 'cluster-glue', 'heartbeat',
                     'libqb', 'kernel', 'distribution')
+), counts AS (
+  SELECT bundle, cluster, coalesce(failed_operations, 0) AS failed_operations, coalesce(errors, 0) AS errors
+  FROM (SELECT bundle, cluster FROM chosen_bundles)
+  LEFT JOIN (SELECT bundle, count(*) AS failed_operations FROM counted_failures GROUP BY bundle) USING (bundle)
+  LEFT JOIN (SELECT bundle, count(*) AS errors FROM counted_errors GROUP BY bundle) USING (bundle)
 )
 SELECT package,
        version,
@@ -12,6 +17,6 @@ SELECT package,
        sum(failed_operations)::BIGINT AS failed_operations,
        round(sum(failed_operations) / count(*), 2) AS failures_a_bundle,
        round(sum(errors) / count(*), 2) AS errors_a_bundle
-FROM installed JOIN chosen_bundles USING (bundle)
+FROM installed JOIN counts USING (bundle)
 GROUP BY package, version
 ORDER BY package, clusters DESC, bundles DESC, version
