@@ -29,6 +29,7 @@ from reports.content.node_cards import NodeCard
 from reports.incident_list.model import IncidentEntry, Overview
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
+from reports.text.formatting import ZoneWord
 
 if TYPE_CHECKING:  # only the written files have these
     from ha_report.results.downtime_row import DowntimeRow
@@ -338,8 +339,8 @@ class Report(Summary):
     def zone_name(self) -> str:
         """The name of the zone in which its times are: "UTC", "UTC+09:00", "UTC+01:00/UTC+02:00"."""
         if not isinstance(self.zone, timezone):
-            return str(self.zone)
-        return next((time.tzname() for time in self.window if time), None) or "UTC"
+            return ZoneWord(self.zone)
+        return ZoneWord(next((time.tzname() for time in self.window if time), None) or "UTC")
 
     @property
     def risk_findings(self) -> tuple[Finding, ...]:

@@ -15,7 +15,7 @@ from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import separator_before, with_words
 from reports.content.report_data import MergedEvent
 from reports.text.control_characters import visible
-from reports.text.formatting import clock_text, iso_time, message_text
+from reports.text.formatting import ZoneWord, clock_text, iso_time, message_text
 from reports.text.language import ENGLISH, Language
 
 # Replaces a time while the sentence is translated and escaped; no log has these private characters (Unicode, 23.5).
@@ -132,29 +132,32 @@ def _any_of_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
 
 
 def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:
-    """Return `markup(text)` with each time wrapped in a <time> element."""
-    if isinstance(text, str) and not _MINUTE_OF_CLOCK.search(text):
+    """Return `markup(text)` with an element around each time, and around the name of its zone."""
+    if isinstance(text, str) and not (_MINUTE_OF_CLOCK.search(text) or isinstance(text, ZoneWord)):
         return markup(text)
-    times: list[TimeWord] = []
+    words: list[str] = []
 
     def placeholder(word: str) -> str:
-        if not isinstance(word, TimeWord):
+        if not isinstance(word, (TimeWord, ZoneWord)):
             return word
-        times.append(word)
-        return f"\ue000{len(times) - 1}\ue001"
+        words.append(word)
+        return f"\ue000{len(words) - 1}\ue001"
+
+    def element(match: re.Match[str]) -> str:
+        number = int(match[1])
+        return word_element(words[number], words[number]) if number < len(words) else match[0]
 
     marked = markup(with_words(text, placeholder))
-    if not times:
+    if not words:
         return marked
-    html = _TIME_PLACEHOLDER.sub(lambda match: _time_element_for_placeholder(match, times), marked)
-    return Markup(html)  # noqa: S704 -- escaped by `markup`
+    return Markup(_TIME_PLACEHOLDER.sub(element, marked))  # noqa: S704 -- escaped by `markup`
 
 
-def _time_element_for_placeholder(match: re.Match[str], times: list[TimeWord]) -> str:
-    number = int(match[1])
-    if number >= len(times):
-        return match[0]
-    return f'<time datetime="{iso_time(instant(times[number].time_us))}">{times[number]}</time>'
+def word_element(word: str, text: str) -> Markup:
+    """Return `text`, which shows the time or zone `word`, in the element by which the scripts find it."""
+    if isinstance(word, TimeWord):
+        return Markup('<time datetime="{}">{}</time>').format(iso_time(instant(word.time_us)), text)
+    return Markup('<span class="zone">{}</span>').format(text)
 
 
 def path_printer(folder: str) -> Callable[[str], Markup]:

@@ -13,7 +13,7 @@ from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escap
 from reports.markdown.finding import finding_lines, prose
 from reports.summary.summary_data import FailureGroup
 from reports.summary.unread_files import unread_file_notes
-from reports.text.formatting import clock_text, common_day, operation_text, result_text
+from reports.text.formatting import clock_phrase, common_day, operation_text, result_text
 from reports.text.language import Language
 
 MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")
@@ -59,7 +59,7 @@ def story_line(step: StoryStep, day: date | None, say: Language) -> str:
     where = say.aside(code(f"{step.source.file}:{step.source.line}")) if step.source else ""
     if step.severity == "error":
         sentence = f"**{sentence}**"
-    return f"- {say.text(clock_text(step.time, day))} {sentence}{where}"
+    return f"- {say.text(clock_phrase(step.time, day))} {sentence}{where}"
 
 
 def failures_section(report: Report, say: Language) -> MarkdownSection:
@@ -84,7 +84,7 @@ def failure_row(group: FailureGroup, say: Language) -> tuple[str, ...]:
     """Return the cells of one failed operation."""
     failed = group.first
     return (
-        say.text(clock_text(failed.time, None)),
+        say.text(clock_phrase(failed.time, None)),
         escaped(failed.node or say("unknown")),
         escaped(failed.resource),
         escaped(say.text(operation_text(failed.operation, failed.interval_ms))),

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ha_report.common.safe_regex import lazy_compile
 from reports.text.control_characters import one_line, visible
 from reports.text.language import Language
+from reports.text.time_marks import MARK
 
 # Characters with a meaning in GitHub Flavored Markdown; "_" has none inside of a word.
 _SPECIAL = lazy_compile(r"[\\*\[\]<>~#$]|(?<![^\W_])_|_(?![^\W_])|&(?=#?\w+;)")
@@ -56,8 +57,9 @@ class MarkdownSection(NamedTuple):
 
 
 def byte_size(text: str) -> int:
-    """Return the length of a text in bytes."""
-    return len(text.encode(errors="replace"))
+    """Return the length of a text in bytes; a mark counts like the one byte that it stands for."""
+    unmarked = text if text.isascii() else MARK.sub("0", text)
+    return len(unmarked.encode(errors="replace"))
 
 
 def table_section(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> MarkdownSection:

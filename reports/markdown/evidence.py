@@ -13,7 +13,7 @@ from reports.content.ticket_texts import setting_text
 from reports.markdown.escaping import MarkdownSection, code, code_block, escaped, shortened, table_section
 from reports.markdown.finding import proof_block, prose
 from reports.text.control_characters import one_line
-from reports.text.formatting import clock_text, common_day, list_text
+from reports.text.formatting import clock_phrase, common_day, list_text
 from reports.text.language import Language
 
 MAX_PASSAGES = 3  # lines that are quoted with their neighbours
@@ -92,7 +92,7 @@ def changes_section(report: Report, say: Language) -> MarkdownSection:
     """Return the changes, a line each."""
     day, lines = common_day(report.window), []
     for change in report.ticket.changes:
-        when = say.text(clock_text(local(change.time_us, report.zone), day))
+        when = say.text(clock_phrase(local(change.time_us, report.zone), day))
         where = "".join(say.aside(code(f"{source.file}:{source.line}")) for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")
     return MarkdownSection(

@@ -16,6 +16,7 @@ from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened
 from reports.text.control_characters import one_line
+from reports.text.formatting import time_word
 from reports.text.language import Language
 from reports.timeline.layout import STEPS_S, bar_length_text
 
@@ -110,7 +111,7 @@ def gantt(report: Report, say: Language) -> list[str]:
     names = [section_name(lane, say) for lane, _ in shown]
     lines = [*header_lines(window, names, say("Timeline ({zone})", zone=report.zone_name))]
     for name, (_, rows) in zip(names, shown, strict=True):
-        lines += [f"    section {name}", *map(task_line, rows)]
+        lines += [f"    section {name}", *(task_line(row, say) for row in rows)]
     return lines
 
 
@@ -219,10 +220,10 @@ def section_name(lane: Lane, say: Language) -> str:
     return mermaid_safe(name) or "?"
 
 
-def task_line(row: GanttRow) -> str:
+def task_line(row: GanttRow, say: Language) -> str:
     """Return a row as Mermaid reads it: text, tags, begin, end."""
     begin, end = (
-        time.strftime("%Y-%m-%d %H:%M:%S.") + f"{time.microsecond // 1000:03}" for time in (row.begin, row.end)
+        f"{say.text(time_word(time, dated=True))}.{time.microsecond // 1000:03}" for time in (row.begin, row.end)
     )
     text = mermaid_safe(row.text)
     if KEYWORD.match(text):

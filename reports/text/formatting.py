@@ -12,7 +12,7 @@ from typing import Any
 
 from ha_report.cluster.model.core import COMPLETE, FailedOperation, OcfRc
 from ha_report.common.phrases import interval_text, listed
-from ha_report.common.times import SECOND, instant
+from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
@@ -21,6 +21,12 @@ SIZE_UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
 TWO_DIGITS = 10
 LINES_AT_ONCE = 1000  # of a long file that are joined and written
 _HOUR = 3600 * SECOND
+
+
+class ZoneWord(str):
+    """The name of the zone of the times beside it.  The page changes both when the reader chooses another zone."""
+
+    __slots__ = ()
 
 
 def iso_times(times_us: Iterable[int | None]) -> Iterator[str]:
@@ -114,6 +120,19 @@ def clock_text(time: datetime | None, day: date | None) -> str:
     return clock if time.date() == day else f"{time.date()} {clock}"
 
 
+def time_word(time: datetime, *, dated: bool) -> TimeWord:
+    """Return `time` to the second, in its own zone, as a word of a sentence."""
+    return TimeWord(microseconds(time), dated=dated, zone=time.tzinfo or timezone.utc)
+
+
+def clock_phrase(time: datetime | None, day: date | None) -> str:
+    """Return the `clock_text` of `time` and `day` as a phrase that keeps the instant."""
+    if time is None:
+        return clock_text(time, day)
+    fraction = f".{time.microsecond // 1000:03}" if time.microsecond else ""
+    return Phrase.joined([time_word(time, dated=time.date() != day), fraction], "")
+
+
 def common_day(window: tuple[datetime | None, datetime | None]) -> date | None:
     """Return the day of the window, None if it covers several or is unknown."""
     begin, end = window
@@ -125,12 +144,11 @@ def window_text(window: tuple[datetime | None, datetime | None]) -> str:
     begin, end = window
     if begin is None or end is None:
         return Phrase("no times known")
+    since, zone = time_word(begin, dated=True), ZoneWord(end.tzname())
     if begin.replace(microsecond=0) == end.replace(microsecond=0):
-        return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()}"
-    until = f"{end:%H:%M:%S}" if begin.date() == end.date() else f"{end:%Y-%m-%d %H:%M:%S}"
-    if begin.tzname() != end.tzname():
-        return f"{begin:%Y-%m-%d %H:%M:%S} {begin.tzname()} – {until} {end.tzname()}"
-    return f"{begin:%Y-%m-%d %H:%M:%S} – {until} {end.tzname()}"
+        return Phrase.joined([since, zone])
+    earlier_zone = ZoneWord(begin.tzname()) if begin.tzname() != zone else ""
+    return Phrase.joined([since, earlier_zone, "–", time_word(end, dated=begin.date() != end.date()), zone])
 
 
 def common_folder(paths: Sequence[str]) -> str:

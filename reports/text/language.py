@@ -5,12 +5,12 @@ Babel is needed only to make them (tools/translations.py).
 """
 
 import gettext
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.common.translation import Phrase, Piece, pieces, translated
+from ha_report.common.translation import Phrase, Piece, pieces, translated, with_words
 
 LOCALE = Path(__file__).parents[1] / "locale"
 DOMAIN = "ha-report"
@@ -34,6 +34,7 @@ class Language(NamedTuple):
 
     code: str
     catalogue: gettext.NullTranslations
+    change_word: Callable[[str], str] | None = None  # is applied to each word that a phrase is filled with
 
     def __call__(self, template: str, /, **words: Any) -> str:
         """Return a sentence in this language."""
@@ -45,6 +46,8 @@ class Language(NamedTuple):
 
     def text(self, text: str) -> str:
         """Return a text in this language; what has no translation stays as it is."""
+        if self.change_word:
+            text = with_words(text, self.change_word)
         if self.code != "en" and isinstance(text, Phrase):
             return translated(text, self.template)
         return str(text)

@@ -92,7 +92,7 @@ def all_rows(browser):
 
 def go_to(browser, view):
     """Show a view, with its sections unfolded."""
-    _click(browser, f"#views [href='#{view}']")
+    _click(browser, f"#views [data-view={view}]")
     WebDriverWait(browser, 10, 0.02).until(lambda it: found(it, f"#{view}.chosen"))
     unfold(browser)
 

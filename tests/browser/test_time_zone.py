@@ -50,7 +50,7 @@ def in_new_york(browser):
 
 
 def choose(browser, zone):
-    Select(browser.find_element("id", "zone")).select_by_value(zone)
+    Select(browser.find_element("id", "zone")).select_by_value({"reader": "-05:00"}.get(zone, zone))
 
 
 def times(browser, *, has_scripts=True):
@@ -121,7 +121,7 @@ def test_links_on_the_page_and_a_reload_keep_the_zone_and_the_search(in_new_york
     # A citation shows its line in context, which ends the search.
     for link, search, place in (
         ("#story .time-link", "r_ip", "t="),
-        ("header nav a", "r_ip", "#verdict"),
+        ("header nav a", "r_ip", "q=r_ip"),
         ("#story .error .place", "", "line="),
     ):
         in_new_york.execute_script("document.querySelector(arguments[0]).click()", link)

@@ -89,7 +89,8 @@ def report_on(sources):
     for source in (*map(demo.path, ("nic", "outage", "morning")), *sources):
         report = report_of(source)
         list(default_view.lines(report, Terminal(width=100)))
-        page.render(report, as_markdown=ticket.render(report))
+        page.render(report)
+        ticket.render(report)
         as_markdown.render(report)
 
 

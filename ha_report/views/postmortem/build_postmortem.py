@@ -21,6 +21,7 @@ from ha_report.wording.times import for_how_long
 from reports.content.report_data import Postmortem, Report
 from reports.findings.block_parts import quote_of
 from reports.findings.labelled_parts import speaker_label
+from reports.text.formatting import ZoneWord
 
 _MAX_FINDINGS = 3  # that get a quotation and proposals
 
@@ -97,7 +98,7 @@ def _title(review: Review) -> str:
 def _opening(review: Review) -> Iterator[str]:
     if review.onset_us:
         time = TimeWord(review.onset_us, dated=True)
-        zone = review.report.zone.tzname(None)
+        zone = ZoneWord(review.report.zone.tzname(None))
         if review.is_planned_work:
             yield Phrase("Planned work since {time} ({zone})", time=time, zone=zone)
         else:

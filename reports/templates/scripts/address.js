@@ -1,19 +1,24 @@
-// Keeps the view in the URL fragment, so that a link opens the same view:
-// #t=FROM/TO&q=SEARCH&zone=ZONE&view=NAME&incident=NUMBER&line=FILE:LINE.
+// What the reader looks at is one state. The address holds it, and the page is drawn from it:
+// #view=NAME&incident=NUMBER&line=FILE:LINE&q=SEARCH&zone=ZONE&t=FROM/TO&at=ID
 "use strict";
 
 (() => {
-  const inAddress = () => {
-    const pairs = location.hash.slice(1).split("&").map((part) => /^(\w+)=(.*)$/.exec(part));
-    return new Map(pairs.filter(Boolean).map(([, name, value]) => [name, value]));
+  const keyOf = (incident) => incident.id.replace("incident-", "");
+  const DEFAULTS = {
+    view: document.querySelector(".view").id,
+    incident: keyOf(document.querySelector(".incident")),
+    line: null,
+    q: null,
+    zone: "cluster",
+    t: null,
+    at: null,
   };
+  const NAMES = Object.keys(DEFAULTS);
+  // A step to another view, incident or time leaves these parts behind. All others stay.
+  const LEFT_BEHIND = { view: ["at"], incident: ["at", "t", "line"], t: ["at", "view"] };
+  const WRITE_AFTER_MS = 250; // browsers refuse an address that changes a hundred times in half a minute
 
-  // A link to a place on the page (#events) has no room for the parts, so the browser's history keeps them,
-  // also for a reload.
-  const isPlace = () => location.hash.length > 1 && inAddress().size === 0;
-  const parts = () => (isPlace() ? new Map(history.state?.parts ?? []) : inAddress());
-
-  const encoded = (value) => encodeURIComponent(value).replace(/%(3A|2F)/g, decodeURIComponent);
+  const encoded = (value) => encodeURIComponent(value).replace(/%(3A|2F|2B)/g, decodeURIComponent);
   const decoded = (value) => {
     try {
       return decodeURIComponent(value);
@@ -22,57 +27,101 @@
     }
   };
 
-  let known = parts();
-  const write = (kept) => {
-    known = kept;
-    const hash = [...kept].map((pair) => pair.join("=")).join("&");
-    history.replaceState({ parts: [...kept] }, "", hash ? `#${hash}` : location.pathname + location.search);
-  };
-  const writeBehindPlace = (kept) => {
-    known = kept;
-    history.replaceState({ parts: [...kept] }, "");
+  // A plain link, such as #finding-2, stands for the view and the incident that its target is in.
+  const partsOfTarget = (id) => {
+    const target = document.getElementById(id);
+    const [view, incident] = [target?.closest(".view"), target?.closest(".incident")];
+    return {
+      ...(view && { view: view.id }),
+      ...(incident && { incident: keyOf(incident) }),
+      at: id === "" || target?.matches(".view, .incident") ? null : id,
+    };
   };
 
+  const partsOf = (hash) => {
+    const pairs = [...hash.matchAll(/[#&](\w+)=([^&]*)/g)].filter(([, name]) => NAMES.includes(name));
+    if (pairs.length === 0) {
+      return partsOfTarget(decoded(hash.slice(1)));
+    }
+    return Object.fromEntries(pairs.map(([, name, value]) => [name, decoded(value)]));
+  };
+
+  const urlOf = (parts) => {
+    const pairs = NAMES.filter((name) => parts[name] !== DEFAULTS[name]).map((name) => `${name}=${encoded(parts[name])}`);
+    return pairs.length > 0 ? `#${pairs.join("&")}` : location.pathname + location.search;
+  };
+
+  const withWhatItEnds = (parts) => {
+    const ended = Object.keys(parts).flatMap((name) => LEFT_BEHIND[name] ?? []);
+    return { ...Object.fromEntries(ended.map((name) => [name, DEFAULTS[name]])), ...parts };
+  };
+
+  let state = { ...DEFAULTS, ...partsOf(location.hash) };
+  let pending = 0;
+  const drawers = [];
+
+  const write = () => {
+    clearTimeout(pending);
+    history.replaceState(null, "", urlOf(state));
+  };
+
+  const draw = (parts) => drawers.forEach((drawer) => drawer(parts));
+
+  // Records what the page shows already, such as a search that is being typed.
+  const note = (parts) => {
+    state = { ...state, ...parts };
+    clearTimeout(pending);
+    pending = setTimeout(write, WRITE_AFTER_MS);
+  };
+
+  // Takes a step that Back does not stop at.
+  const slide = (step) => {
+    const parts = withWhatItEnds(step);
+    note(parts);
+    draw(parts);
+  };
+
+  // Takes a step that Back undoes.
+  const go = (step) => {
+    write();
+    const [before, parts] = [urlOf(state), withWhatItEnds(step)];
+    state = { ...state, ...parts };
+    if (urlOf(state) !== before) {
+      history.pushState(null, "", urlOf(state));
+    }
+    draw(parts);
+    write(); // drawing a cited line ends the search
+  };
+
+  document.addEventListener("click", (event) => {
+    const link = event.target.closest?.("a[href^='#']");
+    if (link && !(event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey)) {
+      event.preventDefault();
+      go(link.dataset.view ? { view: link.dataset.view } : partsOf(link.getAttribute("href")));
+    }
+  });
+  addEventListener("hashchange", () => {
+    clearTimeout(pending);
+    state = { ...DEFAULTS, ...partsOf(location.hash) };
+    draw(state);
+  });
+
   haReport.address = {
+    get: (name) => state[name],
+    go,
+    slide,
+    note,
+    // Calls `drawer` with the whole state now, and from then on with the parts that a step names.
+    draws(drawer) {
+      drawers.push(drawer);
+      drawer(state);
+    },
+    ofView: (view) => urlOf({ ...state, view, at: null }).replace(/^(?!#).*/, `#${view}`),
     ofLine: (place) => `#line=${encoded(place)}`,
+    partsOfTarget,
     pathAndLine(place) {
       const [, path, digits] = /^(.*?)(?::(\d+))?$/s.exec(place ?? "");
       return [path, digits && Number(digits)];
     },
-    // null where the address does not have it
-    get: (name) => (parts().has(name) ? decoded(parts().get(name)) : null),
-    leavePlace: () => write(parts()),
-    // Like `set`, but a place stays in the address.
-    keep(name, value) {
-      if (this.get(name) === value) {
-        return;
-      }
-      if (isPlace() && value !== null) {
-        writeBehindPlace(parts().set(name, encoded(value)));
-      } else {
-        this.set(name, value);
-      }
-    },
-    // Keeps the other parts; null removes this one.
-    set(name, value) {
-      const kept = parts();
-      if (value !== null && kept.get(name) === encoded(value)) {
-        return; // a place stays in the address
-      }
-      kept.delete(name);
-      if (value !== null) {
-        kept.set(name, encoded(value));
-      }
-      (value === null && isPlace() ? writeBehindPlace : write)(kept);
-    },
   };
-
-  // A link to a time or place changes neither the search nor the zone. Back returns to the view and the incident too.
-  history.replaceState({ parts: [...known] }, "");
-  addEventListener("hashchange", () => {
-    const isReturn = history.state !== null;
-    const ended = ["t", "line", ...(isReturn ? ["view", "incident"] : []), ...(parts().has("t") ? ["view"] : [])];
-    const lasting = [...known].filter(([name]) => !ended.includes(name));
-    (isPlace() ? writeBehindPlace : write)(new Map([...lasting, ...parts()]));
-  });
 })();

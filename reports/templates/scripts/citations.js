@@ -68,27 +68,20 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
     }
   }
 
-  // #e12 is the twelfth event, to which links lead while scripts are off.
-  const follow = (showRow) => {
-    const place = address.get("line");
-    const row = view?.logs.shownAs[/^#e(\d+)$/.exec(location.hash)?.[1]];
-    if (!files?.has(...address.pathAndLine(place))) {
+  haReport.linkCitations(document);
+  address.draws((parts) => {
+    const row = view?.logs.shownAs[/^e(\d+)$/.exec(parts.at)?.[1]]; // without scripts, links lead to #e12
+    if ("line" in parts && !files?.has(...address.pathAndLine(parts.line))) {
       files?.close();
     }
     if (row !== undefined) {
       view.show(row);
-    } else if (place !== null) {
-      openerOf(place, showRow)?.();
+    } else if (parts.line) {
+      // A citation shows its line in context, which ends a search. An address may hold both.
+      openerOf(parts.line, parts.q ? view?.showBesideSearch : view?.show)?.();
+    } else if ("line" in parts) {
+      view?.deselect();
     }
-  };
-
-  // A second click on the same link changes no address.
-  document.addEventListener(
-    "click",
-    ({ target }) => target.closest?.("a[href^='#line=']")?.hash === location.hash && follow(),
-  );
-  addEventListener("hashchange", () => follow());
-  haReport.linkCitations(document);
-  follow(view?.showAsShared);
+  });
   performance.mark("ha-report:events");
 });

@@ -2,12 +2,6 @@
 "use strict";
 
 (() => {
-  const templateOf = (button) => document.getElementById(button.dataset.copy).content.textContent;
-
-  // Each of the other incidents has a ticket of its own.
-  const ticket = (button) =>
-    document.querySelector(".incident.chosen .ticket")?.content.textContent ?? templateOf(button);
-
   const forShell = (value) => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
   const typed = (piece) => (piece.tagName === "INPUT" ? forShell(piece.value.trim()) : piece.textContent);
 
@@ -16,7 +10,7 @@
       const commands = haReport.all("code", button.parentElement);
       return commands.map((command) => Array.from(command.childNodes, typed).join("")).join("\n");
     }
-    return button.dataset.copy === "first-screen" ? ticket(button) : templateOf(button);
+    return haReport.exported(button.dataset.copy);
   };
 
   // navigator.clipboard exists only in a secure context, so execCommand is the fallback.
@@ -39,7 +33,7 @@
     }
   };
 
-  haReport.copyTicket = () => copy(ticket(document.querySelector("[data-copy=first-screen]")));
+  haReport.copyTicket = () => copy(haReport.exported("first-screen"));
 
   const fieldFor = (placeholder) => {
     const name = placeholder.textContent;

@@ -1,12 +1,9 @@
-// Makes files of the data in the page: the postmortem, report.json, the events as CSV, and a picture of the timeline.
+// Saves the files that the page carries, and a picture of the timeline.
 "use strict";
 
 (() => {
-  const { all, block, readable, visible } = haReport;
+  const { all, block, exported, readable } = haReport;
   const SEVERITIES = ["notice", "warning", "error"];
-  const COLUMNS = ["node", "kind", "severity", "resource", "operation", "text", "file"];
-  // Spreadsheets take such a cell for a formula, also with full-width signs (reports/exports/events_csv.py).
-  const FORMULA = /^\s*[=+\-@＝＋－＠]/;
 
   // ISO 8601 of microseconds since 1970, as Python writes it: without a fraction where there is none.
   const iso = (us) => {
@@ -42,33 +39,13 @@
     return JSON.stringify({ ...report, timeline: rowsOf(events) }, null, 1);
   };
 
-  const cell = (value) => {
-    if (typeof value === "number") {
-      return String(value);
-    }
-    const line = visible((value ?? "").replace(/[\t\r\n]+/g, " ")).trim();
-    const safe = FORMULA.test(line) ? `'${line}` : line;
-    return /[",]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-  };
-
-  const csv = async () => {
-    const rows = rowsOf(await block("events-data")).map(({ source, time, ...row }) =>
-      [time ?? "", ...COLUMNS.map((name) => cell(name === "file" ? source.file : row[name])), source.line].join(","),
-    );
-    return [["time", ...COLUMNS, "line"].join(","), ...rows, ""].join("\n");
-  };
-
-  // That of the incident that is shown
-  haReport.postmortem = () =>
-    document.querySelector("#postmortem [data-incident]:not([hidden]) template").content.textContent;
-
-  const markdown = () => document.getElementById("markdown").content.textContent;
+  haReport.postmortem = () => exported("postmortem-markdown");
 
   const FILES = {
-    markdown: { make: markdown, name: "report.md", type: "text/markdown;charset=utf-8" },
+    markdown: { make: () => exported("markdown"), name: "report.md", type: "text/markdown;charset=utf-8" },
     postmortem: { make: haReport.postmortem, name: "postmortem.md", type: "text/markdown;charset=utf-8" },
     json: { make: json, name: "report.json", type: "application/json" },
-    csv: { make: csv, name: "events.csv", type: "text/csv;charset=utf-8" },
+    csv: { make: () => block("events-csv"), name: "events.csv", type: "text/csv;charset=utf-8" },
     png: { make: () => haReport.picture(), name: "timeline.png", type: "image/png" },
   };
 
@@ -80,7 +57,7 @@
     setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
   };
 
-  const isReadable = ["report-data", "events-data"].every(readable);
+  const isReadable = all("#report-data, #events-data, #events-csv").every(({ id }) => readable(id));
   for (const button of all("[data-download]")) {
     button.hidden = !isReadable;
     button.addEventListener("click", () => download(FILES[button.dataset.download]));

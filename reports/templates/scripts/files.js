@@ -113,10 +113,10 @@
   const start = (embedded) => {
     embedded.forEach((file) => files.set(shortPath(file.name), { ...file, path: shortPath(file.name) }));
     chosen.append(...[...files.keys()].sort().map((path) => new Option(path, path)));
-    chosen.addEventListener("change", () => (show(chosen.value), address.set("line", chosen.value)));
+    chosen.addEventListener("change", () => (show(chosen.value), address.note({ line: chosen.value })));
     other.addEventListener("change", draw);
     dialog.querySelector("[data-close]").addEventListener("click", () => dialog.close());
-    dialog.addEventListener("close", () => has(...address.pathAndLine(address.get("line"))) && address.set("line", null));
+    dialog.addEventListener("close", () => has(...address.pathAndLine(address.get("line"))) && address.note({ line: null }));
     return { show, has, find, texts, close: () => dialog.close() };
   };
 

@@ -1,47 +1,13 @@
-// Shows one incident at a time, chosen in the rail. #incident=2 in the address keeps it.
+// Chooses an incident: in the rail, or by a click on one of its failed operations.
 "use strict";
 
 (() => {
-  const { address, all, views } = haReport;
-  const panels = all(".incident");
+  const { address, all } = haReport;
   const rail = document.getElementById("rail");
   const links = all("#rail a[href^='#incident-']");
-  const postmortems = all("#postmortem [data-incident]");
-  const keyOf = (panel) => panel.id.replace("incident-", "");
-  let chosen = null;
 
-  const markInRail = () => {
-    const own = links.find((link) => link.hash === `#${chosen.id}`);
-    links.forEach((link) => link.setAttribute("aria-current", link === own));
-    if (own && rail.scrollHeight > rail.clientHeight) {
-      own.scrollIntoView({ block: "nearest" });
-    }
-  };
-
-  const open = (panel) => {
-    if (panel === chosen) {
-      return;
-    }
-    chosen = panel;
-    panels.forEach((it) => it.classList.toggle("chosen", it === panel));
-    const postmortem = postmortems.find(({ dataset }) => dataset.incident === panel.dataset.number) ?? postmortems[0];
-    postmortems.forEach((it) => (it.hidden = it !== postmortem));
-    address.keep("incident", panel === panels[0] ? null : keyOf(panel));
-    document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: panel }));
-    markInRail();
-  };
-
-  const choose = (link) => {
-    const panel = document.getElementById(link.hash.slice(1));
-    if (document.body.dataset.view !== "postmortem") {
-      views.show();
-    }
-    ["t", "line"].forEach((name) => address.set(name, null));
-    address.leavePlace();
-    open(panel);
-    link.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  };
+  // The view stays: beside the postmortem, the rail chooses the postmortem.
+  const stepTo = (link) => ({ incident: address.partsOfTarget(link.hash.slice(1)).incident });
 
   // On a phone, the list would push the incident off the screen.
   const foldOnPhone = () => {
@@ -54,7 +20,8 @@
     link.addEventListener("click", (event) => {
       if (!(event.ctrlKey || event.metaKey)) {
         event.preventDefault();
-        choose(link);
+        address.go(stepTo(link));
+        link.focus({ preventScroll: true });
         foldOnPhone();
       }
     });
@@ -64,19 +31,26 @@
       const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
       if (next !== undefined) {
         event.preventDefault();
-        choose(shown.at(next % shown.length));
+        const neighbour = shown.at(next % shown.length);
+        address.slide(stepTo(neighbour));
+        neighbour.focus({ preventScroll: true });
       }
     });
   }
 
-  const follow = () => {
-    open(panels.find((panel) => keyOf(panel) === address.get("incident")) ?? panels[0]);
-    views.follow();
-    haReport.rows?.followTime();
-  };
+  document.addEventListener("ha-report:incident", ({ detail: incident }) => {
+    const own = links.find((link) => link.hash === `#${incident.id}`);
+    links.forEach((link) => link.setAttribute("aria-current", link === own));
+    if (own && rail.scrollHeight > rail.clientHeight) {
+      own.scrollIntoView({ block: "nearest" });
+    }
+  });
 
-  panels.forEach((panel) => panel.addEventListener("ha-report:reveal", () => open(panel)));
-  addEventListener("hashchange", follow);
+  document.querySelector("#failures tbody")?.addEventListener("click", ({ target }) => {
+    if (!target.closest("a, .sources") && getSelection().isCollapsed) {
+      target.closest("tr")?.querySelector(".incidents a")?.click();
+    }
+  });
+
   foldOnPhone();
-  follow();
 })();

@@ -125,7 +125,6 @@
 
   // The selected line
 
-  let written = 0;
   const select = (item) => {
     selected = anchor = rows[starts[item]];
     all(".target", table).forEach((element) => element.classList.remove("target"));
@@ -135,9 +134,14 @@
       const [place] = logs.placesOf(selected);
       unfolded.add(selected);
       context.describe(selected);
-      clearTimeout(written);
-      written = setTimeout(() => address.set("line", place), 250);
+      address.note({ line: place });
     }
+  };
+
+  const deselect = () => {
+    selected = null;
+    all(".target", table).forEach((element) => element.classList.remove("target"));
+    document.getElementById("selected-line").hidden = true;
   };
 
   const goTo = (item) => {
@@ -154,7 +158,6 @@
   const show = (row) => {
     if (filters.isSearch() || !rows.includes(row)) {
       filters.set("");
-      address.set("q", null);
     }
     if (!filters.isInSpan(row)) {
       filters.showAllTimes();
@@ -266,12 +269,10 @@
     }
   };
 
-  const followAddress = () => {
-    clearTimeout(written);
-    const asked = address.get("q");
-    if (asked !== null && asked !== filters.query()) {
-      filters.set(asked);
-      if (location.hash.includes("q=")) {
+  const drawSearch = ({ q }) => {
+    if (q !== undefined && (q ?? "") !== filters.query()) {
+      filters.set(q ?? "");
+      if (q) {
         open();
       }
     }
@@ -293,27 +294,30 @@
       }
     });
     document.addEventListener("ha-report:incident", showIncident);
-    document.addEventListener("ha-report:panel", () => (clearTimeout(written), scrollTo(anchor)));
+    document.addEventListener("ha-report:panel", () => scrollTo(anchor));
     document.addEventListener("ha-report:zone", () => {
       refresh();
       if (selected !== null && logs.isLine(selected)) {
         context.describe(selected);
       }
     });
-    addEventListener("hashchange", followAddress);
     addEventListener("beforeprint", drawForPaper);
     addEventListener("afterprint", refresh);
   };
 
-  // A shared address may hold both a search and one of its results.
-  const showAsShared = (row) => {
+  // Selects a line and keeps the search. A line that is not among the results is shown below them.
+  const showBesideSearch = (row) => {
     if (frame.getAttribute("aria-busy") === "true") {
-      whenSearched = () => showAsShared(row);
-    } else if (filters.isSearch() && rows.includes(row)) {
-      open();
+      whenSearched = () => showBesideSearch(row);
+    } else if (rows.includes(row) && !filters.isSearch()) {
+      show(row);
+    } else if (rows.includes(row)) {
       goTo(itemOf(row));
     } else {
-      show(row);
+      deselect();
+      selected = row;
+      scrollTo(row);
+      context.describe(row);
     }
   };
 
@@ -330,13 +334,13 @@
     showIncident();
     listenToReader();
     listenToPage();
-    followAddress();
+    address.draws(drawSearch);
     haReport.logKeys = PAGE_KEYS;
     // So that the first search is as fast as the next
     setTimeout(() => Object.values(logs.columns).forEach(search.lowerCase), 200);
     const showFile = (path) => (filters.set(search.term("file", path)), open());
     const showTime = (ms) => show(logs.order.find((row) => logs.time[row] >= ms * 1000) ?? logs.order.at(-1));
-    return { logs, query: filters.query, show, showAsShared, showFile, showTime };
+    return { logs, query: filters.query, deselect, show, showBesideSearch, showFile, showTime };
   };
 
   // The plain table stays, with a note on what it lacks.

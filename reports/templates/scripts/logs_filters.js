@@ -41,14 +41,11 @@ haReport.logFilters = (logs, onChange) => {
     return rows;
   };
 
-  // Not on every keystroke: browsers refuse an address that changes a hundred times in half a minute.
-  let written = 0;
   const changed = () => {
     if (query() !== applied) {
       onChange();
       document.dispatchEvent(new Event("ha-report:search"));
-      clearTimeout(written);
-      written = setTimeout(() => address.set("q", query() || null), 250);
+      address.note({ q: query() || null });
     }
   };
   const set = (text) => {

@@ -35,6 +35,11 @@ const haReport = (() => {
       }
       return read.get(id);
     },
+    // Returns a text that the page gives out, such as "first-screen": that of the chosen incident, if it has its own.
+    exported(id) {
+      const { number } = document.querySelector(".incident.chosen").dataset;
+      return (document.getElementById(`${id}-${number}`) ?? document.getElementById(id)).content.textContent;
+    },
     all: (selector, root = document) => [...root.querySelectorAll(selector)],
     made(tag, className, ...content) {
       const element = document.createElement(tag);

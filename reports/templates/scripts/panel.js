@@ -43,7 +43,7 @@
       dock(false);
       origin?.focus({ preventScroll: true });
       setOrigin(null);
-      haReport.address.set("line", null);
+      haReport.address.note({ line: null });
     }
   };
 
@@ -70,10 +70,8 @@
   };
   document.addEventListener("keydown", closeOnEscape, { capture: true }); // before a menu closes
 
-  const follow = () => location.hash === "#events" && open();
-  addEventListener("hashchange", follow);
   button.setAttribute("aria-expanded", false);
-  follow();
+  haReport.address.draws(({ at }) => at === "events" && open());
 
   haReport.panel = { isOpen, keepingPlace, open, setOrigin };
 })();

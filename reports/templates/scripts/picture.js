@@ -75,7 +75,7 @@
       const text = part < 1 ? `${word.slice(0, Math.floor(word.length * part) - 1)}…` : word;
       const at = { x: box.left - origin.x, y: box.top + box.height / 2 - origin.y, "dominant-baseline": "central" };
       const font = Object.fromEntries(
-        ["font-family", "font-size", "font-weight"].map((it) => [it, style.getPropertyValue(it)]),
+        ["font-family", "font-size", "font-weight", "letter-spacing"].map((it) => [it, style.getPropertyValue(it)]),
       );
       return [svg("text", { ...at, ...font, fill: style.color }, text)];
     });
@@ -86,11 +86,13 @@
     const box = element.getBoundingClientRect();
     const at = { x: box.left - origin.x, y: box.top - origin.y, width: box.width };
     const isClear = /^rgba\(.*, 0\)$|^transparent$/.test(backgroundColor);
+    const rx = Math.min(parseFloat(borderRadius) || 0, box.height / 2);
+    const isRule = parseFloat(borderTopWidth) > 0 && rx === 0; // a rounded border goes all around
+    const stroke = parseFloat(borderTopWidth) > 0 && !isRule ? borderTopColor : "none";
+    const ground = { ...at, height: box.height, fill: backgroundColor, rx, stroke };
     return [
-      ...(isClear
-        ? []
-        : [svg("rect", { ...at, height: box.height, fill: backgroundColor, rx: parseFloat(borderRadius) || 0 })]),
-      ...(parseFloat(borderTopWidth) ? [svg("rect", { ...at, height: 1, fill: borderTopColor })] : []),
+      ...(isClear && stroke === "none" ? [] : [svg("rect", ground)]),
+      ...(isRule ? [svg("rect", { ...at, height: 1, fill: borderTopColor })] : []),
     ];
   };
 
@@ -140,7 +142,7 @@
   };
 
   const drawing = () => {
-    haReport.views.show();
+    haReport.address.slide({ view: "verdict" });
     if (!timeline.plot.checkVisibility()) {
       haReport.rows.expand(true);
     }

@@ -2,7 +2,7 @@
 "use strict";
 
 (() => {
-  const { all, rows, timeline, views } = haReport;
+  const { address, all, rows, showView, timeline } = haReport;
   const PAPER = 900; // pixels: the lanes on A4 and Letter, at the size that print.css gives them
   const FOLDS = {
     "paper-answer": ".incident details:is(.lines, .alternative, .verify)",
@@ -21,10 +21,10 @@
   const isAll = () => chosen().id === "paper-all";
 
   const showAllRows = () => {
-    const [view, wasExpanded] = [document.querySelector(".view.chosen"), rows.isExpanded()];
-    views.show();
+    const wasExpanded = rows.isExpanded();
+    showView("verdict");
     rows.expand(true);
-    return () => (rows.expand(wasExpanded), views.show(view));
+    return () => (rows.expand(wasExpanded), showView(address.get("view")));
   };
 
   const drawTimeline = () => {

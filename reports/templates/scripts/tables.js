@@ -48,8 +48,22 @@
     span,
   });
 
-  const fits = (row, text, { words, fields, span }) =>
-    words.every((word) => text.includes(word)) &&
+  // The text of a row as it is now, without what is folded away.
+  const shownText = (node) => {
+    if (node.nodeType === Node.TEXT_NODE) {
+      return node.data;
+    }
+    const isHidden = node.matches(".sr, .permalink, [hidden], details:not([open]) > :not(summary)");
+    const parts = isHidden ? [] : [...node.childNodes].map(shownText);
+    return parts.join(node.matches("tr") ? " " : "");
+  };
+  const hasWords = (row, words) => {
+    const text = words.length > 0 ? shownText(row).toLowerCase() : "";
+    return words.every((word) => text.includes(word));
+  };
+
+  const fits = (row, { words, fields, span }) =>
+    hasWords(row, words) &&
     fields.every(([field, value]) => row.dataset[field] === value) &&
     (!span ||
       !row.dataset.from ||
@@ -64,19 +78,18 @@
 
   const makeFilterable = (table, controls) => {
     const rows = [...table.tBodies[0].rows];
-    const texts = rows.map((row) => row.textContent.toLowerCase());
     const [count, clear] = [controls.querySelector("output"), controls.querySelector("[data-clear]")];
     controls.hidden = rows.length <= NARROW_FROM;
-    // Without controls, a selected time can still leave rows out, and the heading says so.
-    const heading = controls.hidden ? controls.closest("section")?.querySelector("h2 > .soft") : null;
+    // On paper and in a short table there are no controls, so the heading says too that rows are left out.
+    const heading = controls.closest("section")?.querySelector("h2 > .soft");
     const whole = heading?.textContent;
     let span = null;
     const filter = () => {
       const wanted = criteria(controls, span);
       const active = wanted.words.length > 0 || wanted.fields.length > 0;
       let shown = 0;
-      rows.forEach((row, number) => {
-        const found = fits(row, texts[number], wanted);
+      rows.forEach((row) => {
+        const found = fits(row, wanted);
         row.classList.toggle("left-out", !found);
         shown += found;
       });

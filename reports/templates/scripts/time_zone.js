@@ -1,5 +1,5 @@
-// Shows the times of the page in the zone of the cluster, in UTC or in the reader's zone. Quoted lines stay
-// as they are.
+// Shows the times of the page, and of the texts that it gives out, in the zone of the cluster, in UTC or in the
+// reader's zone. Quoted lines and commands stay as they are.
 "use strict";
 
 (() => {
@@ -10,11 +10,11 @@
   const MINUTE = 60_000;
   const CLOCK = /(?<![\w:.-])(\d{4}-\d\d-\d\d )?(\d\d:\d\d:\d\d)(\.\d{3})?(?![\w:])/g;
 
-  const times = all("time[datetime], text[data-datetime]").map((element) => ({
-    element,
-    text: element.textContent,
-    at: Date.parse(element.dateTime ?? element.dataset.datetime),
-  }));
+  // The texts that leave the page are in templates, and have their times marked like the rest.
+  const everywhere = (selector) =>
+    [document, ...all("template").map(({ content }) => content)].flatMap((root) => all(selector, root));
+  const instantOf = (element) => Date.parse(element.dateTime ?? element.dataset.datetime);
+  const ends = all("#period time").map(instantOf);
 
   // Zones: each has the same offset for the whole page, which its name shows.
 
@@ -23,25 +23,25 @@
     return offset ? `UTC${offset < 0 ? "-" : "+"}${clock}` : "UTC";
   };
   const cluster = { key: "cluster", offset: Number(page.offset), name: page.zone };
-  const reader = -new Date(times[0]?.at ?? Date.now()).getTimezoneOffset() * MINUTE;
-  const otherZones = [
-    { key: "utc", offset: 0, name: "UTC" },
-    { key: "reader", offset: reader, name: nameOf(reader) },
-  ];
-  const zones = control.disabled ? [cluster] : [cluster, ...otherZones]; // times of an unknown zone cannot be converted
-  const distinct = zones.filter((zone, number) => zones.findIndex(({ offset }) => offset === zone.offset) === number);
+  const reader = -new Date(ends.at(-1) ?? Date.now()).getTimezoneOffset() * MINUTE;
+  const zoneAt = (offset) => ({ key: offset ? nameOf(offset).slice(3) : "utc", offset, name: nameOf(offset) });
+
+  // The address names the offset, so that a colleague in another zone reads the same times.
+  const offsetIn = (key) => {
+    const named = { utc: 0, reader }[key];
+    return /^[+-]\d\d:\d\d$/.test(key) ? -Date.parse(`1970-01-01T00:00${key}`) : named;
+  };
+  const zoneOf = (key) => {
+    const offset = offsetIn(key);
+    const isOther = Number.isFinite(offset) && offset !== cluster.offset;
+    return isOther && !control.disabled ? zoneAt(offset) : cluster; // times of an unknown zone cannot be converted
+  };
 
   // Times in texts
 
   const dateIn = (zone, ms) => new Date(ms + zone.offset).toISOString().slice(0, 10);
   const parsed = (date, clock) => Date.parse(`${date}T${clock}Z`) - cluster.offset;
-  const period = document.getElementById("period").firstChild; // "2026-11-23 02:01:26 – 02:01:39 UTC"
-  const [first, last] = [...period.data.matchAll(CLOCK)];
-  const firstDay = first?.[1].trim() ?? "1970-01-01"; // that of times without a date, if there is only one
-  const ends = first
-    ? [parsed(firstDay, first[2]), parsed((last ?? first)[1]?.trim() ?? firstDay, (last ?? first)[2])]
-    : [];
-
+  const firstDay = dateIn(cluster, ends[0] ?? 0); // that of times without a date, if there is only one
   const daysIn = (zone) => new Set(ends.map((end) => dateIn(zone, end)));
 
   // A time gets a date where its day is not clear.
@@ -53,12 +53,13 @@
   // Texts are such as "03:12", "11-23 03:12", "03:12:04.900" and "2026-11-23 03:12:04".
   const shownTime = ({ text, at }, zone) => {
     const there = new Date(at + zone.offset).toISOString().replace("T", " ");
-    const clock = text.split(" ").at(-1).length;
-    const before = text.length - clock || (isClear(there, dateIn(cluster, at), zone) ? 0 : 11);
+    const words = text.split(/\s+/);
+    const clock = words.at(-1).length;
+    const before = words.join(" ").length - clock || (isClear(there, dateIn(cluster, at), zone) ? 0 : 11);
     return there.slice(11 - before, 11 + clock);
   };
 
-  // A time without a date is of the day before it in the text, or of the first day.
+  // For the texts of the timeline. A time without a date is of the day before it in the text, or of the first day.
   const converted = (text, zone) => {
     let date = firstDay;
     return text.replace(CLOCK, (_, dated, clock, fraction = "") => {
@@ -69,44 +70,22 @@
     });
   };
 
-  // The texts that name the zone: behind a time, behind the time of a window, in the axis and in the last
-  // lines of the page.
-  const isAboutZone = (node) => {
-    const text = node.data;
-    const place = node.parentElement;
-    return (
-      text.includes(cluster.name) &&
-      !place.closest("code, svg, .proof, .events, select") &&
-      (/\d\d:\d\d:\d\d [A-Z]/.test(text) ||
-        (text.startsWith(` ${cluster.name}`) && node.previousSibling?.matches?.("time, .time-link")) ||
-        place.matches(".axis .name, #made-by"))
-    );
-  };
-  const textsAboutZone = () => {
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const found = [];
-    while (walker.nextNode()) {
-      if (isAboutZone(walker.currentNode)) {
-        found.push({ node: walker.currentNode, text: walker.currentNode.data });
-      }
-    }
-    return found;
-  };
-
-  let others = null; // found when first needed, as a page has thousands of texts
-  const read = () => ({
-    texts: [{ node: period, text: period.data }, ...textsAboutZone()],
-    titles: all(".lanes title").map((element) => ({ element, text: element.textContent })),
-  });
+  const withText = (element) => ({ element, text: element.textContent });
+  let written = null; // as the page came; read when first needed, as a page has thousands of times
 
   const show = (zone) => {
-    others ??= read();
+    written ??= {
+      times: everywhere("time[datetime], text[data-datetime]").map((it) => ({ ...withText(it), at: instantOf(it) })),
+      names: everywhere(".zone").map(withText),
+      titles: all(".lanes title").map(withText),
+    };
+    const rewrite = (texts, inZone) =>
+      texts.forEach((it) => (it.element.textContent = zone === cluster ? it.text : inZone(it)));
+    rewrite(written.times, (time) => shownTime(time, zone));
+    rewrite(written.names, () => zone.name);
+    rewrite(written.titles, ({ text }) => converted(text, zone));
     Object.assign(page, { offset: zone.offset, zone: zone.name }); // haReport.local reads them
     haReport.zone = zone.name;
-    const renamed = (text) => converted(text, zone).replace(cluster.name, zone.name);
-    times.forEach((time) => (time.element.textContent = shownTime(time, zone)));
-    others.texts.forEach(({ node, text }) => (node.data = renamed(text)));
-    others.titles.forEach(({ element, text }) => (element.textContent = converted(text, zone)));
     const [day, ...more] = daysIn(zone);
     events?.setAttribute("data-day", more.length > 0 ? "several" : day); // its rows have the date only where it differs
     const detail = { convert: (text) => converted(text, zone) };
@@ -114,23 +93,24 @@
     haReport.timeline?.draw();
   };
 
-  const asked = () => distinct.find(({ key }) => key === address.get("zone"));
-  const labelOf = ({ key, name }) => (key === "reader" ? control.dataset.reader.replace("{zone}", name) : name);
-  control.append(...distinct.map((zone) => new Option(labelOf(zone), zone.key)));
-  if (distinct.length > 1 && first) {
-    control.parentElement.hidden = false;
-  }
-  control.addEventListener("change", () => {
-    address.set("zone", control.value === cluster.key ? null : control.value);
-    show(distinct.find(({ key }) => key === control.value));
-  });
-  const follow = () => {
-    const zone = asked() ?? cluster;
-    if (zone.key !== control.value) {
-      control.value = zone.key;
+  const offer = ({ key, name, offset }) => {
+    if (![...control.options].some(({ value }) => value === key)) {
+      const isReaders = offset === reader && offset !== 0 && key !== cluster.key;
+      control.append(new Option(isReaders ? control.dataset.reader.replace("{zone}", name) : name, key));
+    }
+    control.parentElement.hidden = control.length < 2 || ends.length === 0;
+  };
+  [cluster, zoneOf("utc"), zoneOf("reader")].forEach(offer);
+  control.addEventListener("change", () => address.go({ zone: control.value }));
+
+  let shown = cluster;
+  address.draws(() => {
+    const zone = zoneOf(address.get("zone"));
+    offer(zone);
+    control.value = zone.key;
+    if (zone.key !== shown.key) {
+      shown = zone;
       show(zone);
     }
-  };
-  follow();
-  addEventListener("hashchange", follow);
+  });
 })();

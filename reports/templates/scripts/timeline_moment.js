@@ -50,7 +50,7 @@
       const { moment } = timeline;
       const detail = { from: begin + moment - AROUND, to: begin + moment + AROUND, isMoment: true };
       document.dispatchEvent(new CustomEvent("ha-report:span", { detail }));
-      haReport.address.set("t", iso(moment));
+      haReport.address.note({ t: iso(moment) });
     }, 150);
   };
 
@@ -81,7 +81,7 @@
   const leave = () => {
     clearTimeout(waiting);
     timeline.deselect();
-    haReport.address.set("t", null);
+    haReport.address.note({ t: null });
   };
   document.addEventListener("ha-report:span", ({ detail }) => {
     if (!detail.isMoment && timeline.moment !== null) {

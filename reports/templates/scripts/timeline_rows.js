@@ -3,7 +3,7 @@
 "use strict";
 
 (() => {
-  const { address, all, timeline } = haReport;
+  const { all, timeline } = haReport;
   const [view, tools, button, further] = ["verdict", "timeline-tools", "expand", "further-rows"].map((id) =>
     document.getElementById(id),
   );
@@ -51,15 +51,19 @@
   });
 
   // The lanes of an incident say little about another time.
-  const followTime = () => {
-    if (!timeline?.asked()) {
+  const showTime = ({ t, line }) => {
+    if (!timeline || t === undefined) {
+      return;
+    }
+    if (t === null || !timeline.showAsked(t)) {
+      takeOver();
       return;
     }
     const [[from, to], [begin, end]] = [timeline.view, timeline.focus];
     if (!still || to < begin || from > end) {
       expand(true);
     }
-    if (address.get("line") === null) {
+    if (!line) {
       timeline.element.scrollIntoView({ block: "nearest" });
     }
   };
@@ -67,5 +71,5 @@
   button.addEventListener("click", () => expand(!isExpanded()));
   [further, timeline?.element].forEach((part) => part?.addEventListener("ha-report:reveal", () => expand(true)));
   timeline?.element.classList.add("compact");
-  haReport.rows = { expand, followTime, isExpanded };
+  haReport.rows = { expand, isExpanded, showTime };
 })();

@@ -22,8 +22,9 @@
     bars,
   }));
 
+  // A link has its time to the millisecond, and a bar to the microsecond: at a change, the new state counts.
   const at = (bars, t) =>
-    bars.filter((bar) => bar.a <= t && (t < bar.b || bar.b === whole) && stateOf(bar) !== "silent");
+    bars.filter((bar) => bar.a < t + 1 && (t + 1 <= bar.b || bar.b === whole) && stateOf(bar) !== "silent");
 
   // Returns the state of each node, what runs on it, and the resources that run nowhere.
   const stateAt = (t) => {

@@ -65,7 +65,7 @@
     cancelAnimationFrame(pending);
     pending = requestAnimationFrame(() => {
       draw();
-      if (keep) {
+      if (keep && timeline.moment === null) {
         remember();
       }
     });
@@ -81,18 +81,14 @@
   // Links to a time: #t=2026-11-23T01:23:20Z/2026-11-23T01:25:00Z, or to a moment, for the playhead:
   // #t=2026-11-23T01:23:20Z
 
-  let written = 0;
+  let looking = 0;
   const remember = () => {
-    clearTimeout(written);
-    written = setTimeout(() => {
-      if (timeline.moment === null) {
-        haReport.address.set("t", isFocus() ? null : timeline.view.map(iso).join("/"));
-        announceLook(...timeline.view);
-      }
-    }, 250);
+    haReport.address.note({ t: isFocus() ? null : timeline.view.map(iso).join("/") });
+    clearTimeout(looking);
+    looking = setTimeout(() => announceLook(...timeline.view), 250); // the logs are too slow to follow every move
   };
-  const asked = () => {
-    const [, from, to] = /^([^/]+)(?:\/(.+))?$/.exec(haReport.address.get("t") ?? "") ?? [];
+  const showAsked = (period) => {
+    const [, from, to] = /^([^/]+)(?:\/(.+))?$/.exec(period) ?? [];
     const [a, b] = [from, to ?? from].map((text) => Date.parse(text) - begin);
     if (Number.isNaN(a) || Number.isNaN(b) || Math.max(a, b) < 0 || Math.min(a, b) > whole) {
       return false;
@@ -139,7 +135,7 @@
     show,
     zoom,
     pan,
-    asked,
+    showAsked,
     select,
     deselect,
   });

@@ -1,11 +1,30 @@
-// Shows one view at a time, and opens whatever a link leads to: its view, its incident and its folds.
+// Shows the view, the incident, the time and the place that the address names.
 "use strict";
 
 (() => {
   const { address, all } = haReport;
-  const views = all(".view");
-  const header = document.querySelector("header");
+  const [views, tabs, incidents] = [all(".view"), all("#views a"), all(".incident")];
+  const postmortems = all("#postmortem [data-incident]");
   const shells = document.querySelector(".shells");
+  let chosen = null; // the incident
+
+  const showView = (id) => {
+    const view = views.find((it) => it.id === id) ?? views[0];
+    views.forEach((it) => it.classList.toggle("chosen", it === view));
+    tabs.forEach((tab) => tab.setAttribute("aria-current", tab.dataset.view === view.id && "page"));
+    document.body.dataset.view = view.id;
+  };
+
+  const showIncident = (key) => {
+    const incident = incidents.find(({ id }) => id === `incident-${key}`) ?? incidents[0];
+    if (incident !== chosen) {
+      chosen = incident;
+      incidents.forEach((it) => it.classList.toggle("chosen", it === incident));
+      const postmortem = postmortems.find(({ dataset }) => dataset.incident === incident.dataset.number);
+      postmortems.forEach((it) => (it.hidden = it !== (postmortem ?? postmortems[0])));
+      document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: incident }));
+    }
+  };
 
   // There is one switch between crm and pcs, beside the commands that are in view.
   const placeShells = () => {
@@ -16,45 +35,46 @@
     }
   };
 
-  const show = (view = views[0]) => {
-    if (!view.classList.contains("chosen")) {
-      views.forEach((it) => it.classList.toggle("chosen", it === view));
-      scrollTo(0, 0);
-    }
-    all("#views a").forEach((link) => link.setAttribute("aria-current", link.hash === `#${view.id}` && "page"));
-    document.body.dataset.view = view.id;
-    address.keep("view", view === views[0] ? null : view.id);
-    placeShells();
-  };
-
   const reveal = (target) => {
-    show(target.closest(".view"));
+    target.classList.add("linked");
     target.dispatchEvent(new Event("ha-report:reveal", { bubbles: true }));
-    const own = target.querySelector(":scope:not(.view) > details.section");
+    const own = target.querySelector(":scope > details.section");
     for (let fold = own ?? target.closest("details"); fold; fold = fold.parentElement.closest("details")) {
       fold.open = true;
     }
-    if (target.matches(".view, .incident, .incident > span")) {
-      scrollTo(0, 0);
-    } else {
+    target.setAttribute("tabindex", target.tabIndex); // so that the Tab key goes on from here
+    target.focus({ preventScroll: true });
+    if (!target.matches("main, .incident > span")) {
       target.scrollIntoView();
     }
   };
 
-  const follow = () => {
-    const target = location.hash && document.getElementById(location.hash.slice(1));
-    if (target && target.closest(".view")) {
-      reveal(target);
-    } else {
-      show(views.find(({ id }) => id === address.get("view")));
+  address.draws((parts) => {
+    const [viewBefore, incidentBefore] = [document.body.dataset.view, chosen];
+    showView(address.get("view"));
+    showIncident(address.get("incident"));
+    placeShells();
+    const isNew = document.body.dataset.view !== viewBefore || chosen !== incidentBefore;
+    if (isNew || ("at" in parts && !("zone" in parts || parts.t))) {
+      scrollTo(0, 0);
     }
-  };
+    if ("at" in parts) {
+      all(".linked").forEach((it) => it.classList.remove("linked"));
+      const target = document.getElementById(parts.at);
+      if (target?.matches("main, .view *")) {
+        reveal(target);
+      }
+    }
+    haReport.rows?.showTime(parts);
+  });
 
-  // A second click on the same link changes no address.
-  document.addEventListener("click", ({ target }) => target.closest?.("a[href^='#']")?.hash === location.hash && follow());
-  document.addEventListener("ha-report:incident", placeShells);
+  // A tab that is opened in a new window, or whose link is copied, has the whole state too.
+  for (const tab of tabs) {
+    const complete = () => (tab.href = address.ofView(tab.dataset.view));
+    ["pointerdown", "focus"].forEach((name) => tab.addEventListener(name, complete));
+  }
   new ResizeObserver(([{ borderBoxSize }]) => {
     document.documentElement.style.setProperty("--top", `${borderBoxSize[0].blockSize}px`);
-  }).observe(header);
-  haReport.views = { follow, show };
+  }).observe(document.querySelector("header"));
+  haReport.showView = showView;
 })();

@@ -33,8 +33,9 @@ class Page:
         blocks = data_of(self.html)
         self.everything = self.html + json.dumps(blocks)
         self.texts, self.files = [], {}
-        if blocks[2:]:
-            lines, _headers, files = blocks[2:]
+        _events, _report, *logs, _csv = blocks
+        if logs:
+            lines, _headers, files = logs
             self.texts, self.files = lines["text"], {file["name"]: file["lines"] for file in files}
 
 

@@ -44,7 +44,7 @@ def test_a_file_that_could_not_be_read_comes_first(case):
 
 @each_case(TWO_FAULTS)
 def test_the_text_for_a_ticket_is_the_first_screen_without_hints_on_options(case):
-    text = tree_of(render(case.report)).find(".//template[@id='first-screen']").text
+    text = "".join(tree_of(render(case.report)).find(".//template[@id='first-screen']").itertext())
     assert text.startswith("```text Down now: ")
     assert all(f"To restore {name}" in text for block in case.report.answer.blocks for name in block.services)
     assert "--all" not in text

@@ -15,6 +15,7 @@ from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import highlight_words, message_html, phrase, prose, time_element
 from reports.html.page import findings_by_setting, render
+from reports.markdown import ticket
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
@@ -85,10 +86,10 @@ def test_the_settings_that_a_finding_quotes_lead_to_it():
 
 def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():
     report = report_of(replace(nic_none(), zone=timezone(timedelta(hours=9))))
-    tree = tree_of(render(report, as_markdown="# For the ticket"))
+    tree = tree_of(render(report))
     assert tree.find("body").attrib == {"data-zone": "UTC+09:00", "data-offset": "32400000", "data-folder": ""}
     assert tree.find(".//table[@id='events-table']").get("data-day") == "2026-11-23"
-    assert tree.find(".//template[@id='markdown']").text == "# For the ticket"
+    assert "".join(tree.find(".//template[@id='markdown']").itertext()).split() == ticket.render(report).split()
 
 
 @pytest.mark.parametrize(("language", "expected"), [("en", None), ("ja", "en")])

@@ -2,6 +2,7 @@
 
 import json
 import pickle
+import re
 from dataclasses import replace
 from datetime import timedelta, timezone
 
@@ -32,7 +33,11 @@ def report():
 
 @pytest.mark.parametrize(
     "shown",
-    [ticket.render, lambda report: "\n".join(full_view.lines(report, colour=False)), render],
+    [
+        ticket.render,
+        lambda report: "\n".join(full_view.lines(report, colour=False)),
+        lambda report: re.sub("</?time[^>]*>", "", render(report)),
+    ],
     ids=["markdown", "terminal", "page"],
 )
 def test_headline_story_and_answer_have_the_time_of_the_logs(report, shown):
