@@ -37,10 +37,10 @@ def write_report(contents: ReportContents, dest: Path, *, force: bool = False, l
 def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English."""
     report = contents.report
-    as_markdown = ticket.render(report, language)
     json_fields = report_json.encoded_fields(report)
     write_private(folder / "events.csv", events_csv.render(contents.events))
     write_private(folder / "report.json", report_json.json_parts(report.events, json_fields))
-    write_private(folder / "report.md", as_markdown)
+    write_private(folder / "report.md", ticket.render(report, language))
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
-    write_private(folder / "index.html", page.render(report, language, as_markdown, json_fields, contents.logs))
+    as_csv = (folder / "events.csv").read_text(encoding="utf-8")
+    write_private(folder / "index.html", page.render(report, language, as_csv, json_fields, contents.logs))

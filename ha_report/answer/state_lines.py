@@ -34,7 +34,7 @@ from ha_report.incidents.segments.counted_outages import since_failed_check
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
-from reports.text.formatting import list_text
+from reports.text.formatting import ZoneWord, list_text
 
 DEGRADED = Phrase("Degraded")
 STILL_REPORTING = Phrase("Still reporting errors")
@@ -499,4 +499,4 @@ def _latest_known_time_us(data: ClusterData, state: ServiceState, state_us: int)
 
 
 def _zone_name(data: ClusterData) -> str:
-    return (data.zone.tzname(None) or "") if data.has_zone else ""
+    return ZoneWord(data.zone.tzname(None) or "") if data.has_zone else ""

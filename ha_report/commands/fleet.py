@@ -287,7 +287,7 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
 @_from
 @_to
 @click.option("--reports", type=click.IntRange(0), default=10, show_default=True, metavar="N",
-              help="Also write reports on the N worst clusters; their bundles are read again.")  # fmt: skip
+              help="Also write reports on the N worst clusters and the N commonest causes; their bundles are read again.")  # fmt: skip
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
 @options.quiet

@@ -1,4 +1,4 @@
-"""Writes the fleet report: an overview page, and reports on the worst clusters in subfolders."""
+"""Writes the fleet report: an overview page, and in subfolders reports on the worst clusters and commonest causes."""
 
 import json
 import re
@@ -7,10 +7,10 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
-from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links
+from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links, write_private
 from ha_report.files.postmortem_draft import POSTMORTEM, copy_beside, is_edited
 from ha_report.fleet.bundle_sources import local_copy
-from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
+from ha_report.fleet.report_page import MAX_ROWS, SCHEMA, FleetPage, WorstCluster, as_json, page_of, render
 from ha_report.fleet.run_query import Filters
 from ha_report.masking.mask import Mask
 from ha_report.reading.read_sources import read_cluster_data
@@ -45,11 +45,12 @@ def write_fleet_report(
         dest.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix=".ha-report-", dir=dest.parent, ignore_cleanup_errors=True) as scratch:
             folder = Path(scratch, "page")
-            folder.mkdir()
+            folder.mkdir(mode=0o700)
             page = page._replace(worst=with_reports(page.worst, folder, reports, say, logs))
+            page = page._replace(reports=_with_reports_on_causes(page, folder, reports, say, logs))
             page = Mask()(page)  # an earlier version may have written the index
-            (folder / "index.html").write_text(render(page, version), encoding="utf-8")
-            (folder / MARKER).write_text(as_json(page, version), encoding="utf-8")
+            write_private(folder / "index.html", render(page, version))
+            write_private(folder / MARKER, as_json(page, version))
             for postmortem in filter(is_edited, sorted(dest.glob(f"clusters/*/{POSTMORTEM}"))):
                 warn(copy_beside(postmortem, dest))
             exchange(folder, dest) if dest.exists() else folder.rename(dest)
@@ -91,8 +92,21 @@ def with_reports(
     ]
 
 
+def _with_reports_on_causes(
+    page: FleetPage, folder: Path, most: int, say: Callable[[str], None], logs: str
+) -> dict[str, str]:
+    """Write a report on the example of each of the first `most` causes; return the folders of all reports by source."""
+    tried = {cluster.source: cluster.folder for cluster in page.worst[:most] if cluster.source}
+    for number, cause in enumerate(page.causes[: min(most, MAX_ROWS)], 1):
+        source = cause["source"]
+        if source not in tried:
+            example = WorstCluster({"cluster": cause["cluster_names"][cause["sources"].index(source)]}, None, source)
+            tried[source] = with_report(example, f"cause-{number}", folder, say, logs).folder
+    return {source: subfolder for source, subfolder in tried.items() if subfolder}
+
+
 def with_report(
-    cluster: WorstCluster, number: int, folder: Path, say: Callable[[str], None], logs: str
+    cluster: WorstCluster, number: int | str, folder: Path, say: Callable[[str], None], logs: str
 ) -> WorstCluster:
     """Return a cluster with a report on its worst bundle, or with the reason why that was not possible."""
     if cluster.source is None:
@@ -105,6 +119,7 @@ def with_report(
     try:
         if (contents := _report_on(cluster.source, logs)) is None:
             return cluster._replace(why_no_report="its bundle is not there any more")
+        (folder / subfolder).parent.mkdir(mode=0o700, exist_ok=True)
         write_report(contents, folder / subfolder)
     except UserError:
         raise  # the folder cannot be written to, so the page cannot be written either

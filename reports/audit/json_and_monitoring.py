@@ -54,6 +54,7 @@ def _problem_entry(problem: Problem) -> dict[str, Any]:
         "check": problem.rule,
         "level": problem.level.value,
         "title": problem.sentence,
+        "alike": problem.alike,
         "why": problem.why,
         "resources": problem.resources,
         "nodes": problem.nodes,

@@ -32,9 +32,10 @@ from reports.findings.remedy_steps import (
     numbered,
 )
 from reports.findings.step_layout import without_repeated_sentences
-from reports.html.embedded_data import report_blocks
+from reports.html.embedded_data import data_block, report_blocks
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
+from reports.html.exported_texts import exported_texts, with_marked_times
 from reports.html.failure_rows import latest_failures_first
 from reports.html.file_list import file_list
 from reports.html.finding_steps import PageSteps
@@ -54,8 +55,6 @@ from reports.html.service_table import service_rows
 from reports.html.top_bar import top_bar
 from reports.incident_list.entry_texts import downtime_text, services_text
 from reports.markdown import ticket
-from reports.markdown.first_screen import first_screen_text
-from reports.postmortem.as_markdown import text_of
 from reports.text.formatting import (
     clock_text,
     common_day,
@@ -78,10 +77,11 @@ STYLES = (
 )  # fmt: skip
 # In this order: the first is in the head, and the second makes `haReport`, which holds what the scripts share.
 SCRIPTS = (
-    "scripted.js", "page_data.js", "address.js", "views.js", "menus.js", "panel.js", "copy.js", "tables.js",
+    "scripted.js", "page_data.js", "address.js", "menus.js", "panel.js", "copy.js", "tables.js",
     "story.js", "time_links.js", "keys.js", "download.js",
     "timeline_axis.js", "timeline_lanes.js", "timeline_pins.js", "timeline_view.js", "timeline_details.js",
-    "timeline_scope.js", "timeline_state.js", "timeline_moment.js", "timeline.js", "timeline_rows.js", "incidents.js",
+    "timeline_scope.js", "timeline_state.js", "timeline_moment.js", "timeline.js", "timeline_rows.js",
+    "incidents.js", "views.js",
     "logs_data.js", "logs_patterns.js", "logs_search.js", "logs_rows.js", "logs_list.js", "logs_filters.js",
     "logs_context.js", "logs.js", "files_compare.js", "files.js", "files_search.js", "citations.js", "event_pins.js",
     "time_zone.js", "picture.js", "print.js",
@@ -105,16 +105,17 @@ class FindingsBelow(NamedTuple):
 def render(
     report: Report,
     language: str = "en",
-    as_markdown: str | None = None,
+    events_csv: str | None = None,
     json_fields: dict[str, str] | None = None,
     logs: PageLogs | None = None,
 ) -> str:
-    """Return the text of index.html.  It embeds report.md and the fields of report.json, which are built here unless given."""
-    if as_markdown is None:
-        as_markdown = ticket.render(report, language)
+    """Return the text of index.html.  It embeds `events_csv` and the fields of report.json, which are built here unless given."""
+    texts = exported_texts(report, language_of(language))
     blocks = report_blocks(report, json_fields, logs.lines if logs else None)
     if logs:
         blocks += logs.blocks
+    if events_csv:
+        blocks.append(data_block("events-csv", events_csv))
     offset = report.zone.utcoffset(None) or timedelta(0)
     if not isinstance(report.zone, timezone):  # the time axis and the scripts need a single offset
         report = replace(report, zone=timezone(offset))
@@ -129,9 +130,8 @@ def render(
         story=shortened_story([step for step in report.story if not step.is_routine], LONGEST_STORY),
         blocks=blocks,
         logs=logs,
-        markdown=as_markdown,
-        postmortem_markdown=partial(text_of, say=language_of(language)),
-        first_screen=partial(first_screen_text, say=language_of(language)),
+        texts=texts,
+        has_csv=bool(events_csv),
         downtime_text=partial(downtime_text, compact=True),
         services_text=services_text,
         has_rows=bool(report.timeline or report.story or report.charts),
@@ -205,7 +205,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "parts_beside_proof": parts_beside_proof,
         "differences": differences_table(report.differences),
         "most_cards": MAX_CARDS,
-        "failure_rows": latest_failures_first(report.failure_groups),
+        "failure_rows": latest_failures_first(report, {panel.block.incident for panel in panels}),
         "service_rows": partial(service_rows, report),
         "files": file_list(report),
     }
@@ -245,9 +245,9 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
     return lambda finding: f"finding-{places[finding.number]}"
 
 
-def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
+def finding_markdown(finding: Finding, report: Report, say: Language) -> Markup:
     """Return one finding as Markdown, to be copied."""
-    return "\n".join(ticket.finding_lines(finding, report, say))
+    return with_marked_times(lambda marking: "\n".join(ticket.finding_lines(finding, report, marking)), say)
 
 
 def findings_by_setting(report: Report) -> dict[Source, Finding]:

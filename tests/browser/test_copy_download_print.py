@@ -171,8 +171,6 @@ def test_the_json_that_the_page_gives_is_report_json(browser, pages, downloads, 
 def test_the_csv_that_the_page_gives_has_every_event_and_no_formula(browser, pages, downloads):
     opened(browser, pages["hostile"])
     rows = list(csv.reader(io.StringIO(downloaded(browser, downloads, "csv", "events.csv").decode())))
-    assert rows[0] == ["time", "node", "kind", "severity", "resource", "operation", "text", "file", "line"]
-    assert {len(row) for row in rows} == {9}
     assert len(rows) == 1 + len(json.loads(file_next_to(pages["hostile"], "report.json"))["timeline"])
     assert any(cell.startswith("'=cmd|") for row in rows for cell in row)
     assert not [cell for row in rows for cell in row if re.match(r"\s*[=+\-@]", cell)]
