@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us
+from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us, one_fencing_us
 from ha_report.cluster.event_lookups import TimeIndex, timed_between, written_by
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP, POWER_CYCLE, ROUNDING
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node
@@ -146,7 +146,17 @@ def is_fenced_for_failure(data: ClusterData, episode: Episode) -> bool:
     request = episode.absence and episode.absence.request
     if request and request.decision and request.decision.reason:
         return blamed_failure(data, request.decision) is not None
-    return request is not None and request_facts(data)[request].id in _effect_ids_of_failed_stops(data)
+    if request is None:  # only the DC logs it
+        return episode.fenced is not None and _follows_failed_stop(data, episode.fenced)
+    return request_facts(data)[request].id in _effect_ids_of_failed_stops(data)
+
+
+def _follows_failed_stop(data: ClusterData, fencing: Fencing) -> bool:
+    """Say whether the cluster fenced a node just after a stop had failed there, to which that is its answer."""
+    if fencing.by_hand or fencing.client:
+        return False
+    failures = facts_during(data, (fencing.end_us - one_fencing_us(data), fencing.end_us), FactKind.FAILED)
+    return any(failure.node == fencing.node and failure.operation is Operation.STOP for failure in failures)
 
 
 @per_cluster

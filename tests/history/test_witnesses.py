@@ -205,3 +205,19 @@ def test_a_failed_start_dates_an_outage_unless_the_configuration_has_changed_sin
     files = {"red/messages": start(0) + stop(10) + result(100, "start", 1) + stop(101), "red/crm_mon.txt": shown}
     [outage] = present_state(read(files=files)).facts(FactKind.DOWN)
     assert int(seconds(outage.begin.latest_us)) == down_by
+
+
+@pytest.mark.parametrize(("operation", "is_own_fault"), [("stop", False), ("start", True)])
+def test_the_fencing_of_a_peer_after_its_failed_stop_is_no_second_fault(read, operation, is_own_fault):
+    count = f"notice: Setting fail-count-web#{operation}_0[blue]: (unset) -> INFINITY"
+    data = read(start(0, "db"), line(100, "red", "pacemaker-attrd", count), fenced(108, "blue"), lost(112, "blue"))
+    assert any(finding.rule == "node-lost" for finding in findings_of(data)) is is_own_fault
+
+
+@pytest.mark.parametrize(("is_ordered", "is_own_fault"), [(True, False), (False, True)])
+def test_the_reset_of_a_node_that_was_to_be_fenced_is_no_second_fault(read, is_ordered, is_own_fault):
+    order = scheduler(100.1, "Cluster node red will be fenced: web failed there")
+    order += controller(100.2, "red", "Requesting fencing (reboot) of node red")
+    boot = line(110, "red", "kernel", "Linux version 6.1.0-13-amd64 (debian-kernel@lists.debian.org) #1 SMP")
+    data = read(back(0, "blue"), start(1), result(100, "stop", 1), order if is_ordered else "", boot)
+    assert any(finding.rule == "node-rebooted" for finding in findings_of(data)) is is_own_fault

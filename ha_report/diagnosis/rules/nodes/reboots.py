@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
@@ -31,9 +32,9 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.episodes import fact_of_boot, lasting_absence
-from ha_report.facts.model import Fact, FactKind, ids_of
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import DeviceAnswer
 from ha_report.history.last_state import cluster_nodes, state_before
 from ha_report.history.model import AWAY_STATES, Membership
@@ -80,7 +81,18 @@ def _was_fenced(data: ClusterData, end: BootEnd) -> bool:
     successes = (
         fact for fact in results if fact.kind is FactKind.FENCED or fact.specifics_as(DeviceAnswer).has_succeeded
     )
-    return end.how is ShutdownKind.FENCING or any(fact.node == end.boot.node for fact in successes)
+    has_result = end.how is ShutdownKind.FENCING or any(fact.node == end.boot.node for fact in successes)
+    return has_result or _was_due_to_be_fenced(data, end)
+
+
+def _was_due_to_be_fenced(data: ClusterData, end: BootEnd) -> bool:
+    """Say whether a machine went down while its fencing for a failure was pending.  Its own log has no result of that."""
+    span = end.time_us - one_fencing_us(data), end.boot.time_us
+    facts = facts_during(data, span, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED)
+    last = max((fact for fact in facts if fact.node == end.boot.node), key=order_of, default=None)
+    if last is None or last.kind is not FactKind.FENCING_REQUESTED or last.follows is None:
+        return False
+    return fact_with_id(data, last.follows).kind is FactKind.FAILED
 
 
 def _title(fact: Fact, why: str) -> Phrase:
