@@ -14,6 +14,7 @@ from ha_report.cluster.event_lookups import (
     START_OF_TIME,
     TimeIndex,
     between,
+    events_of,
     time_or_end,
     written_by,
 )
@@ -26,7 +27,13 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.history.coverage.lone_views import lone_spans
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
-from ha_report.history.last_state import cluster_nodes, current_away_periods, has_stopped_cluster, is_node_up
+from ha_report.history.last_state import (
+    cluster_nodes,
+    current_away_periods,
+    has_node_list,
+    has_stopped_cluster,
+    is_node_up,
+)
 from ha_report.history.model import (
     Membership,
 )
@@ -110,7 +117,10 @@ def nodes_with_blind_spans(data: ClusterData) -> list[str]:
     """Return the nodes that the logs do not cover all the time."""
     begin_us, end_us = data.window_us
     end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(data)[-1:])])
-    return [node for node in cluster_nodes(data) if blind_spans(data, node).touches(begin_us or START_OF_TIME, end_us)]
+    # The log of a node that is not the DC may name its peers only in their fail counts.
+    peers = [] if has_node_list(data) else [event.node for event in events_of(data, "fail-count") if event.node]
+    nodes = dict.fromkeys([*cluster_nodes(data), *peers])
+    return [node for node in nodes if blind_spans(data, node).touches(begin_us or START_OF_TIME, end_us)]
 
 
 @per_cluster

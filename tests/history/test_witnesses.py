@@ -221,3 +221,17 @@ def test_the_reset_of_a_node_that_was_to_be_fenced_is_no_second_fault(read, is_o
     boot = line(110, "red", "kernel", "Linux version 6.1.0-13-amd64 (debian-kernel@lists.debian.org) #1 SMP")
     data = read(back(0, "blue"), start(1), result(100, "stop", 1), order if is_ordered else "", boot)
     assert any(finding.rule == "node-rebooted" for finding in findings_of(data)) is is_own_fault
+
+
+def test_a_node_that_never_got_quorum_waits_for_the_peer_that_it_cannot_see(read):
+    blocked = scheduler(105, "Fencing and resource management disabled due to lack of quorum")
+    data = read(scheduler(0, "On loss of quorum: Ignore"), quorum_with_blue(0), start(1), lone_start(100), blocked)
+    assert present_state(data).is_down("web") is None
+    assert any("waiting until it has seen" in finding.title for finding in findings_of(data))
+
+
+@pytest.mark.parametrize(("node", "kind"), [("red", FactKind.DOWN), ("blue", FactKind.UNSEEN)])
+def test_a_peer_that_only_a_fail_count_names_may_have_run_the_resource(read, node, kind):
+    count = line(5, "red", "pacemaker-attrd", f"notice: Setting fail-count-db#monitor_10000[{node}]: (unset) -> 1")
+    data = read(start(0), count, stop(10), start(600))
+    assert [fact.kind for fact in facts_of(data, FactKind.DOWN, FactKind.UNSEEN) if fact.resource == "web"] == [kind]

@@ -14,6 +14,7 @@ from ha_report.cluster.event_lookups import (
     distinct_events,
     events_of,
     logged_by,
+    timed_events_of,
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.configuration import StackFacts
@@ -31,6 +32,8 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
 )
 from ha_report.common.numerals import natural_sort_key
+from ha_report.history.coverage.lone_views import alone_until_us
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
@@ -259,7 +262,19 @@ def _has_quorum(data: ClusterData) -> bool | None:
     quorate_values = {file.facts.quorate for file in data.facts if isinstance(file.facts, StackFacts)} - {None}
     if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values
+    if all(snapshot.cluster.quorum is None for snapshot in data.snapshots) and _has_started_without_quorum(data):
+        return False
     return data.cluster.quorum
+
+
+def _has_started_without_quorum(data: ClusterData) -> bool:
+    """Say whether the only node with a log is still blocked.  One that starts without quorum logs no loss of it."""
+    blocked = [event for event in timed_events_of(data, "no-quorum") if "disabled" in event.value_text]
+    if not blocked or coverage_of(data).nodes != [blocked[-1].writer]:
+        return False
+    [node], time_us = coverage_of(data).nodes, blocked[-1].time_us
+    has_stopped = logged_by(data, node, time_us, END_OF_TIME, "stack-stopped", "stack-started")
+    return alone_until_us(data, node, time_us) == END_OF_TIME and not has_stopped
 
 
 def _is_pasted_below_logs(data: ClusterData) -> bool:
@@ -278,7 +293,8 @@ def ignores_quorum(data: ClusterData) -> bool:
     """Say whether a partition without quorum goes on, by the configuration or else by what the scheduler logs."""
     if policy := properties_of(data).get("no-quorum-policy"):
         return policy == "ignore"
-    logged = [event for event in events_of(data, "setup-policy") if "uorum: " in event.text]
+    events = events_of(data, "setup-policy", "no-quorum")
+    logged = [event for event in events if "uorum: " in event.text or "management disabled" in event.text]
     return bool(logged) and logged[-1].value_text.lower().startswith("ignore")
 
 

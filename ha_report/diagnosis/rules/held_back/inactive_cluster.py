@@ -322,6 +322,8 @@ def _has_wait_ended(data: ClusterData, waiting: Event) -> bool:
     for end in reversed(events_of(data, *_WAIT_END_KINDS)):
         if end.kind == "stack-started" and end.program == "pacemakerd":
             continue  # it starts while corosync waits
+        if end.kind == "operation-result" and end.operation == "monitor":
+            continue  # it probes without quorum
         if end.writer == waiting.writer and end.value not in NO_QUORUM_VALUES:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
             if is_next or untimed_first(end) > untimed_first(waiting):
