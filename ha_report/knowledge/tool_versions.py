@@ -35,6 +35,7 @@ class Form(Enum):
     RESTART = Since("crm_resource --restart", (1, 1, 13))
     VALIDATE = Since("crm_resource --validate", (1, 1, 17))
     CLEANUP_WITHOUT_RESOURCE = Since("a clean-up that names no resource", (1, 1, 14))
+    CLEANUP_OF_WHOLE_GROUP = Since("a clean-up of a member that covers its group", (1, 1, 14))
     REFRESH = Since("a refresh that probes a resource again, as a clean-up did before", (1, 1, 18))
     CLEANUP_OF_FAILED_ONLY = Since("a clean-up of the cluster that leaves healthy resources alone", (2,))
 

@@ -8,7 +8,7 @@ from ha_report.diagnosis.causes.shared_fixes import for_nodes
 from ha_report.knowledge.actions import MILD_EFFECTS
 from ha_report.results.step import Step, Steps
 
-_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )\{node[|}]")  # "{node} is ..." would not do for several
+_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")  # "{node} is ..." would not do for several
 
 
 def once_for_all_nodes(steps: Steps) -> Steps:

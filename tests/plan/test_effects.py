@@ -77,6 +77,12 @@ def test_one_clean_up_does_for_a_group_unless_a_repair_comes_between(tmp_path):
         assert effective_steps(data, steps) == steps
 
 
+def test_old_versions_need_a_clean_up_for_each_member(tmp_path):
+    (tmp_path / "paste.txt").write_text(STATUS.format(banner="", flags="").replace("2.1.5", "1.1.13"))
+    with data_of(tmp_path) as data:
+        assert effective_steps(data, (clean_up(data, "vip", "web"),)) == (clean_up(data, "vip", "web"),)
+
+
 def test_a_standby_that_guards_a_repair_stays_although_it_holds_already(tmp_path):
     with data_of(paste(tmp_path)) as data:
         hold = on_node(data, "standby", "blue")

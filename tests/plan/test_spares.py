@@ -1,5 +1,6 @@
 """Getting the spare nodes back, from a status alone."""
 
+from tests.support.cluster_data import planned
 from tests.support.outputs import printed, unwrapped
 
 STATUS = """\
@@ -52,3 +53,16 @@ def test_a_remote_node_may_be_its_spare(tmp_path):
 def test_the_bans_that_a_plan_does_not_spell_out_are_named(tmp_path):
     text = screen(tmp_path, [f"web{number}" for number in range(8)], "Stopped")
     assert "In the same way, repair and clean up web6 and web7." in text.partition("To get the spare back")[2]
+
+
+def test_several_stopped_nodes_are_started_in_one_step(tmp_path):
+    status = STATUS.format(
+        remote="  * OFFLINE: [ elm oak ]\n",
+        resources="  * web\t(ocf:heartbeat:Dummy):\t Started red\n",
+        counts="",
+        failures="",
+    )
+    (tmp_path / "paste.txt").write_text(f"# pcs cluster stop elm oak\n# crm_mon -1r\n{status}")
+    [step] = planned(tmp_path)
+    assert "elm and oak" in step.sentence
+    assert [command.nodes for command in step.commands] == [("elm", "oak")]

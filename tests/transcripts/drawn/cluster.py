@@ -23,6 +23,7 @@ class Cluster:
     has_fencing: bool
     has_clone: bool
     is_colocated: bool  # the single primitive runs with the group
+    cleans_whole_groups: bool = True  # since Pacemaker 1.1.14
     offline: set[str] = field(default_factory=set)
     unclean: set[str] = field(default_factory=set)  # lost, and not fenced
     standby: set[str] = field(default_factory=set)
@@ -107,7 +108,8 @@ class Cluster:
                     ban for ban in self.bans if name in ("cli-ban-{}-on-{}".format(*ban), f"cli-standby-{ban[0]}")
                 }
             case "clear failures" | "reprobe":
-                cleared = [key for key in self.failures if resource is None or top_of(key[0]) == top_of(resource)]
+                scope = top_of(resource) if self.cleans_whole_groups else resource
+                cleared = [key for key in self.failures if scope in (None, key[0], top_of(key[0]))]
                 self.failures = {k: v for k, v in self.failures.items() if not (k in cleared and node in (None, k[1]))}
             case "start node":
                 self.offline.discard(node)

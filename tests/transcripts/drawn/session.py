@@ -52,6 +52,7 @@ class Session:
         self.cluster = Cluster(
             ("elm", "oak", "fir")[: random.choice((2, 2, 3))], *(random.random() < 0.5 for _ in "abc")
         )
+        self.cluster.cleans_whole_groups = self.version != "1.0"
         self.text, self.moves, self._time = "", [], START
         self.cluster.settle()
         self.show_status()
