@@ -23,6 +23,7 @@ from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
+from ha_report.history.unlogged_operations import last_witness_left_us
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Finding
@@ -139,6 +140,8 @@ def _still_running_lines(
 
 def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: set[str]) -> list[str]:
     """Return the services that run, except those `with_outage` and those that have lost their promoted instance."""
+    if last_witness_left_us(data):
+        return []
     present = present_state(data)
     affected = set(with_outage)
     with_primary = set()

@@ -9,6 +9,7 @@ from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines, unmanaged_service_names
 from ha_report.answer.unread_failures import unread_failure_lines, unread_failures
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.requested_window import misses_files
 from ha_report.cluster.time_order import known_times
@@ -20,12 +21,14 @@ from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, fac
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import StopCause
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt, age_of_unanswered_failure_us
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.history.transcripts import ends_with_command, ends_with_interruption, ends_without_time
+from ha_report.history.unlogged_operations import long_gaps, nodes_with_controller
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import Incident
@@ -87,7 +90,7 @@ def state_lines_of(
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
     has_gaps = misses_files(data) or unread_failures(data) or any(entry.is_partly_read for entry in data.inputs)
-    could_miss_failure = has_gaps or _may_have_failed(data, state)
+    could_miss_failure = has_gaps or _lacks_witness(data) or _may_have_failed(data, state)
     has_events = has_failures or bool(session_links(data))
     if not (has_events or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
@@ -107,6 +110,13 @@ def _early_status_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
             duration=duration_text(max(age_us, SECOND) / SECOND),
         )
         yield StateLine("caveat", None, text)
+
+
+def _lacks_witness(data: ClusterData) -> bool:
+    """Say whether the logs would not show the failures of a node for a while, as its own log is missing."""
+    coverage = coverage_of(data)
+    lacks_log = coverage.has_any_log and not all(map(coverage.has_log, nodes_with_controller(data)))
+    return lacks_log and not data.snapshots and bool(long_gaps(data, START_OF_TIME, data.window_us[1] or START_OF_TIME))
 
 
 def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:

@@ -46,7 +46,10 @@ _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Me
 def may_still_run(data: ClusterData, failure: Failure) -> bool:
     """Say whether nothing has settled the state of a resource on a node since it failed there."""
     location = final_resources(data).location(failure.resource)
-    return failure.node not in (*location.running, *location.stopped)
+    periods = history_of(data).nodes.get(failure.node or "", ())
+    fenced_us = last_of(*(period.begin_us for period in periods if period.state is Membership.FENCED))
+    is_fenced_since = failure.node in location.unknown and is_later(fenced_us, failure.time_us or END_OF_TIME)
+    return not is_fenced_since and failure.node not in (*location.running, *location.stopped)
 
 
 @per_cluster

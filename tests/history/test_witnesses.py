@@ -10,10 +10,13 @@ from ha_report.facts.model import FactKind
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_status import members_of
 from ha_report.history.last_state import is_node_up
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.remaining_effects import may_still_run
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.model import Served, clipped
 from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.placement.reasons.reason import Reason
+from ha_report.views.build_summary import build_summary
 from ha_report.wording.statements import describe_end
 from tests.support.excerpts import (
     at,
@@ -235,3 +238,17 @@ def test_a_peer_that_only_a_fail_count_names_may_have_run_the_resource(read, nod
     count = line(5, "red", "pacemaker-attrd", f"notice: Setting fail-count-db#monitor_10000[{node}]: (unset) -> 1")
     data = read(start(0), count, stop(10), start(600))
     assert [fact.kind for fact in facts_of(data, FactKind.DOWN, FactKind.UNSEEN) if fact.resource == "web"] == [kind]
+
+
+@pytest.mark.parametrize(("fencing", "may_run"), [("", True), (fenced(108, "blue") + lost(112, "blue"), False)])
+def test_a_resource_that_failed_to_stop_does_not_outlive_the_fencing_of_its_node(read, fencing, may_run):
+    count = line(100, "red", "pacemaker-attrd", "notice: Setting fail-count-web#stop_0[blue]: (unset) -> INFINITY")
+    data = read(back(0, "blue"), start(1, "db"), count, fencing)
+    assert may_still_run(data, failures(data)[0]) is may_run
+
+
+@pytest.mark.parametrize(("state", "is_said"), [(IDLE, True), ("State transition S_PENDING -> S_NOT_DC", False)])
+def test_only_the_log_of_the_dc_shows_that_the_cluster_recorded_no_failure(read, state, is_said):
+    data = read(back(0, "blue"), controller(1, "red", state), start(2), noise(600, "red"))
+    texts = [each.full_text for each in build_summary(data, findings_of(data), version="1").state_lines]
+    assert any("recorded no failure" in text for text in texts) is is_said
