@@ -15,7 +15,7 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.reasons.reason import Reason
 from ha_report.plan.procedures import resumes
-from ha_report.plan.starting_state import down_services
+from ha_report.plan.starting_state import down_services, starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
@@ -29,7 +29,8 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
     repeated: list[Step] = []
     for index, step in enumerate(steps):
         outcomes, after = _tried(data, settings, step.actions)
-        if _has_to_stay(step, kept, steps[index + 1 :]):
+        is_doubted = any(each in _NEEDLESS for each in outcomes.values())
+        if is_doubted and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
             kept.append(step)
         elif Outcome.REQUESTED in outcomes.values() and all(each in _NEEDLESS for each in outcomes.values()):
             repeated.append(step)
@@ -61,6 +62,14 @@ def _has_to_stay(step: Step, earlier: Sequence[Step], later: Steps) -> bool:
         return bool(clean_ups) and any(map(_is_repair, earlier[clean_ups[-1] :]))
     holds = any(not action.resumes and action.verb is not Verb.REMOVE_CONSTRAINT for action in step.actions)
     return holds and any(command.changes_machine for command in commands_in((step, *later)))
+
+
+def _changes_cib(data: ClusterData, step: Step, earlier: Sequence[Step]) -> bool:
+    """Say whether `step` changes a current CIB.  That shows more than the settings, such as defaults and templates."""
+    state = starting_state(data)
+    before = state and state.after(action for each in earlier for action in each.actions)
+    after = before and before.after(step.actions)
+    return after is not None and after is not before
 
 
 def _is_repair(step: Step) -> bool:

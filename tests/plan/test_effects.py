@@ -105,6 +105,12 @@ def test_a_clean_up_that_was_typed_before_the_repair_may_have_to_be_repeated(tmp
     assert "repeat the clean-up" in reminder.sentence
 
 
+def test_a_step_that_changes_a_default_in_the_cib_stays(tmp_path):
+    text = cib(states=()).replace("resource-stickiness", "is-managed").replace('value="100"', 'value="false"')
+    (tmp_path / "cib.xml").write_text(text)
+    assert "is-managed" in [action.name for step in planned(tmp_path) for action in step.actions]
+
+
 @pytest.mark.parametrize("banner", ["", MAINTENANCE], ids=["managed", "in maintenance"])
 def test_the_steps_that_restore_a_service_end_maintenance_mode(tmp_path, banner):
     actions = [action for step in planned(paste(tmp_path, banner=banner)) if step.restores for action in step.actions]
