@@ -1,5 +1,7 @@
 """Getting the spare nodes back, from a status alone."""
 
+import pytest
+
 from tests.support.cluster_data import planned
 from tests.support.outputs import printed, unwrapped
 
@@ -66,3 +68,13 @@ def test_several_stopped_nodes_are_started_in_one_step(tmp_path):
     [step] = planned(tmp_path)
     assert "elm and oak" in step.sentence
     assert [command.nodes for command in step.commands] == [("elm", "oak")]
+
+
+@pytest.mark.parametrize(("stack", "script"), [("openais", "corosync"), ("Heartbeat", "heartbeat")])
+def test_a_node_of_pacemaker_1_0_is_started_by_the_script_of_its_stack(tmp_path, stack, script):
+    (tmp_path / "paste.txt").write_text(
+        f"# ssh oak service {script} stop\n# crm_mon -1\nLast updated: Mon May  4 11:00:00 2026\nStack: {stack}\n"
+        "Current DC: elm - partition with quorum\nVersion: 1.0.13-a83fae5\n\nOnline: [ elm ]\nOFFLINE: [ oak ]\n\n"
+        " web\t(ocf::heartbeat:Dummy):\tStarted elm\n"
+    )
+    assert [command.text for step in planned(tmp_path) for command in step.commands] == [f"service {script} start"]

@@ -208,14 +208,20 @@ def show_links(data: ClusterData) -> Command:
 
 def start_cluster(data: ClusterData) -> Command:
     """Return the command that starts the cluster on a node."""
-    uses_heartbeat = is_pacemaker_1_0(data) or is_heartbeat(data)
+    if script := _legacy_init_script(data):
+        return _start_node(f"service {script} start")
     # Pacemaker's unit starts corosync, and its init script starts cman, but not corosync.
     services = "corosync pacemaker"
     if has_systemd(data) or data.cluster.stack == "cman":
         services = "pacemaker"
-    if uses_heartbeat:
-        return _start_node("service heartbeat start")
     return _start_units(data, services)
+
+
+def _legacy_init_script(data: ClusterData) -> str | None:
+    """Return the script that starts and stops the whole stack: Heartbeat, or corosync with the plugin of Pacemaker 1.0."""
+    if is_pacemaker_1_0(data) and (data.cluster.stack or "heartbeat").lower() != "heartbeat":
+        return "corosync"
+    return "heartbeat" if is_pacemaker_1_0(data) or is_heartbeat(data) else None
 
 
 def _start_units(data: ClusterData, units: str) -> Command:
@@ -225,8 +231,8 @@ def _start_units(data: ClusterData, units: str) -> Command:
 
 def stop_cluster(data: ClusterData, node: Where = None) -> Command:
     """Return the command that stops the cluster on a node, with all resources there."""
-    uses_heartbeat = is_pacemaker_1_0(data) or is_heartbeat(data)
-    text = "service heartbeat stop" if uses_heartbeat else "systemctl stop pacemaker corosync"
+    script = _legacy_init_script(data)
+    text = f"service {script} stop" if script else "systemctl stop pacemaker corosync"
     return _stop_node(text, node)
 
 
