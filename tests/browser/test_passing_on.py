@@ -142,6 +142,13 @@ def test_the_files_from_the_page_are_those_beside_it(each_browser, morning):
         assert saved(each_browser, kind, name).decode() == file_next_to(morning, name)
 
 
+def test_the_logs_offer_only_the_nodes_of_the_cluster(browser, morning):
+    opened(browser, morning)
+    assert [option.get_attribute("value") for option in found(browser, "#events [data-filter=node] option")] == [
+        "", "node01", "node02",
+    ]  # fmt: skip
+
+
 def test_every_failed_operation_is_printed_in_the_order_of_the_screen(each_browser, twelve_failures):
     opened(each_browser, twelve_failures)
     found(each_browser, "#failures th button")[0].click()
