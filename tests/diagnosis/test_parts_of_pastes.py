@@ -234,4 +234,4 @@ def test_a_status_that_lists_fewer_nodes_than_it_counts_does_not_show_that_nothi
 
 
 def test_a_whole_status_still_shows_that_resources_are_missing(show):
-    assert "Down now: 4 resources" in show(paste("status-of-one-resource", " --resource=vip"))
+    assert "Down now: 4 resources" in show(paste("status-of-one-resource", " --resource=vip") + "[root@ash ~]# \n")

@@ -29,7 +29,7 @@ def status(resources, count=1, nodes="Online: [ node01 node02 ]"):
 CASES = {
     "Quorum at risk: 2 of 3 votes, none to spare": {"crm_mon.txt": status(WEB), "quorum.txt": QUORUM},
     "Fencing may not work: no fence device is running": {"crm_mon.txt": status(WEB + FAILED_DEVICE, 2)},
-    "Down now: 2 resources that the status does not name": {"crm_mon.txt": status(f"Active resources:\n\n{WEB}", 3)},
+    "Down now: 2 resources that the status does not name": {"crm_mon.txt": status(f"Active resources:\n\n{WEB}\n", 3)},
     "In maintenance: web": {
         "crm_mon.txt": status(WEB),
         "crm_configure.txt": "node 1: node01\nnode 2: node02\nprimitive web Dummy\nproperty cib-bootstrap-options: maintenance-mode=true\n",
