@@ -1,4 +1,7 @@
-"""Given all bundles of a series, each incident keeps the cause that its own bundle gave, and none is invented."""
+"""Given all bundles of a series, each incident keeps the cause that its own bundle gave, and none is invented.
+
+Several bundles tell at least what each tells alone: no certain downtime is lost.
+"""
 
 from functools import cache
 from typing import NamedTuple
@@ -53,6 +56,7 @@ class Told(NamedTuple):
     holds: frozenset = (
         frozenset()
     )  # the bans, standbys and so on in its account; they have a finding only while they last
+    downtimes: tuple = ()  # each service with its certain downtime
 
     def meets(self, other):
         overlaps = self.begin_us - SLACK <= other.end_us and other.begin_us <= self.end_us + SLACK
@@ -83,12 +87,16 @@ def told(data, incident, findings):
         subjects=frozenset(fact.resource or fact.node for fact in incident.facts),
         causes={cause_of(finding): str(finding.title) for finding in faults},
         holds=frozenset((fact.kind, fact.node) for fact in (incident.request, *facts) if fact and fact.kind in HOLDS),
+        downtimes=tuple((service, length.earliest_us or 0) for service, length in incident.downtimes.items()),
     )
 
 
 @cache
 def view_of(series, *numbers):
-    sources = [str(next((SHARED / "field" / series).glob(f"{number}-*/in/*.tar.xz"))) for number in numbers]
+    return view_in([str(next((SHARED / "field" / series).glob(f"{number}-*/in/*.tar.xz"))) for number in numbers])
+
+
+def view_in(sources):
     with read_cluster_data(sources, None, lambda _: None, jobs=1) as (data, _):
         findings = findings_of(data)
         by_number = findings_by_number(data, findings)
@@ -119,7 +127,18 @@ def keeps(later, own):
     return later == own or (has_same_subject and order(later.basis) < order(own.basis))
 
 
+def lost_downtimes(views, whole):
+    """Yield each service that one bundle alone shows down for longer than all of them together."""
+    for own in (incident for view in views for incident in view.incidents):
+        twins = [each for each in whole.incidents if each.meets(own)]
+        for service, least_us in own.downtimes:
+            together_us = sum(length_us for each in twins for name, length_us in each.downtimes if name == service)
+            if together_us + SLACK < least_us:
+                yield f"{service} was down for {least_us // SECOND} s, and together for {together_us // SECOND} s"
+
+
 def differences(views, whole):
+    yield from lost_downtimes(views, whole)
     for own in own_incidents(views):
         twins = [each for each in whole.incidents if each.meets(own)]
         causes = {cause: title for each in twins for cause, title in each.causes.items()}
@@ -150,6 +169,13 @@ def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     views = [view_of(series, number) for number in numbers]
     found = list(differences(views, view_of(series, *reversed(numbers))))
     hold_to_list("together", series if name in WHOLE else name, found)
+
+
+def test_an_earlier_status_does_not_shorten_a_stop_in_maintenance_mode():
+    sources = sorted(map(str, SHARED.glob("field/ordinary/merged-bundles-shrink-the-downtime/in/*")))
+    views = [view_in([source]) for source in sources]
+    assert len(views) == 2
+    assert not list(lost_downtimes(views, view_in(sources)))
 
 
 def test_the_lock_that_held_up_a_recovery_is_still_told_afterwards():

@@ -175,7 +175,8 @@ class _Instance:
         self, stops: Sequence[UnwatchedStop], seen: UnwatchedStop, status_us: int | None
     ) -> list[UnwatchedStop]:
         """Add a stop whose end no log has.  It reaches to the next result, or to a later look that finds it stopped, too."""
-        seen_us, result = seen.seen_us or START_OF_TIME, self._result_after(seen.span[0])
+        seen_us = seen.seen_us or START_OF_TIME
+        result = self._result_after(max(seen.span[0], seen_us))  # a later monitor is also dated back to a unit's exit
         until_us = time_or_end(result) if result else END_OF_TIME
         later = min((stop for stop in stops if seen_us < stop.span[0] <= until_us), key=_begin_us, default=None)
         if later and not later.stop.is_exact:
@@ -183,8 +184,7 @@ class _Instance:
         if later:
             until_us = later.span[0] - 2 * ROUNDING
         elif result and _finds_stopped(result):
-            is_dated_by_systemd = self._unit and seen.stop.is_exact
-            return [*stops] if is_dated_by_systemd else [*stops, seen._replace(until_us=until_us, seen_us=None)]
+            return [*stops, seen._replace(until_us=until_us, seen_us=None)]
         return [*stops, seen._replace(until_us=min(until_us, status_us or self._data.window_us[1] or until_us))]
 
     def _result_after(self, time_us: int) -> Observation | None:
