@@ -54,8 +54,9 @@ def _time_rank(record: OperationRecord) -> tuple[int, ...]:
 class Execution:
     """The records that seem to report one execution."""
 
-    def __init__(self, number: int) -> None:
+    def __init__(self, number: int, starts_us: list[int]) -> None:
         self.number = number  # in the order in which executions were found
+        self._starts_us = starts_us  # the successful starts of the resource on the node
         self.records: list[OperationRecord] = []
         self.call: int | None = None
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
@@ -120,6 +121,9 @@ class Execution:
         if reporter is None or record.time_us is None or reporter not in self._spans:
             return True
         first, last = self._spans[reporter]  # a reporter of two failures gives each its own time
+        is_later_result = record.moment == "end" and record.time_us > last
+        if is_later_result and any_between(self._starts_us, last, record.time_us):
+            return False  # it was restarted in between, however quickly
         return last - ROUNDING <= record.time_us <= first + ROUNDING
 
     def is_close_enough(self, record: OperationRecord, distance_us: int) -> bool:
@@ -208,7 +212,7 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
         if execution is None:
             if record.reported_by == "agent":
                 continue  # what an agent printed proves no failure by itself
-            execution = Execution(len(executions))
+            execution = Execution(len(executions), recoveries.starts.get((record.node, base_name(record.resource)), []))
         else:  # the record may change its sort key, so it is taken out and inserted again
             del executions[bisect_left(executions, execution.sort_key, key=_SORT_KEY)]
         execution.add(record)
