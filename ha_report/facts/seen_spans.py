@@ -79,6 +79,12 @@ def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     stop = _doubt_before_present(data, resource)
     if stop is None:
         return False
-    if failure := failures_by_fact(data).get(stop.follows or ""):
+    if failure := failures_by_fact(data).get(stop.follows or _first_failure_during(data, stop)):
         return is_cleaned_up(data, failure)
     return coverage_of(data).has_long_gap(order_of(stop), stop.span[1])
+
+
+def _first_failure_during(data: ClusterData, doubt: Fact) -> str:
+    """Return the id of the first failure of the resource of `doubt` in that time; empty if there is none."""
+    failures = facts_of_resource(data, str(doubt.resource), FactKind.FAILED)
+    return next((fact.id for fact in failures if order_of(doubt) <= order_of(fact) <= doubt.span[1]), "")

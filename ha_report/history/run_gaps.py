@@ -22,6 +22,7 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.operations.old_records import repeating_lines
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
@@ -149,8 +150,8 @@ def _first_sign_of_outage(data: ClusterData, name: str, before_us: int) -> Timed
         and _shows_outage(period, will_run=before_us < END_OF_TIME)
     ]
     ends = [period for period in _ends_of_earlier_runs(data, name) if period.begin_us <= before_us]
-    if ends:  # it has run since the failures that a status remembers from before the logs
-        signs = [period for period in signs if is_logged(data, period)]
+    if ends:  # it has run since the failures that a status or the scheduler remembers from before the logs
+        signs = [period for period in signs if is_logged(data, period) and period.source not in repeating_lines(data)]
     return min([*signs, *ends], key=lambda period: period.begin_us, default=None)
 
 

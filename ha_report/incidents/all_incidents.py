@@ -28,6 +28,7 @@ from ha_report.incidents.outage_phases import phases_of
 from ha_report.incidents.planned_work import (
     first_shutdowns,
     is_meant_to_stop,
+    may_be_in_group_of,
     planned_periods,
     unmanaged_periods,
 )
@@ -188,6 +189,7 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
         outages=tuple(outages),
         facts=tuple(sorted([*other_troubles, *facts.values()], key=order_of)),
         request=request,
+        may_be_requested=request is not None and not troubles and may_be_in_group_of(data, request),
     )
 
 

@@ -21,6 +21,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.periods import history_of
 from ha_report.incidents.linked_sets import representatives
+from ha_report.incidents.logged_dependencies import logged_dependencies
 
 # These only measure something for the cluster.
 _SENSOR_AGENTS = lazy_compile(r"pingd?|ethmonitor|diskd|Health\w+|SysInfo|ClusterMon|SAPHanaTopology|azure-events.*")
@@ -42,9 +43,9 @@ class ClientService(NamedTuple):
 def services_of(data: ClusterData) -> list[ClientService]:
     """Return the services.  Without a configuration, only the groups in a status bind resources together."""
     names = [name for name in _resource_names(data) if _serves_clients(data, name)]
-    firsts = representatives((_top(data, name) for name in names), _bindings(data))
+    firsts = representatives((top_of(data, name) for name in names), _bindings(data))
     services = []
-    for members in grouped(names, lambda name: firsts[_top(data, name)]).values():
+    for members in grouped(names, lambda name: firsts[top_of(data, name)]).values():
         name = _service_name(data, members)
         services.append(ClientService(name, tuple(members)))
     return services
@@ -55,21 +56,40 @@ def service_of(data: ClusterData, resource: str) -> ClientService | None:
     return _services_by_resource(data).get(resource)
 
 
+def has_configuration(data: ClusterData) -> bool:
+    """Say whether `data` has a configuration, so that resources of different families are known to be independent."""
+    return next(configurations(data), None) is not None
+
+
+def may_be_parent(data: ClusterData, name: str | None) -> bool:
+    """Say whether `name` may be a group or clone of unknown members: no file shows a primitive or members by that name."""
+    return name is not None and not has_configuration(data) and name not in known_names(data)
+
+
+@per_cluster
+def known_names(data: ClusterData) -> set[str]:
+    """Return the primitives that a status or a result in `data` shows, and the groups and clones known to hold them."""
+    primitives = {base_name(row.id) for row in data.resources}
+    primitives.update(result.resource for result in history_of(data).results)
+    return primitives | {top_of(data, name) for name in primitives}
+
+
 @per_cluster
 def family_of(data: ClusterData, resource: str) -> str:
-    """Return a key that is the same for resources that any constraints connect.
+    """Return a key that `resource` shares with all that a group or a constraint is known to connect it with.
 
-    Without a configuration all resources have the same key, since any may depend on any other.
+    Without a configuration, only a status and the logs tell.  Other resources may then be connected, too.
     """
-    if next(configurations(data), None) is None:
-        return ""
-    top = _top(data, resource)
+    top = top_of(data, resource)
     return _families(data).get(top, top)
 
 
 @per_cluster
 def _families(data: ClusterData) -> dict[str, str]:
-    links = [_ends(data, edge) for edge in constraint_edges(data)]
+    if has_configuration(data):
+        links = [_ends(data, edge) for edge in constraint_edges(data)]
+    else:
+        links = [(top_of(data, one), top_of(data, other)) for one, other in dict.fromkeys(logged_dependencies(data))]
     return representatives((name for name, _ in links), links)
 
 
@@ -94,7 +114,7 @@ def _agent_name(data: ClusterData, name: str) -> str:
 
 
 @per_cluster
-def _top(data: ClusterData, name: str) -> str:
+def top_of(data: ClusterData, name: str) -> str:
     """Return the outermost group or clone that holds a resource, according to a configuration or a status."""
     configured = outermost_resource(data, name)
     if configured != name:
@@ -106,7 +126,7 @@ def _top(data: ClusterData, name: str) -> str:
 
 
 def _ends(data: ClusterData, edge: ConstraintEdge) -> tuple[str, str]:
-    return _top(data, edge.dependent), _top(data, edge.needed)
+    return top_of(data, edge.dependent), top_of(data, edge.needed)
 
 
 def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
@@ -152,7 +172,7 @@ class _Prominence(NamedTuple):
 
 def _service_name(data: ClusterData, members: Sequence[str]) -> str:
     """Return the name of the part that people would call the service by."""
-    tops = grouped(members, lambda name: _top(data, name))
+    tops = grouped(members, lambda name: top_of(data, name))
 
     def prominence(top: str) -> _Prominence:
         is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) for name in tops[top])

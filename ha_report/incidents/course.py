@@ -1,11 +1,11 @@
 """Says why the recovery from an incident took as long as it did, and what ended the outage."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import between, events_of, logged_about
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
@@ -23,7 +23,7 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.history.operations.monitor_durations import failed_run_us
 from ha_report.history.time_bounds import Bounds, at
-from ha_report.incidents.client_services import family_of
+from ha_report.incidents.action_targets import can_have_repaired
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.fence_races import (
     delay_s,
@@ -107,12 +107,23 @@ def _course_of_outage(
         service=outage.service,
         begin=outage.begin,
         phases=tuple((phase.kind, phase.length) for phase in phases),
-        longest=longest.kind,
+        longest=None if _is_close_call(phases, weights_us, since_trigger_us) else longest.kind,
         reasons=(*_earlier_wait(data, outage, phases), *chain.from_iterable(reasons.values())),
         obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
         stranded=at(stranded_us),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )
+
+
+def _is_close_call(
+    phases: Sequence[OutagePhase], weights_us: Mapping[PhaseKind, int], since_trigger_us: int | None
+) -> bool:
+    """Say whether the longest of `phases` depends on when the service failed, which a monitor only bounds."""
+    detection = next((phase.length for phase in phases if phase.kind is PhaseKind.DETECTION), None)
+    others_us = [weight_us for kind, weight_us in weights_us.items() if kind is not PhaseKind.DETECTION]
+    if detection is None or not others_us:
+        return False
+    return (detection.earliest_us or 0) < max(others_us) < (since_trigger_us or detection.latest_us or END_OF_TIME)
 
 
 def _stretch_to_explain(phase: OutagePhase, outage: ServiceOutage) -> PhaseStretch:
@@ -266,7 +277,8 @@ def _ending(
         return describe_end([lifted], clock)
     span = max(wait.begin_us, wait.end_us - SLOW_COMMAND), wait.end_us + ROUNDING
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
-    repairs = [fact for fact in actions if _may_release(data, fact, outage.service)]
+    repairs = [fact for fact in actions if _may_release(data, fact)]
+    repairs = [fact for fact in repairs if can_have_repaired(data, fact, incident, outage.service)]
     if repairs:
         if lifted:
             # What is left is a ban for failures.  An action on a resource, such as a clean-up, is likelier to have
@@ -293,9 +305,7 @@ def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: i
     return False
 
 
-def _may_release(data: ClusterData, action: Fact, service: str) -> bool:
-    if action.resource and family_of(data, action.resource) != family_of(data, service):
-        return False
+def _may_release(data: ClusterData, action: Fact) -> bool:
     if action.change_kind == COMMAND:
         return _REPAIR_COMMAND.search(change_of(data, action).command_text) is not None
     return action.kind is FactKind.CLEANED_UP or action.change_kind in (*CONFIGURATION_KINDS, TICKET)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.facts.model import Fact
-from ha_report.incidents import joining
+from ha_report.incidents import joining, joint_stops
 from ha_report.incidents.before_the_logs import split_at_crash
 from ha_report.incidents.linked_sets import representatives
 from ha_report.incidents.new_faults import split_at_new_faults
@@ -22,8 +22,11 @@ _JOINING_RULES: dict[str, Callable[[ClusterData, Sequence[TroublePiece]], Iterat
     "they share an outage or another fact": joining.links_by_fact,
     "a failed start was tried again": joining.links_by_retry,
     "Pacemaker's record ties them": joining.links_by_record,
+    "one transition acted on both": joint_stops.links_by_transition,
+    "one node stopped them in a row": joint_stops.links_by_sequence,
     "corosync was stopped under Pacemaker": links_by_absence,
     "they failed together on one node": joining.links_by_common_failure,
+    "one command touched both": joining.links_by_command,
     "the cluster had not settled between them": joining.links_by_time,
 }
 _REBALANCING = "the cluster moved a service right after a trouble"

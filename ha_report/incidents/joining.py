@@ -6,15 +6,22 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
+from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
+    DEFAULT_TIMEOUT,
+    QUICK_COMMAND,
+    QUICK_RECOVERY,
     RECURRENCE_PAUSE,
     SERVICE_STARTUP,
     SETTLED,
+    TROUBLE_ONSET,
 )
 from ha_report.common.times import MILLISECOND
+from ha_report.evidence.validity.changes import can_repair
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.operations.old_records import is_dated_by_repeat
@@ -56,9 +63,14 @@ def links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
         latest[resource] = position
         if before is not None and 0 <= piece.begin_us - pieces[before].end_us <= RECURRENCE_PAUSE:
             pause = pieces[before].end_us, piece.begin_us
-            has_run = any(run.resource == resource for run in facts_during(data, pause, FactKind.RAN))
-            if not has_run and not long_gaps_of(data, str(resource), *pause):
+            if not _has_run(data, resource, pause) and not long_gaps_of(data, str(resource), *pause):
                 yield before, position
+
+
+def _has_run(data: ClusterData, resource: str | None, span: tuple[int, int]) -> bool:
+    """Say whether `resource` ran during `span`.  A failed monitor proves a run, too, whose start the logs may lack."""
+    facts = (fact for fact in facts_during(data, span, FactKind.RAN, FactKind.FAILED) if fact.resource == resource)
+    return any(fact.kind is FactKind.RAN or fact.operation is Operation.MONITOR for fact in facts)
 
 
 def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
@@ -71,7 +83,7 @@ def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
         if cause_id in holders:
             yield holders[cause_id], position
         for fact in piece.outage.facts:
-            if fact.stop_cause is StopCause.NO_QUORUM and fact.follows:
+            if fact.stop_cause in (StopCause.NO_QUORUM, StopCause.LOST_NODE) and fact.follows:
                 yield holders.setdefault(fact.follows, position), position
             elif fact.follows is None:
                 decision = decision_to_strand(data, fact)
@@ -137,9 +149,27 @@ def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiec
     apart_us = second.begin_us - first.begin_us
     if apart_us <= CLOCK_SKEW:
         return True
+    if one.timed_out and apart_us <= DEFAULT_TIMEOUT:  # both hung at once
+        return True
     has_same_result = one.agent is not None and (one.agent, one.rc) == (other.agent, other.rc)
     interval_us = (other.first.interval_ms or 0) * MILLISECOND
     return has_same_result and apart_us <= min(interval_us, SETTLED)
+
+
+def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
+    """Link the failed monitors among `pieces` whose resources one command had touched since they were last seen well."""
+    holders: dict[str, int] = {}
+    for position, piece in enumerate(pieces):
+        failure = piece.trouble
+        if failure is None or failure.operation is not Operation.MONITOR or failure.time_us is None:
+            continue
+        if failure.id not in failures_by_fact(data):  # only an agent's error shows it
+            continue
+        well_us = max([failure.time_us - TROUBLE_ONSET, *(outage.span[0] for outage in piece.shared[:1])])
+        for command in facts_during(data, (well_us - QUICK_COMMAND, failure.time_us), FactKind.CHANGED):
+            is_local_command = command.change_kind == COMMAND and command.node == failure.node
+            if is_local_command and can_repair(data, change_of(data, command), failures_by_fact(data)[failure.id]):
+                yield holders.setdefault(command.id, position), position
 
 
 def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
@@ -224,8 +254,17 @@ def links_by_rebalancing(
         if any(pieces[position].lasts for position in move):
             near = [edge for edge in near if edge.position in unsettled]
         latest = max(near, default=None)
-        if latest and _is_rebalancing(data, first, latest):
+        if latest and not _is_restart_in_place(data, first) and _is_rebalancing(data, first, latest):
             yield latest.position, move[0]
+
+
+def _is_restart_in_place(data: ClusterData, piece: TroublePiece) -> bool:
+    """Say whether the resource of `piece` came straight back on its node, which shifts no load."""
+    if piece.end_us - piece.begin_us >= QUICK_RECOVERY:  # it may have had to make room for a while
+        return False
+    stop = piece.first_fact
+    runs = facts_during(data, (stop.span[1], stop.span[1]), FactKind.RAN) if stop.kind is FactKind.DOWN else []
+    return {run.node for run in runs if run.resource == stop.resource} == {stop.node}
 
 
 def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:

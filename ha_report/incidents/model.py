@@ -61,6 +61,7 @@ class Incident(NamedTuple):
     outages: tuple[ServiceOutage, ...]  # in order of time
     facts: tuple[Fact, ...]  # the troubles, outages, moves and fencings, in order of time
     request: Fact | None  # the change, standby or shutdown that it began with
+    may_be_requested: bool = False  # the files do not tell whether the request was meant for these services, too
 
     @property
     def is_planned(self) -> bool:
@@ -69,12 +70,12 @@ class Incident(NamedTuple):
 
     @property
     def may_be_planned(self) -> bool:
-        """Whether services stopped and came back for no visible reason: a system log lacks most requests."""
+        """Whether services stopped and came back, and the intent is not known: a system log lacks most requests."""
         if self.is_planned or self.lasts:
             return False
         # A status can show that a resource stopped after a failure whose own lines are not in the files.
         is_explained = self.troubles or self.request or any(fact.stop_cause is StopCause.FAILURE for fact in self.facts)
-        return not is_explained
+        return self.may_be_requested or not is_explained
 
     @property
     def span(self) -> tuple[int, int]:

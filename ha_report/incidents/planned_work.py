@@ -1,15 +1,15 @@
 """Finds the requests that make a healthy cluster stop or move a service."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from operator import itemgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.constraint_graph import name_and_parent_names, outermost_resource
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes, resource_of
-from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_of
+from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, STACK_START_OR_STOP
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, SLOW_COMMAND, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -17,10 +17,13 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import HoldCause, ModeCause, StopCause
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.transitions import decision_to_stop
-from ha_report.incidents.client_services import family_of, service_of
+from ha_report.history.scheduler_runs import runs_at
+from ha_report.history.transitions import StopDecision, decision_to_stop
+from ha_report.incidents.action_targets import targets_of
+from ha_report.incidents.client_services import family_of, has_configuration, may_be_parent, service_of, top_of
+from ha_report.incidents.logged_dependencies import names_in_logged_constraints
 from ha_report.incidents.model import ServiceOutage, of_kind
-from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure
+from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.trouble_pieces import onset_us
 
 
@@ -94,13 +97,39 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         first_us, last_us = _decided_us(data, stop) - SETTLED, order_of(stop) + ROUNDING
     if last_us < since_us:
         return None
-    family = family_of(data, str(stop.resource))
-    for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us)):
-        concerns_service = request.resource is None or family_of(data, request.resource) == family
-        can_be_reason = change is not None or not _set_nothing_off(data, request, stop)
-        if concerns_service and can_be_reason:
+    requests = [request for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us))]
+    if change is None:
+        requests = [request for request in requests if not _set_nothing_off(data, request, stop)]
+    for request in requests:
+        if _concerns(data, request, stop):
             return request
-    return change
+    return change or _edit_before_transition(data, requests, stop)
+
+
+def _concerns(data: ClusterData, request: Fact, stop: Fact) -> bool:
+    """Say whether `request` is for the family of the resource of `stop`, for a node, or for the whole cluster."""
+    families = {family_of(data, name) for name in targets_of(data, request)}
+    return not families or family_of(data, str(stop.resource)) in families
+
+
+def _edit_before_transition(data: ClusterData, requests: Sequence[Fact], stop: Fact) -> Fact | None:
+    """Return the edit among `requests` on which the scheduler planned `stop`, if no configuration tells what it affects.
+
+    The scheduler runs after each edit.  The edit must be for a group or clone, or for a resource in the same plan.
+    """
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if has_configuration(data) or decision is None:
+        return None
+    planned = _planned_with(data, decision)
+    for request in requests:
+        is_just_before = -CLOCK_SKEW <= decision.time_us - order_of(request) <= SLOW_COMMAND
+        if is_just_before and (request.resource in planned or may_be_parent(data, request.resource)):
+            return request
+    return None
+
+
+def _planned_with(data: ClusterData, decision: StopDecision) -> set[str]:
+    return {name for run in runs_at(data, decision.time_us) for name in run.resources}
 
 
 def _unwatched_period(data: ClusterData, stop: Fact) -> Fact | None:
@@ -158,16 +187,22 @@ def _decided_us(data: ClusterData, stop: Fact) -> int:
 def return_before(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the absence or ban that ended just before a stop, so that the service moved back."""
     span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
-    family = family_of(data, str(stop.resource))
-    for obstacle in _ended_obstacles(data).overlapping(*span):
-        if not obstacle.resource or family_of(data, obstacle.resource) == family:
+    obstacles = _ended_obstacles(data).overlapping(*span)
+    for obstacle in obstacles:
+        if _concerns(data, obstacle, stop):
             return obstacle
-    return None
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if has_configuration(data) or decision is None:
+        return None
+    planned = _planned_with(data, decision)
+    return next((each for each in obstacles if each.resource in planned or may_be_parent(data, each.resource)), None)
 
 
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
     """Say whether a service was down because of a schedule, a disabled resource, or a stop of the whole cluster."""
     if request and request.change_kind == RULE:
+        return True
+    if request and _is_disabling(data, request) and may_be_parent(data, request.resource):
         return True
     moment = time_us, time_us
     family = family_of(data, outage.service)
@@ -187,10 +222,43 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
 
 def _is_side_effect(data: ClusterData, outage: ServiceOutage, hold: Fact) -> bool:
     """Say whether a service stopped only because a constraint ties it to something else that somebody disabled."""
-    if not (hold.is_intended and resource_of(data, str(hold.resource))):
+    if not hold.is_intended or (has_configuration(data) and resource_of(data, str(hold.resource)) is None):
         return False
-    stopped = {outermost_resource(data, str(fact.resource)) for fact in outage.facts}
-    return outage.service in stopped and outermost_resource(data, str(hold.resource)) != outage.service
+    stopped = {top_of(data, str(fact.resource)) for fact in outage.facts}
+    is_other = top_of(data, str(hold.resource)) != outage.service and not may_be_parent(data, hold.resource)
+    return outage.service in stopped and is_other
+
+
+def may_be_in_group_of(data: ClusterData, request: Fact) -> bool:
+    """Say whether what stopped upon `request` may be later members of a group, whose stop is as intended as the first.
+
+    The scheduler's log reads the same for them as for the resources that a constraint takes down.
+    """
+    name = request.resource
+    if has_configuration(data) or name is None or not _is_disabling(data, request):
+        return False
+    return not data.snapshots and name not in names_in_logged_constraints(data)
+
+
+def _is_disabling(data: ClusterData, request: Fact) -> bool:
+    if request.kind is not FactKind.CHANGED:
+        return False
+    change = change_of(data, request)
+    return change.name == "meta target-role" and (change.after or "").lower() == "stopped"
+
+
+def unexplained_until_us(data: ClusterData, stop: Fact) -> int | None:
+    """Return when the scheduler wanted a resource again after `stop`, if a request that no file has may explain the wait.
+
+    A system log lacks the changes of the configuration, and reads the same for a disabled resource as for a banned one.
+    """
+    decision = decision_to_strand(data, stop)
+    if decision is None or decision.aborts or stop.follows or stop.is_intended or request_before(data, stop):
+        return None
+    if facts_during(data, (decision.time_us - SETTLED, order_of(stop)), FactKind.FAILED):
+        return None
+    plans = between(events_about(data, [str(stop.resource)], "action-planned"), order_of(stop), stop.span[1])
+    return next((plan.time_us for plan in plans if plan.operation == "Start"), None)
 
 
 @per_cluster

@@ -17,6 +17,7 @@ from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion
+from ha_report.incidents.planned_work import unexplained_until_us
 from ha_report.incidents.segments.counted_outages import as_counted, counted_outages, is_intended
 from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_gaps
 from ha_report.incidents.segments.model import (
@@ -157,6 +158,8 @@ def _measured(
     was_asked_for = is_intended(data, facts)
     if was_asked_for and not facts[0].is_intended:
         candidates = tuple(candidate._replace(wanted=Wanted.DISABLED) for candidate in candidates)
+    elif unexplained_us := unexplained_until_us(data, facts[0]):
+        candidates = tuple(_perhaps_planned_until(candidates, unexplained_us))
     segments = clipped(overlay(candidates), (START_OF_TIME, _end_of_files_us(data, whole)))
     least_us, most_us = downtime_of(segments)
     elapsed = length = Bounds(least_us, whole.length.latest_us)
@@ -176,6 +179,12 @@ def _measured(
         seen_from_us=seen.earliest_us,
         seen_until_us=seen.latest_us,
     )
+
+
+def _perhaps_planned_until(candidates: Sequence[Segment], until_us: int) -> Iterator[Segment]:
+    for candidate in candidates:
+        yield from clipped([candidate._replace(may_be_planned=True)], (START_OF_TIME, until_us))
+        yield from clipped([candidate], (until_us, END_OF_TIME))
 
 
 def _end_of_files_us(data: ClusterData, whole: Fact) -> int:

@@ -1,7 +1,8 @@
 """Recognises the stops of a colocated resource that add nothing to the downtime of the service that it belongs to."""
 
-from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import outermost_resource
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.constraint_graph import constraint_edges, outermost_resource
+from ha_report.cluster.config.lookups import multi_node_resources, primitives_in
 from ha_report.cluster.model.changes import ADDED
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import facts_during
@@ -19,12 +20,31 @@ def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> 
         return False
     if stop.is_intended:
         return _has_stranded(data, service, stop)
+    if _ran_apart(data, service, top, stop):
+        return True
     for fact in facts_during(data, (order_of(stop) - SETTLED, order_of(stop)), FactKind.CHANGED):
         change = change_of(data, fact)
         is_new_colocation = change.effect == ADDED and change.name == "colocation"
         if is_new_colocation and {top, service.name} <= set(change.resources):
             return True
     return False
+
+
+def _ran_apart(data: ClusterData, service: ClientService, top: str, stop: Fact) -> bool:
+    """Say whether `service` ran on another node than `stop`, which proves that its colocation with `top` came later."""
+    main = primitives_in(data, service.name)
+    if stop.node is None or not multi_node_resources(data).isdisjoint([stop.resource, *main]):
+        return False
+    if frozenset({top, service.name}) not in _colocated_pairs(data):
+        return False
+    nodes = {run.node for run in facts_during(data, stop.span, FactKind.RAN) if run.resource in main}
+    return bool(nodes) and stop.node not in nodes
+
+
+@per_cluster
+def _colocated_pairs(data: ClusterData) -> set[frozenset[str]]:
+    edges = (edge for edge in constraint_edges(data) if edge.kind == "colocation" and edge.is_mandatory)
+    return {frozenset(outermost_resource(data, name) for name in (edge.dependent, edge.needed)) for edge in edges}
 
 
 def _has_stranded(data: ClusterData, service: ClientService, stop: Fact) -> bool:

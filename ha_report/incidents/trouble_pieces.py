@@ -9,21 +9,20 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
-from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, STACK_START_OR_STOP, WIDEST_RANGE
-from ha_report.facts.all_facts import facts_during, facts_of, facts_of_resource
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.seen_spans import seen_span
-from ha_report.facts.specifics import DaemonDeath, DaemonEnding, Operation, Stall, StallSign
+from ha_report.facts.specifics import DaemonDeath, DaemonEnding, Operation, Stall, StallSign, StopCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.fencing import fencings
-from ha_report.history.operations import folded_failures
-from ha_report.history.operations.old_records import is_dated_by_repeat
+from ha_report.history.operations.old_records import is_dated_by_repeat, is_old_repeat
 from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import family_of, service_of
@@ -76,31 +75,27 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     first = outage.facts[0]
     end = first.begin if is_deletion(first) else outage.end
     end_us = end.time_us if end else None
+    lost_us = _lost_before_gap_us(data, outage)
     return TroublePiece(
-        begin_us=last_of(onset_us(outage.begin), outage.seen_from_us),
-        end_us=first_of(outage.seen_until_us, end_us) or END_OF_TIME,
-        subjects=frozenset({_subject_of_outage(data, outage)}),
+        begin_us=lost_us or last_of(onset_us(outage.begin), outage.seen_from_us),
+        end_us=lost_us or first_of(outage.seen_until_us, end_us) or END_OF_TIME,
+        subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
         lasts=end is None,
     )
 
 
-def _subject_of_outage(data: ClusterData, outage: ServiceOutage) -> str:
+def _lost_before_gap_us(data: ClusterData, outage: ServiceOutage) -> int | None:
+    """Return when the node of `outage` was lost, if the rest of that past outage is hidden by a long gap in the logs.
+
+    Whatever shows the resource stopped after the gap has nothing to do with that loss.
+    """
     first = outage.facts[0]
-    if first.resource in _resources_with_old_failures(data):
-        return str(first.resource)
-    return family_of(data, outage.service)
-
-
-@per_cluster
-def _resources_with_old_failures(data: ClusterData) -> set[str]:
-    """Return the resources whose failures the scheduler only repeats.  Being listed together does not relate them."""
-    names = set()
-    for name, own in grouped(folded_failures.failures(data), attrgetter("resource")).items():
-        if family_of(data, name) == "" and all(is_dated_by_repeat(data, failure.first) for failure in own):
-            names.add(name)
-    return names
+    if outage.end is None or first.kind is not FactKind.UNSEEN or first.stop_cause is not StopCause.LOST_NODE:
+        return None
+    lost_us = fact_with_id(data, first.follows).time_us if first.follows else None
+    return lost_us if lost_us and first.time_us and long_gaps(data, lost_us, first.time_us) else None
 
 
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:
@@ -141,6 +136,10 @@ def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
     shared = _outages_of(data, name).overlapping(*span)
     if fact.kind is FactKind.RAN_TWICE:
         shared.append(fact)
+    failure = failures_by_fact(data).get(fact.id)
+    if failure and is_old_repeat(data, failure.first):
+        # An outage of unknown beginning reaches back to any old failure.
+        shared = [outage for outage in shared if outage.begin.earliest_us or outage.follows in (None, fact.id)]
     return TroublePiece(
         *span,
         subjects=_subjects_of(data, fact),
@@ -151,13 +150,13 @@ def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
 
 
 def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
-    """A fence device that worked again at once has no part in what happened to the nodes at that time."""
+    """Return the subjects of `fact`.  A fence device's failure that was brief, or is of any age, concerns no node."""
     name = str(fact.resource)
-    if name in _resources_with_old_failures(data):
-        return frozenset({name})
     if is_user_service(data, name):
         return frozenset({family_of(data, name)})
-    return frozenset({name} if is_lapse_of_fence_device(data, fact) else {name, MEMBERSHIP})
+    failure = failures_by_fact(data).get(fact.id)
+    is_of_any_age = failure is not None and is_dated_by_repeat(data, failure.first)
+    return frozenset({name} if is_of_any_age or is_lapse_of_fence_device(data, fact) else {name, MEMBERSHIP})
 
 
 @per_cluster
@@ -209,8 +208,11 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
         if not fact.lasts and end_us - order_of(fact) > RETRY_PAUSE:
             end_us = order_of(fact)
     subjects: set[str | None] = {MEMBERSHIP}
-    for piece in failures.overlapping(*around):
-        if piece.trouble and fact.node in (None, piece.trouble.node):
+    until_us = fact.span[1] if fact.kind is FactKind.HUNG and fact.end else order_of(fact)
+    for piece in failures.overlapping(begin_us - SETTLED, until_us + SETTLED):
+        # The connection to a remote node is a resource of the same name.
+        is_of_node = fact.node in (None, piece.first_fact.node, piece.first_fact.resource)
+        if is_of_node and not _was_recovered_by(piece, begin_us):
             subjects |= piece.subjects
     return TroublePiece(
         begin_us=begin_us,
@@ -220,6 +222,12 @@ def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]
         trouble=fact,
         lasts=fact.lasts and fact.kind in _UNSETTLING,
     )
+
+
+def _was_recovered_by(failure: TroublePiece, time_us: int) -> bool:
+    """Say whether the resource of `failure` is known to have run again before `time_us`."""
+    ends_us = [outage.span[1] for outage in failure.shared]
+    return bool(ends_us) and max(failure.end_us, *ends_us) < time_us
 
 
 def _stops_on_node(data: ClusterData, node: str | None, span: tuple[int, int]) -> Iterator[Fact]:

@@ -56,6 +56,10 @@ def meets(row, others, slack_s):
     return any(begin - slack_s <= span(other)[1] and span(other)[0] <= end + slack_s for other in others)
 
 
+def stopped_in(row):
+    return {fact.resource for outage in row.outages for fact in outage.facts}
+
+
 def sure_downtime(whole, period):
     """Return the least downtime of the worst service, in the incidents that began and ended within a period."""
     begin, end = (time_us / SECOND for time_us in period)
@@ -75,7 +79,8 @@ def disagreement(whole, form, shift_s=0):
     costly = [work for work in whole.planned if work.outages]
     for work in form.planned:
         is_costly = max(map(least, work.downtimes.values()), default=0) > SLACK_S
-        if is_costly and meets(work, whole.incidents, SLACK_S) and not meets(work, costly, slack_s):
+        sharing = [incident for incident in whole.incidents if stopped_in(incident) & stopped_in(work)]
+        if is_costly and meets(work, sharing, SLACK_S) and not meets(work, costly, slack_s):
             return f"an incident's downtime is planned work at {utc(work.begin.time_us)}"
     if not (form.downtimes and whole.downtimes):
         return None

@@ -27,7 +27,7 @@ def test_a_trigger_just_before_the_failed_check_shows_that_detection_was_quick(t
         course = course_of(data, incident)
         dated = with_trigger(data, incident, course, at(600) - SECOND // 2)
         assert with_trigger(data, incident, course, at(500)) == course
-    assert (course.longest, dated.longest) == (PhaseKind.DETECTION, PhaseKind.STOPPING)
+    assert (course.longest, dated.longest) == (None, PhaseKind.STOPPING)
     assert dated.phases == course.phases
 
 

@@ -7,9 +7,10 @@ monitor fails is restarted.
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import between, events_about, events_of
 from ha_report.cluster.model.core import Event, FailedOperation, OcfRc, Source, base_name
-from ha_report.cluster.time_tolerances import CLUSTER_REACTION, SCHEDULER_RUN
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION, PROPAGATION_DELAY, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds
+from ha_report.history.time_bounds import first_of
 
 _HAS_TIME = lazy_compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")
 _REPEAT_KINDS = ("operation-failed", "restart-prevented")
@@ -27,6 +28,23 @@ def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
         and _has_only_later_records(data, failed)
         and not _is_kept_stopped(data, failed)
     )
+
+
+def is_only_remembered(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether `failed` is a monitor's failure that the scheduler only repeats, long after it had to react.
+
+    Such a record proves a moment.  It says nothing about the time since, unless the failure led to a ban, or ended a
+    run that the files show.
+    """
+    is_old_monitor = failed.operation == "monitor" and is_old_repeat(data, failed)
+    return is_old_monitor and not _is_kept_stopped(data, failed) and not _follows_known_state(data, failed)
+
+
+def is_old_repeat(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether `failed` is known only from lines that the scheduler wrote when it no longer had to react."""
+    if not repeating_lines(data).issuperset(failed.sources):
+        return False
+    return _has_only_later_records(data, failed) or _needed_no_action(data, failed)
 
 
 def is_dated_by_repeat(data: ClusterData, failed: FailedOperation) -> bool:
@@ -65,6 +83,28 @@ def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:
     return True
 
 
+def _follows_known_state(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether a status, or a line about the resource of `failed`, is older than that failure."""
+    lines = events_about(data, [base_name(failed.resource)], "operation-result", "action-requested")
+    first_us = first_of(_first_status_us(data), *(line.time_us for line in lines[:1]))
+    return failed.time is not None and first_us is not None and first_us < microseconds(failed.time)
+
+
+@per_cluster
+def _first_status_us(data: ClusterData) -> int | None:
+    return first_of(*(snapshot.time_us for snapshot in data.snapshots))
+
+
+def _needed_no_action(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether the scheduler, when it first repeated `failed`, finished a plan that leaves the resource alone."""
+    times = _times_of_records(data)
+    first_us = min((times[source] for source in failed.sources if source in times), default=None)
+    if failed.time is None or first_us is None or first_us - microseconds(failed.time) <= PROPAGATION_DELAY:
+        return False
+    is_whole_plan = bool(between(events_of(data, "transition-calculated"), first_us, first_us + SCHEDULER_RUN))
+    return is_whole_plan and not _has_planned_action(data, failed, first_us)
+
+
 def _has_planned_action(data: ClusterData, failed: FailedOperation, time_us: int) -> bool:
     """Say whether the scheduler planned an action for the resource at `time_us`, which means that the failure is new."""
     near = between(events_of(data, "action-planned"), time_us - SECOND, time_us + SCHEDULER_RUN)
@@ -76,6 +116,12 @@ def _is_kept_stopped(data: ClusterData, failed: FailedOperation) -> bool:
     return any(
         event.node == failed.node or event.kind == "cannot-run" or event.value == "anywhere" for event in reasons
     )
+
+
+@per_cluster
+def repeating_lines(data: ClusterData) -> frozenset[Source]:
+    """Return the lines of `data` in which the scheduler repeats a failure that is on record."""
+    return frozenset(Source(event.file, event.line) for event in events_of(data, *_REPEAT_KINDS))
 
 
 @per_cluster

@@ -1,5 +1,7 @@
 """Decides whether people or the cluster ended an incident.  Without a record of either, it says nothing."""
 
+from collections.abc import Sequence
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SETTLED
@@ -11,6 +13,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.facts.unwatched_stops import lines_of_restarts_by_hand
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Recovery, Tie
+from ha_report.incidents.action_targets import can_have_repaired
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident, of_kind
 from ha_report.incidents.recorded_reasons import aborting_failure
@@ -59,7 +62,8 @@ def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount)
     arrival = _arrival_in(account)
     arrived_us = arrival.time.time_us if arrival else None
     back_us = min(outage.span[1], arrived_us or END_OF_TIME)
-    repair = _effective_repair(incident, account, back_us)
+    repairs = [link for link in account.links if _is_repair_of(data, link, incident, outage.service)]
+    repair = _effective_repair(incident, account, repairs, back_us)
     if repair:
         return Recovery(is_by_hand=True, text=repair.statement.text, facts=repair.statement.facts)
     if arrival is None or _is_restart_by_hand(data, arrival):
@@ -74,15 +78,19 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
     return stop.stop_cause in _FAULTS or bool(stop.follows or aborting_failure(data, stop))
 
 
-def _is_recorded_repair(link: AccountLink) -> bool:
-    """Say whether a link is a repair that somebody must have made, and that is connected by more than its time."""
+def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, service: str) -> bool:
+    """Say whether `link` is a repair of `service` that somebody must have made, connected by more than its time."""
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
-    return link.role is LinkRole.REPAIR and not (link.tie is Tie.TIME or may_have_expired)
+    if link.role is not LinkRole.REPAIR or link.tie is Tie.TIME or may_have_expired or link.was_in_vain:
+        return False
+    actions = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
+    return any(can_have_repaired(data, action, incident, service) for action in actions)
 
 
-def _effective_repair(incident: Incident, account: IncidentAccount, back_us: int) -> AccountLink | None:
+def _effective_repair(
+    incident: Incident, account: IncidentAccount, repairs: Sequence[AccountLink], back_us: int
+) -> AccountLink | None:
     """Return the action that released the service, or else the last repair before it came back from being stuck."""
-    repairs = [link for link in account.links if _is_recorded_repair(link) and not link.was_in_vain]
     for repair in repairs:
         if repair.is_decisive:
             return repair

@@ -14,7 +14,7 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.incidents.account.commands import is_cluster_command
 from ha_report.incidents.account.model import Tie
-from ha_report.incidents.client_services import family_of
+from ha_report.incidents.action_targets import can_have_repaired
 from ha_report.incidents.model import Incident
 from ha_report.results.finding import Finding
 
@@ -39,7 +39,7 @@ def repairing_changes(
     repairs = []
     for fact in facts_during(data, (order_of(troubles[-1]), recovered_us), FactKind.CHANGED):
         change = change_of(data, fact)
-        near = [trouble for trouble in latest if _is_near(data, fact, trouble)]
+        near = [trouble for trouble in latest if _is_near(data, fact, incident, trouble)]
         if near and any(touches(change, culprit) for culprit in culprits):
             repairs.append((fact, Tie.OBJECT))
         elif any(_touches_subject(data, change, trouble, messages) for trouble in near):
@@ -86,7 +86,7 @@ def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
     return False
 
 
-def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
+def _is_near(data: ClusterData, change: Fact, incident: Incident, trouble: Fact) -> bool:
     """Say whether a change is to the node of a trouble, or to the configuration of its service."""
     if change.change_kind in NODE_KINDS:
         # What `crm resource ...` changed has links of its own.
@@ -95,7 +95,7 @@ def _is_near(data: ClusterData, change: Fact, trouble: Fact) -> bool:
         return False
     if not (change.resource and trouble.resource):
         return False
-    return family_of(data, change.resource) == family_of(data, trouble.resource)
+    return can_have_repaired(data, change, incident, trouble.resource)
 
 
 def _touches_subject(data: ClusterData, change: Change, trouble: Fact, messages: Sequence[str]) -> bool:

@@ -61,6 +61,7 @@ class Segment(NamedTuple):
     wanted: Wanted = Wanted.YES
     fact: Fact | None = None  # the evidence, with the node
     lapse: Lapse | None = None  # the evidence, if the cluster noticed nothing
+    may_be_planned: bool = False  # a request that no file has may explain this part of an outage
 
     @property
     def span(self) -> SpanUs:

@@ -112,6 +112,8 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
     fault = account.fault.finding
     setback = account.setback
     title = fault.title if fault else opening_statement(account, orderly_stop_text(data, account)).text
+    if incident.may_be_requested:
+        title = Phrase("{what}; the files do not show whether that was meant to stop it, too", what=title)
     entry = _entry(data, incident, account, title)
     proof: list[Evidence] = []
     for finding in (fault, setback):

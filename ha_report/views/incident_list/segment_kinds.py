@@ -38,6 +38,8 @@ def kind_of(data: ClusterData, segment: Segment) -> SegmentKind:
     """Return how a segment counts."""
     if segment.fact and segment.why in (Why.OUTAGE, Why.OUT_OF_SIGHT):
         kind = kind_of_outage(data, segment.fact.id)
+        if kind is SegmentKind.FAULT and segment.may_be_planned:
+            kind = SegmentKind.PERHAPS_PLANNED
         is_unplanned = kind in (SegmentKind.FAULT, SegmentKind.PERHAPS_PLANNED)
         return SegmentKind.FAULT_IN_GAP if is_unplanned and segment.why is Why.OUT_OF_SIGHT else kind
     if segment.wanted is Wanted.DISABLED:

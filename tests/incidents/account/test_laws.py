@@ -7,24 +7,31 @@ import math
 import re
 from collections import Counter
 from itertools import pairwise
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
-from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_SHUTDOWN, ROUNDING
 from ha_report.common.times import instant, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import FactKind
+from ha_report.incidents.account.commands import command_of
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.client_services import service_of
+from ha_report.incidents.client_services import family_of, service_of, services_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.finding import Topic
 from ha_report.wording.times import for_how_long
+from tests.incidents.agreement import listing_of, rotation_s
+from tests.incidents.bundle_forms import forms_of
 from tests.reports.postmortem.form_law import differences_from_list
-from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases
+from tests.support.all_cases import FIELD, FOLDERS, OWN, STAGED, Diagnosed, each_case, sampled_cases
+from tests.support.cluster_data import data_of, unpack_archives
 from tests.support.exceptions import hold_to_list
+from tests.support.paths import SHARED
 
 pytestmark = pytest.mark.bulk
 
@@ -156,13 +163,50 @@ def citation(case):
             yield f"{finding.title!r} cites a line of {instant(cited_us)}"
 
 
-LAWS = (order, story, view, figure, unseen, present, citation)
+def repair(case):
+    """A repair that names resources names one that a group or constraint ties to the service that it brought back."""
+    data = case.data
+    if not any(configurations(data)):
+        return
+    services = {name for service in services_of(data) for name in (service.name, *service.resources)}
+    for incident, entry in zip(incidents_of(data), case.report.incidents, strict=True):
+        if entry.recovery and entry.recovery.is_by_hand:
+            actions = [fact_with_id(data, fact_id) for fact_id in entry.recovery.facts]
+            words = {
+                word for action in actions for word in (action.resource, *re.split(r"[ =]", command_of(data, action)))
+            }
+            families = {family_of(data, name) for name in words & services}
+            if families and family_of(data, incident.main_outage.service) not in families:
+                yield f"{entry.recovery.text!r} is credited with {incident.main_outage.service}"
+
+
+LAWS = (order, story, view, figure, unseen, present, citation, repair)
 
 
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))
 def test_the_laws_hold(case):
     laws = LAWS if case.data else ()
     hold_to_list("laws", case.name, [f"{law.__name__}: {breach}" for law in laws for breach in law(case)])
+
+
+@pytest.mark.long
+@sampled_cases([name for name in FIELD if (FIELD[name] / "bundle.tar.xz").exists()], "laws")
+def test_a_repair_concerns_its_service_in_logs_that_begin_late(case):
+    with case.copy() as folder, TemporaryDirectory() as scratch:
+        unpack_archives(folder)
+        [bundle] = (folder / "bundle").iterdir()
+        forms = dict(forms_of(bundle, rotation_s(listing_of(case.data)), Path(scratch)))
+        if "rotated" in forms:
+            with case.read(forms["rotated"]) as cut:
+                assert not list(repair(cut))
+
+
+@pytest.mark.long
+@pytest.mark.field
+def test_a_repair_concerns_its_service_when_another_was_cleaned_up_a_second_later():
+    folder = SHARED / "field/ordinary/repair-credits-another-resource/in"
+    with data_of(folder) as data:
+        assert not list(repair(Diagnosed(folder, data)))
 
 
 @pytest.mark.long
