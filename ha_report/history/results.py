@@ -27,7 +27,7 @@ from ha_report.history.log_times import corrected_time
 from ha_report.history.model import Observation, PeriodCause, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.history.operations.haresources_results import script_observations
-from ha_report.history.operations.old_records import may_be_recovered
+from ha_report.history.operations.old_records import is_only_remembered, may_be_recovered
 from ha_report.history.time_bounds import is_later
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
 
@@ -71,7 +71,7 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
     failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
-    recorded = [_observation_of_record(data, failed) for failed in failures]
+    recorded = [_observation_of_record(data, failed) for failed in failures if not is_only_remembered(data, failed)]
     stops = {(event.base_resource, event.node, event.time_us) for event in confirmed if event.operation == "stop"}
 
     def led_to_stop(failure: Observation) -> bool:
