@@ -69,6 +69,7 @@ class BundleFile:
     head: str = ""  # the beginning of its text, and any outputs that were pasted further down
     log: ParsedLog | None = None  # None if it is not read as a log
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
+    has_later_output: bool = False  # the scanner found the output of a command in a long log
     clues: DateClues = field(default_factory=DateClues)
     former_offset_s: int | None = None  # the UTC offset of a time in its status that lies long before that status
     layout_node: str | None = None  # its node according to the bundle's layout
@@ -88,7 +89,7 @@ class BundleFile:
         if self.input.format in SYSTEM_READERS:
             return True
         return self.found.kind != bundle_layouts.LOG and (
-            self.has_snapshot or is_document(self.head, self.input.format)
+            self.has_snapshot or self.has_later_output or is_document(self.head, self.input.format)
         )
 
     @property
@@ -308,8 +309,9 @@ def drop_command_output(file: BundleFile, log: ParsedLog) -> None:
 def set_log_format(file: BundleFile) -> None:
     """Set the final format of a file that was tentatively read as a log."""
     entry = file.input
-    if file.log and file.log.has_status_line and entry.bytes > HEAD_BYTES and not file.found.bundles:
-        file.has_snapshot = True
+    if file.log and entry.bytes > HEAD_BYTES and not file.found.bundles:
+        file.has_snapshot |= file.log.has_status_line
+        file.has_later_output = file.log.has_output_line
     if file.journal_form:
         entry.format = file.journal_form
     elif file.has_snapshot:

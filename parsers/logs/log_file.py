@@ -15,7 +15,7 @@ from ha_report.cluster.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, open_decompressed
 from ha_report.files.kept_lines import KeptLines
 from ha_report.knowledge.base import cached_by_site
-from parsers.logs import event_limit, listed_failures
+from parsers.logs import event_limit, listed_failures, output_anchors
 from parsers.logs.anchor_search import Finder
 from parsers.logs.context_lines import ContextRecorder
 from parsers.logs.line_headers import AroundTime, LineHeader, LineReader
@@ -24,7 +24,6 @@ from parsers.logs.newlines import Buffer, CandidateLine
 from parsers.logs.operation_records import ctime_stamp, has_plausible_numbers
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import Scanner, blocks_of
-from parsers.logs.status_anchors import is_status_line
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import (
@@ -41,6 +40,7 @@ from parsers.text.plain_text import without_terminal_codes
 
 MAX_EXAMPLES = 20  # unmatched lines that are kept to be shown
 EXAMPLE_LENGTH = 300  # characters of such a line
+_OUTPUT_ANCHOR_COUNT = len(output_anchors.ANCHORS)  # they have the lowest numbers
 _EPOCH_DIGITS = 10  # a longer number is damage, not a time
 _MAX_CACHED_LINES = 10_000  # lines
 _MAX_CACHED_LENGTH = 2000  # characters of a line
@@ -166,7 +166,10 @@ class _CandidateReader:
                 watched = self.context.watch(watched)
             for candidates in scan.candidates(watched, first):
                 for candidate in candidates:
-                    self.read_candidate(candidate)
+                    if candidate.anchors[0] < _OUTPUT_ANCHOR_COUNT:
+                        self._notice_output(candidate)
+                    if candidate.anchors[-1] >= _OUTPUT_ANCHOR_COUNT:
+                        self.read_candidate(candidate)
         finally:
             entry.lines += scan.lines
             self.log.line_offsets.checkpoints = scan.checkpoints
@@ -202,7 +205,6 @@ class _CandidateReader:
         content = self.contents.get(cache_key)
         if content is None:
             content, second, fraction = self._read_line(text, candidate.anchors, cache_key)
-        self.log.has_status_line |= second is None and is_status_line(text)
         header, event, message, unmatched = content
         self.headers[header] += 1
         if event is None:
@@ -224,6 +226,12 @@ class _CandidateReader:
                 is_in_diff = event.kind in ("cib-diff", "ticket-changed")
                 lines = _FAILURE_CONTEXT_LINES if failed or is_request or is_in_diff else CONTEXT_LINES
                 self.context.note(candidate.number, candidate.begin, lines)
+
+    def _notice_output(self, candidate: CandidateLine) -> None:
+        """Record in the log whether `candidate` is of a command's output, which is then read with the documents."""
+        line = without_terminal_codes(candidate.text.decode("utf-8", "replace"))
+        self.log.has_status_line |= output_anchors.is_status_line(line)
+        self.log.has_output_line = self.log.has_output_line or output_anchors.is_output_line(line)
 
     def _read_line(
         self, text: str, anchors: tuple[int, ...], cache_key: AroundTime | None

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import OperationRecord
 from ha_report.knowledge.base import active_site, cached_by_site, patterns
 from ha_report.knowledge.model import Pattern
-from parsers.logs import status_anchors, unknown_errors
+from parsers.logs import output_anchors, unknown_errors
 from parsers.logs.operation_records import REPORTED_BY, has_plausible_numbers, operation_of, rc_of, record_of
 from parsers.logs.scan import Scanner
 
@@ -51,16 +51,15 @@ class MatchedMessage(NamedTuple):
 
 @cached_by_site()
 def pattern_table() -> tuple[tuple[bytes, ...], tuple[tuple[Pattern, ...], ...]]:
-    """Return all anchors, and for each the rows that need it."""
-    by_anchor: dict[bytes, list[Pattern]] = {
-        anchor: [] for anchor in (*unknown_errors.ANCHORS, *status_anchors.ANCHORS)
-    }
+    """Return all anchors, and for each the rows that need it.  The anchors of outputs come first, and have no rows."""
+    by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in unknown_errors.ANCHORS}
     for row in patterns():
         by_anchor.setdefault(row.anchor.encode(), []).append(row)
     for symptom in active_site().symptoms:
         for anchor in symptom.anchors:
             by_anchor.setdefault(anchor.encode(), [])
-    return tuple(by_anchor), tuple(tuple(anchor_rows) for anchor_rows in by_anchor.values())
+    table = [*((anchor, []) for anchor in output_anchors.ANCHORS), *by_anchor.items()]
+    return tuple(anchor for anchor, _ in table), tuple(tuple(rows) for _, rows in table)
 
 
 @cached_by_site(256)

@@ -193,6 +193,7 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     for name in ("hosts", "programs", "formats", "usual_gaps", "left_out"):
         getattr(whole, name).update(getattr(part, name))
     whole.has_status_line |= part.has_status_line
+    whole.has_output_line |= part.has_output_line
     whole.first, whole.last = whole.first or part.first, part.last or whole.last
     if whole.line_offsets.checkpoints:
         whole.line_offsets.checkpoints += [

@@ -53,6 +53,7 @@ class ParsedLog:
     section: LogSection | None = None  # the part of the file that was read; None for all of it
     left_out: Counter[str] = field(default_factory=Counter)  # kinds of the events that exceeded the limit
     has_status_line: bool = False  # a line without a time is of a status
+    has_output_line: bool = False  # one is of another output, such as of `ip`
 
     def add(self, moment: LineTime | None, line: int, begin: int, header: LineHeader, event: EventFields) -> None:
         """Add an event.  Without a time it counts as absolute and dated, so that it gives no clue to zone and year."""

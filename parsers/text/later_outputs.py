@@ -1,7 +1,7 @@
 """Finds the outputs that people paste below a long log.
 
 A file is recognised by its beginning.  To that, these functions add the later lines that are not of a log.  In a file
-that is too large for that, the scanner notices a status (parsers/logs/status_anchors.py).
+that is too large for that, the scanner notices the outputs (parsers/logs/output_anchors.py).
 """
 
 from pathlib import Path
@@ -14,7 +14,7 @@ from parsers.text.file_head import read_beginning
 
 _MAX_COMPRESSED_PASTE_BYTES = 256 << 10
 _TIMESTAMP = r"(?:<\d+>(?:1 )?|\[)?(?:(?:[A-Z][a-z]{2} +){1,2}\d\d? (?:\d{4} )?\d\d:|\d{4}[-/]\d\d[-/]\d\d[T _]\d\d:)"
-_LOG_LINE = lazy_compile(rf"(?m)^{_TIMESTAMP}")
+LOG_LINE = lazy_compile(rf"(?m)^{_TIMESTAMP}")
 _OTHER_LINE = lazy_compile(rf"\n(?!{_TIMESTAMP}).*")
 _XML_ROOTS = ("<cib ", "<crm_mon ", "<pacemaker-result ")
 _OMITTED = "\n."  # stands for a line of the log, so that the others keep their numbers
@@ -24,7 +24,7 @@ def text_to_recognise(text: str) -> str:
     """Return the beginning of `text` and, if that has lines of a log, the outputs further down."""
     head = text[:HEAD_BYTES]
     position = head.rfind("\n")
-    if len(text) <= HEAD_BYTES or position < 0 or not _LOG_LINE.search(head):
+    if len(text) <= HEAD_BYTES or position < 0 or not LOG_LINE.search(head):
         return head
     pieces, others = [text[:position]], []
     for line in _OTHER_LINE.finditer(text, position):
@@ -46,7 +46,7 @@ def _may_have_output(text: str) -> bool:
 
 def head_with_later_outputs(path: Path, head: str) -> str:
     """Return `head`, the beginning of the file at `path`, with the outputs further down if the file may be a paste."""
-    if len(head.encode()) < HEAD_BYTES or not _LOG_LINE.search(head) or not _may_be_paste(path):
+    if len(head.encode()) < HEAD_BYTES or not LOG_LINE.search(head) or not _may_be_paste(path):
         return head
     return text_to_recognise(read_beginning(path, MAX_PASTE_BYTES)[0].decode("utf-8", "replace"))
 

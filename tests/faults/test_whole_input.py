@@ -6,10 +6,14 @@ import json
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.core import CLUSTER_STOPPED
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from ha_report.logs.reader import node_messages
+from ha_report.reading.read_sources import read_cluster_data
 from parsers import documents
+from parsers.logs import output_anchors
+from parsers.recognise import MANIFEST, TEXT_SIGNATURES
 from parsers.text import later_outputs
 from tests.support.timed_logs import CONTROLLER, failed, line, logs, started, write
 
@@ -58,6 +62,55 @@ def test_a_status_beyond_what_is_read_of_a_document_is_told_and_forbids_an_all_c
     done = CliRunner().invoke(main, ["show", str(tmp_path / "log")])
     assert (done.exit_code, "split it" in done.stdout) == (3, True)
     assert "no failure" not in done.stdout.lower()
+
+
+ADDRESSES = """2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP
+    inet 192.0.2.11/24 brd 192.0.2.255 scope global eth0
+"""
+PING = """PING 192.0.2.1 (192.0.2.1) 56(84) bytes of data.
+
+--- 192.0.2.1 ping statistics ---
+3 packets transmitted, 0 received, 100% packet loss, time 2031ms
+"""
+
+
+@pytest.mark.parametrize("pack", [bytes, gzip.compress], ids=["plain", "compressed"])
+@pytest.mark.parametrize("output", [ADDRESSES, PING], ids=["ip", "ping"])
+def test_another_output_is_read_alike_inside_a_log_too_large_for_a_paste(tmp_path, monkeypatch, output, pack):
+    def networks():
+        with read_cluster_data([str(tmp_path / "log")], None, lambda _line: None) as (data, _problems):
+            return repr(data.facts)
+
+    (tmp_path / "log").write_bytes(pack("\n".join([*started(0), CHATTER + output + CHATTER]).encode()))
+    of_a_paste = networks()
+    monkeypatch.setattr(later_outputs, "_may_be_paste", lambda _path: False)
+    assert "192.0.2.1" in of_a_paste
+    assert networks() == of_a_paste
+
+
+@pytest.mark.parametrize(("text", "is_told"), [(PING, True), (line(9, "watch[4]: 64 bytes: icmp_seq=1 ttl=64"), False)])
+def test_an_output_beyond_what_is_read_of_a_document_is_told_unless_it_was_logged(tmp_path, monkeypatch, text, is_told):
+    monkeypatch.setattr(later_outputs, "_may_be_paste", lambda _path: False)
+    monkeypatch.setattr(documents, "MAX_DOCUMENT_BYTES", 1 << 20)
+    (tmp_path / "log").write_text("\n".join([*started(0), CHATTER * 10, text]))
+    assert ("split it" in screen("show", tmp_path / "log")) == is_told
+
+
+def test_the_scanner_notices_each_format_that_people_paste():
+    fuller_examples = {
+        "ha.cf": "deadtime 10",
+        "versions": "resource-agents-4.10.0-34.el9.x86_64",
+        "units": "   Loaded: loaded (/usr/lib/systemd/system/pacemaker.service; enabled)",
+        "firewalld-zones": "  icmp-block-inversion: no",
+        "members": "    Nodeid      Votes Name",
+    }
+    missed = set()
+    for row in TEXT_SIGNATURES:
+        example = fuller_examples.get(row.format, row.example)
+        has_anchor = any(anchor in example.encode() for anchor in output_anchors.ANCHORS)
+        if not (has_anchor and output_anchors.is_output_line(example)):
+            missed.add(row.format)
+    assert missed == {CLUSTER_STOPPED, MANIFEST, "hosts"}  # these count only as files of their own
 
 
 def test_stack_traces_below_the_beginning_are_no_outputs():
