@@ -1,7 +1,8 @@
 """Opens plain and compressed files alike; the format is detected from the magic bytes, not the name.
 
-Large files use a fast decoder.  If that fails, the standard decoder continues from the same offset, because it returns
-all data before the damage and reports a precise error.
+The standard library decodes.  For a large gzip or bzip2 file, the extra `fast` has a decoder that is several times as fast.
+If that fails, the standard decoder continues from the same offset, because it returns all data before the damage and
+reports a precise error.
 
 Formats: RFC 1952 for gzip, RFC 8878 for zstd, "The .xz File Format" 1.1 for xz.
 """
@@ -24,6 +25,7 @@ _STANDARD_DECODERS: dict[str, Callable[[BinaryIO], Any]] = {
     "bzip2": bz2.BZ2File,
     "xz": lzma.LZMAFile,
 }
+_HAVE_FAST_DECODER = ("gzip", "bzip2")  # isal takes a third of the time, and indexed_bzip2 uses several cores
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
@@ -139,15 +141,6 @@ def _fast_decoder(kind: str, file: BinaryIO) -> Any:
         from isal import igzip  # noqa: PLC0415 - each only for a large file of its format
 
         return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
-    if kind == "xz":
-        from lzma_mt import LZMAFile  # noqa: PLC0415
-
-        # Single-threaded: each further thread would buffer a block, and a block can declare any size.
-        return LZMAFile(file)  # type: ignore[abstract]
-    if kind == "zstd":
-        from ha_report.files.zstandard import FastReader  # noqa: PLC0415
-
-        return FastReader(file)
     return _Bzip2(file)
 
 
@@ -156,7 +149,7 @@ class _FallbackDecoder(io.RawIOBase):
 
     def __init__(self, file: BinaryIO, kind: str, *, fast: bool) -> None:
         super().__init__()
-        self._file, self._kind, self._fast = file, kind, fast
+        self._file, self._kind, self._fast = file, kind, fast and kind in _HAVE_FAST_DECODER
         # Created on the first read, since its threads would not survive a fork.
         self._decoder: Any = None
         self._position = 0  # in the decompressed content

@@ -61,7 +61,7 @@ class ReadAhead:
 
     def _decode(self, path: Path) -> None:
         try:
-            with _LargeReadFile(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
+            with _LargeReadFile(path) as file, DecompressedStream(file, "xz", fast=False) as stream:
                 while not self._is_finished and (data := stream.read1(_BLOCK_BYTES)):
                     self._blocks.put((data, stream.compressed_bytes()))
             self._blocks.put((b"", path.stat().st_size))

@@ -31,12 +31,7 @@ PACK = {
     "xz": partial(lzma.compress, preset=0),
     "zstd": zstd.compress,
 }
-FAST = {
-    "gzip": "isal",
-    "bzip2": "indexed_bzip2",
-    "xz": "lzma_mt",
-    "zstd": zstd.__name__,
-}  # which module reads them fast
+FAST = {"gzip": "isal", "bzip2": "indexed_bzip2"}  # which module reads them fast
 LINES = random.Random(7)  # noqa: S311 - no secret
 TEXT = b"".join(b"%d %x\n" % (number, LINES.getrandbits(64)) for number in range(30_000))  # several blocks of bzip2
 
@@ -146,11 +141,10 @@ def test_compression_is_detected_from_the_contents(tmp_path, name, data, is_pack
     assert is_compressed(tmp_path / name) == is_packed
 
 
-def test_the_fast_decoder_of_zstd_reads_every_frame(monkeypatch):
-    monkeypatch.delattr(compression, "_standard_decoder")
+def test_every_frame_of_zstd_is_read():
     skipped = b"\x50\x2a\x4d\x18\x03\x00\x00\x00abc"
     packed = skipped + zstd.compress(TEXT) + skipped + zstd.compress(b"") + zstd.compress(TEXT)
-    assert read(packed, "zstd", fast=True) == (TEXT + TEXT, None)
+    assert read(packed, "zstd", fast=False) == (TEXT + TEXT, None)
 
 
 SMALL = bz2.compress(b"<cib/>\n")
