@@ -27,7 +27,7 @@ from measure import ROOT
 DEMO = ROOT / "ha_report/demo/nic"
 NIGHT = ROOT / "tests/data/field/night/15-whole-period/in"
 BUSY = ROOT / "tests/data/field/busy/05-four-at-once-and-whole-period/in"
-FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
+FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
 NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
@@ -217,9 +217,7 @@ def packages(table):
 
     for package, work, command, path in (
         ("hyperscan", "syslog", table.report, table.log("syslog", GB)),
-        ("stringzilla", "syslog", table.report, table.log("syslog", GB)),
         ("isal", "`.gz`", table.report, table.packed("gz")),
-        ("lzma_mt", "`.xz`", table.report, table.packed("xz")),
         ("indexed_bzip2", "`.bz2`", table.report, table.packed("bz2")),
         ("ahocorasick_rs", "`redact` of a debug log", redact, table.bundle("debug", table.scaled(100 * MB))),
     ):

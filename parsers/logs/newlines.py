@@ -1,11 +1,6 @@
-"""Finds and counts the lines in a block of a file."""
+"""Cuts out and numbers the lines with hits in a block of a file."""
 
 from typing import NamedTuple
-
-try:
-    from stringzilla import count, find, rfind
-except ImportError:
-    from parsers.logs.buffers import count, find, rfind
 
 Buffer = bytes | bytearray | memoryview
 Hits = list[tuple[int, int]]  # where an anchor ends, and its number; in order
@@ -22,21 +17,9 @@ class CandidateLine(NamedTuple):
     begin: int  # byte offset of the line
 
 
-def count_newlines(block: Buffer, begin: int, end: int) -> int:
-    """Return the number of newlines between two bytes."""
-    number: int = count(block, NEWLINE, begin, end)
-    return number
-
-
-def next_line(block: Buffer, offset: int) -> int:
-    """Return where the next line after the byte `offset` begins; 0 if there is none."""
-    newline: int = find(block, NEWLINE, offset)
-    return newline + 1
-
-
-def lines_with_hits(block: Buffer, hits: Hits, number: int, block_offset: int) -> list[CandidateLine]:
+def lines_with_hits(block: bytes, hits: Hits, number: int, block_offset: int) -> list[CandidateLine]:
     """Return the lines with `hits`; `number` is that of the block's first line, and `block_offset` the bytes before the block."""
-    view, counted_to, end = memoryview(block), 0, -1
+    counted_to, end = 0, -1
     candidates: list[CandidateLine] = []
     for offset, anchor in hits:
         if offset <= end:  # on the same line
@@ -44,12 +27,12 @@ def lines_with_hits(block: Buffer, hits: Hits, number: int, block_offset: int) -
             if anchor not in anchors:
                 candidates[-1] = CandidateLine(number, text, tuple(sorted((*anchors, anchor))), begin)
             continue
-        first = rfind(block, NEWLINE, 0, offset) + 1
-        end = find(block, NEWLINE, offset)
+        first = block.rfind(NEWLINE, 0, offset) + 1
+        end = block.find(NEWLINE, offset)
         if end < 0:
             end = len(block)
-        number += count(block, NEWLINE, counted_to, first)
+        number += block.count(NEWLINE, counted_to, first)
         counted_to = first
-        text = view[first:end].tobytes()[:MAX_LINE_BYTES]
+        text = block[first:end][:MAX_LINE_BYTES]
         candidates.append(CandidateLine(number, text, (anchor,), block_offset + first))
     return candidates

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
 from parsers.logs.anchor_search import Finder, finder
-from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, count_newlines, lines_with_hits, next_line
+from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, lines_with_hits
 
 BLOCK = 1 << 19  # bytes read at a time
 _CHECKPOINT_BYTES = 1 << 18  # bytes between line number checkpoints
@@ -32,14 +32,14 @@ class Scanner:
         `first` is the byte of the file at which the blocks begin.
         """
         self.lines, self.checkpoints, block_offset = 0, [(0, 0)], 0
-        for block in blocks:
+        for block in map(bytes, blocks):  # a view cannot count or find
             candidates = lines_with_hits(block, self._find(block), self.lines + 1, block_offset)
             self._count_lines(block, candidates, block_offset, first)
             self.lines += len(block) > 0 and block[-1] != _NEWLINE
             yield candidates
             block_offset += len(block)
 
-    def _count_lines(self, block: Buffer, candidates: list[CandidateLine], block_offset: int, first: int) -> None:
+    def _count_lines(self, block: bytes, candidates: list[CandidateLine], block_offset: int, first: int) -> None:
         """Count the lines of a block, and remember the number of the first line after every _CHECKPOINT_BYTES.
 
         Checkpoints are at fixed file offsets, so the result does not depend on how the file was split.  Counting starts
@@ -47,11 +47,11 @@ class Scanner:
         """
         begin, counted_to, lines = first + block_offset, 0, self.lines
         marks = range((begin // _CHECKPOINT_BYTES + 1) * _CHECKPOINT_BYTES - begin - 1, len(block), _CHECKPOINT_BYTES)
-        for end in (*filter(None, (next_line(block, mark) for mark in marks)), len(block)):
+        for end in (*filter(None, (block.find(b"\n", mark) + 1 for mark in marks)), len(block)):
             before = bisect_right(candidates, block_offset + end, key=_BY_OFFSET)
             if before and candidates[before - 1].begin - block_offset > counted_to:
                 counted_to, lines = candidates[before - 1].begin - block_offset, candidates[before - 1].number - 1
-            lines += count_newlines(block, counted_to, end)
+            lines += block.count(b"\n", counted_to, end)
             counted_to = end
             self.checkpoints.append((block_offset + end, lines))
         self.checkpoints.pop()  # the end of the block

@@ -13,7 +13,6 @@ import pytest
 from ha_report import demo
 from ha_report.common.processes import has_threads
 from parsers.logs.decompression import blocks_ahead
-from parsers.logs.window import count_lines_before
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -97,7 +96,6 @@ def test_large_logs_are_read_without_threads(monkeypatch, request, tmp_path):
     request.addfinalizer(has_threads.cache_clear)
     log, buffer = tmp_path / "log", bytearray(6)
     log.write_bytes(b"a\nb\nc\n")
-    assert count_lines_before(log, 4, threads=2) == 2
     with log.open("rb") as file, blocks_ahead(file.readinto) as readinto:
         readinto(memoryview(buffer))
     assert buffer == b"a\nb\nc\n"

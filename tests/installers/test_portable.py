@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.installers, pytest.mark.long]
 
 FOLDER = "/any folder/ha-report"
 SAMPLE = f"{FOLDER}/lib/ha-report/ha_report/demo/nic"
-FAST = "ahocorasick_rs, hyperscan, indexed_bzip2, isal.igzip, lzma_mt, stringzilla"
+FAST = "ahocorasick_rs, hyperscan, indexed_bzip2, isal.igzip"
 
 
 def run(*command, status=0, **options):

@@ -16,11 +16,6 @@ from ha_report.cluster.line_map import LineMap
 from ha_report.cluster.quotes import LineOffsets
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 
-try:
-    from stringzilla import count
-except ImportError:  # it is in the extra `fast`
-    count = bytes.count
-
 PAGE_BYTES = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
 CUT_MARK = b" [ha-report has cut this line here]"
@@ -203,7 +198,7 @@ def _pages_in(file: IO[bytes], read: ReadBytes, begin: int, first: int) -> Itera
         rest = b"\n" if text.endswith(b"\n") else file.readline(LONGEST_LINE)
         if not text.endswith(b"\n"):
             text += rest
-        length = count(text, b"\n") + (not text.endswith(b"\n"))
+        length = text.count(b"\n") + (not text.endswith(b"\n"))
         is_cut = False
         while rest and not rest.endswith(b"\n"):
             rest = file.readline(LONGEST_LINE)

@@ -134,12 +134,12 @@ def test_a_little_disorder_and_lines_without_time_hide_nothing(tmp_path, monkeyp
     assert len(found) > 50
 
 
-@pytest.mark.parametrize("threads", [1, 3])
-def test_lines_are_counted_up_to_any_place(tmp_path, threads):
+@pytest.mark.parametrize("jobs", [1, 3])
+def test_lines_are_counted_up_to_any_place(tmp_path, jobs):
     path = tmp_path / "log"
     path.write_bytes(b"one\ntwo\n\nfour" * 1000)
     for place in (0, 1, 4, 5000, 13_000):
-        assert count_lines_before(path, place, threads) == path.read_bytes()[:place].count(b"\n")
+        assert count_lines_before(path, place, jobs) == path.read_bytes()[:place].count(b"\n")
 
 
 MIDNIGHT = datetime(2026, 9, 1, tzinfo=UTC)
