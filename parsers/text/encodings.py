@@ -1,99 +1,50 @@
-"""Detects a text's encoding from its byte-order mark, its NUL bytes, its escape sequences, or characteristic words and letters."""
+"""Decodes text.  What is not UTF-8 is left to chardet."""
 
 import codecs
-import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from ha_report.common.safe_regex import lazy_compile
-from parsers.text.dates import MONTHS
 from parsers.text.forms.model import lines_in
 
-_BYTE_ORDER_MARKS = (
-    (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
-    (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
-)  # fmt: skip
 _XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
-# Encodings in which the letters of one script prove the encoding, and those letters.
-_KANA = lazy_compile("[\u3041-\u30ff]")
-_JAPANESE = lazy_compile("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]")
-_HANGUL = lazy_compile("[\uac00-\ud7a3]")
-_SCRIPTS = (("euc_jp", _JAPANESE, _KANA), ("cp932", _JAPANESE, _KANA), ("cp949", _HANGUL, _HANGUL))
-_LEGACY_ENCODINGS = (
-    "iso8859_2",
-    "cp1250",
-    "iso8859_9",
-    "cp1251",
-    "koi8_r",
-    "gb18030",
-    "cp932",
-    "euc_jp",
-    "cp949",
-    "cp1252",
-)
-# A word of two common kanji; a word with Western letters or quotes.
-_FALLBACK_PATTERNS = (
-    ("cp932", lazy_compile(rb"(?:[\x88-\x98][\x40-\xfc]){2}")),
-    ("cp1252", lazy_compile(rb"[A-Za-z' ][\x91-\x94\xa0\xc0-\xff][A-Za-z' ]|[A-Za-z]{2}[\xdf-\xfc]{1,2}[ -~]")),
-)
+_WIDE_ENCODINGS = ("utf-16", "utf-16-le", "utf-16-be", "utf-32")  # these write ASCII with NULs
+_CODE_PAGES = ("cp932", "euc_jis_2004", "cp949", "gb18030", "cp1250", "cp1251", "cp1252", "cp1254", "koi8_r")
+_MIN_CONFIDENCE = 0.005  # chardet gives a single word about 0.02, and stray bytes less than this
 # ISO-2022-JP (RFC 1468) has only ASCII bytes, and switches to kanji or half-width katakana by an escape sequence.
 ISO_2022_JP = "iso2022_jp_ext"  # the plain codec lacks those katakana, which Windows writes
 _SWITCH_TO_JAPANESE = lazy_compile(rb"\x1b(?:\$[@B]|\(I)")
-_MIN_SCRIPT_RATIO = 0.95  # share of the characters beyond ASCII that belong to the script
 
 
 def encoding_of(head: bytes) -> str | None:
     """Return the encoding of a text that begins with `head`; None for UTF-8, and for bytes that no encoding explains."""
-    bom_encoding = next((name for mark, name in _BYTE_ORDER_MARKS if head.startswith(mark)), None)
-    if bom_encoding and bom_encoding != "utf-8-sig" and b"\0" not in head:
-        return None  # damage that looks like a mark: text of a cluster always contains ASCII characters
-    if is_iso_2022_jp(head) and not _XML_DECLARATION.match(head):
-        return ISO_2022_JP
-    if bom_encoding or (head.isascii() and b"\0" not in head) or _XML_DECLARATION.match(head):
-        return bom_encoding
+    if head.startswith(codecs.BOM_UTF8):
+        return "utf-8-sig"
     if b"\0" in head:
-        return _detect_utf_16(head)
-    try:
-        codecs.getincrementaldecoder("utf-8")().decode(head)
-    except UnicodeDecodeError:
-        return _legacy_encoding(head)
-    return None
+        return _detect(head, _WIDE_ENCODINGS)
+    if _XML_DECLARATION.match(head):
+        return None  # see text_of_xml
+    if head.isascii():
+        return ISO_2022_JP if is_iso_2022_jp(head) else None
+    # chardet expects prose.  Given a whole log, it takes the few foreign words for noise.
+    whole_lines = head[: head.rfind(b"\n") + 1] or head
+    words = [word for word in dict.fromkeys(whole_lines.split()) if not word.isascii()]
+    not_utf_8 = [word for word in words if "\N{REPLACEMENT CHARACTER}" in word.decode("utf-8", "replace")]
+    if len(not_utf_8) <= len(words) / 2:
+        return None  # UTF-8, perhaps with some damage
+    return _detect(b" ".join(not_utf_8), _CODE_PAGES)
+
+
+def _detect(data: bytes, encodings: tuple[str, ...]) -> str | None:
+    import chardet  # noqa: PLC0415 - few files need it, and its models take 0.1 s to load
+
+    guess = chardet.detect(data, include_encodings=encodings, no_match_encoding=None, compat_names=False)
+    return guess["encoding"] if guess["confidence"] >= _MIN_CONFIDENCE else None
 
 
 def is_iso_2022_jp(data: bytes) -> bool:
     """Return whether a text has Japanese in the encoding of mail."""
     return b"\x1b" in data and data.isascii() and b"\0" not in data and _SWITCH_TO_JAPANESE.search(data) is not None
-
-
-def _detect_utf_16(head: bytes) -> str | None:
-    """Detect UTF-16 without a byte-order mark from the NUL high bytes of ASCII characters."""
-    pairs = len(head) // 2
-    even, odd = head[0 : pairs * 2 : 2].count(0), head[1 : pairs * 2 : 2].count(0)
-    if min(even, odd) > pairs // 50 or max(even, odd) < pairs // 3:
-        return None
-    return "utf-16-le" if odd > even else "utf-16-be"
-
-
-def _legacy_encoding(head: bytes) -> str | None:
-    """Return the encoding in which the text contains names of months, or the letters of one script."""
-    lines = head[: head.rfind(b"\n") + 1] or head
-    texts = {}
-    for name in _LEGACY_ENCODINGS:
-        with suppress(UnicodeDecodeError):
-            texts[name] = lines.decode(name)
-    for name, script, unique_letters in _SCRIPTS:
-        non_ascii = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
-        if unique_letters.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _MIN_SCRIPT_RATIO:
-            return name
-    months = [month for month in MONTHS if not month.isascii()]
-    month_counts = {
-        name: sum(text.count(f"{month} ") + text.count(f"{month}. ") for month in months)
-        for name, text in texts.items()
-    }
-    best = max(_LEGACY_ENCODINGS, key=lambda name: month_counts.get(name, 0))
-    if month_counts.get(best):
-        return best
-    return next((name for name, word in _FALLBACK_PATTERNS if name in texts and word.search(lines)), None)
 
 
 def text_of_xml(data: bytes) -> str | None:

@@ -15,7 +15,7 @@ HALAB = Path(__file__).with_name("halab")
 UNITLAB = Path(__file__).with_name("unitlab")  # the same commands, and systemd on the nodes
 # A node has Debian's Python and a file system of its own: the program is copied there, with what it needs.
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
-NEEDED = ("click", "jinja2", "markupsafe", "dateutil", "six", "backports.zstd", "publicsuffixlist")
+NEEDED = ("click", "jinja2", "markupsafe", "dateutil", "six", "backports.zstd", "publicsuffixlist", "chardet")
 PROGRAM = """#!/usr/bin/python3
 import sys
 sys.path.insert(0, "/opt/ha-report")

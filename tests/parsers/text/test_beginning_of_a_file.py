@@ -15,8 +15,8 @@ from tests.parsers.text.saved_texts import LOG
         (LOG.encode("utf-16"), "utf-16"),
         (LOG.encode("utf-8-sig"), "utf-8-sig"),
         (b"\xff\xfe" + LOG.encode(), None),  # damage, and no mark
-        ("リソースがありません".encode("euc_jp"), "euc_jp"),
-        ("リソースがありません\nリ".encode("euc_jp")[:-1], "euc_jp"),
+        ("リソースがありません".encode("euc_jp"), "euc_jis_2004"),
+        ("リソースがありません\nリ".encode("euc_jp")[:-1], "euc_jis_2004"),
         ("リソースがありません".encode("iso2022_jp"), "iso2022_jp_ext"),
         (b"\x1b[31mFAILED\x1b(B\x1b[m\n", None),
         ("Größe für r_ip\n".encode("cp1252"), "cp1252"),
@@ -26,6 +26,35 @@ from tests.parsers.text.saved_texts import LOG
 )
 def test_the_encoding_is_the_one_that_a_mark_or_the_letters_prove(head, encoding):
     assert encoding_of(head) == encoding
+
+
+@pytest.mark.parametrize(
+    ("words", "encoding"),
+    [
+        ("許可がありません", "cp932"),
+        ("故障", "cp932"),
+        ("11月 23", "cp932"),
+        ("許可がありません", "euc_jp"),
+        ("11月 23", "euc_jp"),
+        ("returned ‘error’", "cp1252"),
+        ("Fichier non trouvé", "cp1252"),
+        ("Přístup odmítnut", "cp1250"),
+        ("Отказано в доступе", "cp1251"),
+        ("Кластер не запускается", "koi8_r"),
+        ("没有那个文件或目录", "gb18030"),
+        ("허가 거부", "cp949"),
+        ("故障", "utf-16-le"),
+    ],
+)
+def test_a_few_foreign_words_in_a_long_log_are_decoded(words, encoding):
+    text = f"{LOG * 50}{words}\n{LOG}"
+    head = text.encode(encoding)
+    assert head.decode(encoding_of(head)) == text
+
+
+@pytest.mark.parametrize("damage", [b"\xe3\x81 ", b"\xff", b"\0" * 4096], ids=["half a character", "stray", "crash"])
+def test_damaged_utf_8_is_not_taken_for_another_encoding(damage):
+    assert encoding_of(f"{LOG}許可がありません\n".encode() + damage + LOG.encode()) is None
 
 
 def cut_off(folder, text):
