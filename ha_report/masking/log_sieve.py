@@ -13,7 +13,7 @@ from collectors.redaction.mask_file import Redactor
 from ha_report.common.processes import map_in_processes, may_fork
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from parsers.logs.anchor_search import Finder, finder, hyperscan_finder
+from parsers.logs.anchor_search import Finder, finder
 from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, Hits
 from parsers.logs.parallel import split_offsets
 from parsers.logs.scan import blocks_of
@@ -138,11 +138,8 @@ def _literal_finder(anchors: tuple[bytes, ...]) -> Finder:
 def _hint_finder(anchors: tuple[bytes, ...]) -> Finder:
     from collectors.redaction.hints import COMMAND_HINTS, hints  # noqa: PLC0415 - only for large logs
 
-    try:
-        return hyperscan_finder([*map(_as_expression, anchors), *hints()], are_literals=False)
-    except ImportError:  # hyperscan is in the extra `fast`
-        of_secrets_alone = {literal: hint for literal, hint in COMMAND_HINTS.items() if literal not in anchors}
-        return finder([*anchors, *_literals()], of_secrets_alone)
+    of_secrets_alone = {literal: hint for literal, hint in COMMAND_HINTS.items() if literal not in anchors}
+    return finder([*anchors, *_literals()], of_secrets_alone, [*map(_as_expression, anchors), *hints()])
 
 
 def _as_expression(literal: bytes) -> bytes:

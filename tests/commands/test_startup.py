@@ -71,6 +71,7 @@ LATE = {
     "dateutil.tz",
     "email.parser",
     "publicsuffixlist",
+    "chardet",
 }
 MOST_EXPRESSIONS = 650  # for a small report; each costs up to a millisecond
 COUNTED = """
@@ -183,7 +184,7 @@ def test_the_version_is_printed():
     assert __version__ in ha_report("--version").stdout
 
 
-FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal", "lzma_mt", "stringzilla")
+FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal")
 
 
 @pytest.mark.long
