@@ -6,8 +6,10 @@ separate cells at semicolons, even inside the quotes of a later cell.  So the te
 Tabs, at which they may do the same, become spaces.
 """
 
-from collections.abc import Iterator, Sequence
-from functools import cache, lru_cache
+import csv
+import io
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import islice
 from typing import Any
 
@@ -19,8 +21,7 @@ from reports.text.formatting import LINES_AT_ONCE, iso_times
 # A Japanese spreadsheet takes full-width signs for the start of a formula, too.
 FORMULA = lazy_compile(r"\s*[=+\-@＝＋－＠]")
 FORMULA_IN_CELL = lazy_compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
-SPECIAL_CHARACTERS = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
-_MAX_CACHED_MESSAGES = 20_000
+_MAX_CACHED_VALUES = 20_000
 COLUMNS = ("time", *Event._fields[1:])
 
 
@@ -29,25 +30,24 @@ def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
 
     This avoids pandas, which takes longer to load than writing tens of thousands of events.
     """
-    times_us, *repeating, line_numbers, pids = events
-    cell = cache(cell_of)
-
-    @lru_cache(maxsize=_MAX_CACHED_MESSAGES)
-    def cells(*values: str | int | None) -> str:
-        return ",".join(map(cell, values))
-
-    columns = iso_times(times_us), map(cells, *repeating), map(str, line_numbers), map(cell, pids)
-    rows = map(",".join, zip(*columns, strict=True))
-    yield ",".join(COLUMNS) + "\n"
-    while lines := "\n".join(islice(rows, LINES_AT_ONCE)):
-        yield lines + "\n"
+    times_us, *columns_after_time = events
+    safe = lru_cache(_MAX_CACHED_VALUES)(safe_value)
+    rows = zip(iso_times(times_us), *(map(safe, column) for column in columns_after_time), strict=True)
+    yield csv_text([COLUMNS])
+    while text := csv_text(islice(rows, LINES_AT_ONCE)):
+        yield text
 
 
-def cell_of(value: str | int | None) -> str:
-    """Return a cell: safe text, a number as it is, "" for an unknown value."""
-    if isinstance(value, str):
-        return quoted(formula_safe(value))
-    return "" if value is None else str(value)
+def csv_text(rows: Iterable[Iterable[object]]) -> str:
+    """Return `rows` as CSV; None is an empty cell."""
+    text = io.StringIO()
+    csv.writer(text, lineterminator="\n").writerows(rows)
+    return text.getvalue()
+
+
+def safe_value(value: object) -> object:
+    """Return `value`, escaped if it is a text."""
+    return formula_safe(value) if isinstance(value, str) else value
 
 
 def formula_safe(cell: Any) -> str:
@@ -58,10 +58,3 @@ def formula_safe(cell: Any) -> str:
     if ";" in shown:
         shown = FORMULA_IN_CELL.sub(r"\1'", shown)
     return f"'{shown}" if FORMULA.match(shown) else shown
-
-
-def quoted(cell: str) -> str:
-    """Return a cell in quotes if it needs them (RFC 4180)."""
-    if any(map(cell.__contains__, SPECIAL_CHARACTERS)):
-        return '"' + cell.replace('"', '""') + '"'
-    return cell

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.common.times import SECOND, instant
 from ha_report.history.time_bounds import Bounds
-from reports.exports.events_csv import cell_of
+from reports.exports.events_csv import csv_text, safe_value
 from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share, UnnoticedEntry
 
 
@@ -37,7 +37,7 @@ class _Row(NamedTuple):
 
 def render(listing: IncidentList) -> str:
     """Return the table with its header."""
-    return "\n".join(",".join(map(cell_of, row)) for row in (_Row._fields, *_rows(listing)))
+    return csv_text(map(safe_value, row) for row in (_Row._fields, *_rows(listing))).removesuffix("\n")
 
 
 def _rows(listing: IncidentList) -> Iterator[_Row]:

@@ -12,7 +12,6 @@ from ha_report.errors import UserError
 from ha_report.views.event_excerpt import excerpt_of
 from ha_report.views.node_cards import last_status_files, node_cards
 from reports.content.node_cards import counts_by_node, counts_by_resource
-from reports.exports.events_csv import quoted
 from reports.report_folder import check_destination, write_error
 from reports.text.formatting import iso_time, result_text, window_text
 from tests.reports.sample_data import BEGIN, FAILED_START, cluster_data, event, log, result
@@ -65,11 +64,6 @@ def test_a_window_within_one_second_is_one_time():
 )
 def test_a_result_is_its_status_or_else_the_words_of_its_code(changes, expected):
     assert result_text(FAILED_START._replace(**changes)) == expected
-
-
-@pytest.mark.parametrize(("cell", "expected"), [("ok", "ok"), ("a, b", '"a, b"'), ('a "b"', '"a ""b"""')])
-def test_only_cells_that_need_quotes_get_them(cell, expected):
-    assert quoted(cell) == expected
 
 
 def test_a_card_knows_whether_a_snapshot_shows_its_node():
