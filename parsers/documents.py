@@ -78,6 +78,8 @@ def read_document(
         if known_format not in SYSTEM_READERS and (parts := separate_xml(text)):
             for its_format, xml in parts.documents.items():
                 _read_xml(xml.encode(), its_format, file, zone, document)
+                for snapshot in document.snapshots[-1:]:  # commands above and below it are ordered by this
+                    snapshot.line = xml.count("\n", 0, xml.index("<")) + 1
             text = parts.rest
         _read_section(text, known_format, file, time, document)
         document.is_cut_off = _is_cut_off(text, known_format)

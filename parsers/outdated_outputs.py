@@ -15,6 +15,7 @@ from parsers.status.partial_statuses import running_places
 from parsers.text.steps import Step
 
 _LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.MAINTAIN, Effect.ENABLE)  # and their replicas
+_SWITCHES = (Effect.BAN, Effect.MOVE, Effect.ENABLE, Effect.DISABLE, Effect.MAINTAIN)
 _ERROR_LINES = 4  # that a status command prints where no cluster runs
 
 
@@ -61,6 +62,7 @@ def outdated_outputs(
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
+        messages.update(_remarks_on_settings(step, lines))
     return OutdatedOutputs(states, messages)
 
 
@@ -103,6 +105,14 @@ def _runs_everything(status: Snapshot) -> bool:
     """Say whether each resource in `status` runs somewhere or is shown as disabled."""
     healthy = {base_name(row.id) for row in status.resources if row.disabled or (row.runs and not row.failed)}
     return all(base_name(row.id) in healthy for row in status.resources)
+
+
+def _remarks_on_settings(step: Step, lines: Sequence[str]) -> Iterator[int]:
+    """Yield those `lines` in which a tool warns of the setting that `step` has just changed, as it does of each ban."""
+    if step.is_change and step.effect in _SWITCHES:
+        yield from (
+            number for number in step.output[:_ERROR_LINES] if lines[number - 1].lower().startswith("warning: ")
+        )
 
 
 def _is_noise(step: Step) -> bool:

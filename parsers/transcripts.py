@@ -27,6 +27,7 @@ from parsers.outdated_outputs import outdated_outputs
 from parsers.quoted_commands import doubtful_lines, without_printed_commands
 from parsers.readers_by_format import reader_of
 from parsers.status.marks import add_marks
+from parsers.status.partial_statuses import name_members_of_clones
 from parsers.status.sequence import sequence_of
 from parsers.status.text import MAX_STATUS_LINE, PastedStatuses, read_statuses
 from parsers.text.steps import Step, steps_in
@@ -64,6 +65,7 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     commands = [command for command in changes if command.source.line not in doubtful]
     mentioned = [command for command in changes if command.source.line in doubtful]
     statuses = pasted.in_order([command.source.line for command in changes])
+    name_members_of_clones(statuses)
     sequence = sequence_of(statuses, pasted.locations, commands, mentioned, unanswered)
     failures, foreign = _own_and_foreign_failures(pasted)
     if sequence.present:

@@ -23,6 +23,7 @@ from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
+from ha_report.history.transcripts import ends_with_interruption, nodes_being_started
 from ha_report.history.unlogged_operations import last_witness_left_us
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -52,6 +53,8 @@ def spare_node_lines(
     data: ClusterData, state: ServiceState, finding: Finding | None, services: Sequence[ServiceObstacles]
 ) -> Iterator[StateLine]:
     """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
+    if nodes_being_started(data) or ends_with_interruption(data):
+        return
     label = Phrase("No node left to fail over to")
     resource = None
     if finding and any(part.lacks_spare for part in finding.parts):
@@ -126,7 +129,7 @@ def _still_running_lines(
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
     )
     # A resource that the status does not name may be a member of any group.
-    if is_status_unreliable or state.hidden_may_run or not state.has_trouble:
+    if is_status_unreliable or ends_with_interruption(data) or state.hidden_may_run or not state.has_trouble:
         return
     were_down = headline_incident.downtimes if headline_incident else {}
     if were_down and not state.outages:  # all run again, so a list of some would mislead

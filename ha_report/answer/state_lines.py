@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 
 from ha_report.answer.address_checks import address_lines
+from ha_report.answer.open_commands import open_command_lines, released_lines
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines, all_clear_basis, unasked_lines, unmanaged_service_names
@@ -26,8 +27,9 @@ from ha_report.history.final_status import Members, NodeOutage, last_status
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import InDoubt, age_of_unanswered_failure_us
 from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.history.settings.open_requests import may_have_started
 from ha_report.history.time_bounds import Bounds, last_of
-from ha_report.history.transcripts import ends_with_command, ends_with_interruption, ends_without_time
+from ha_report.history.transcripts import ends_with_interruption, ends_without_time
 from ha_report.history.unlogged_operations import long_gaps, nodes_with_controller
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.client_services import services_of
@@ -78,12 +80,14 @@ def state_lines_of(
     `is_sure` is false if the headline reports an error of a service that the cluster considers healthy.
     """
     lines = [
+        *open_command_lines(data),
         *outage_lines(data, state.outages),
         *ailing_lines(data, state),
         *node_lines(data, state.members.down),
         *_starting_lines(data, state),
         *degraded_lines(data, state),
         *overall_lines(data, state, is_sure=is_sure),
+        *released_lines(data),
         *unread_failure_lines(data),
         *count_lines(data, state),
     ]
@@ -96,8 +100,6 @@ def state_lines_of(
         lines += nothing_failed_lines(state, has_logs=has_logs)
     lines += as_of_lines(data, state)
     lines += _early_status_lines(data, state)
-    if ends_with_command(data):
-        lines.append(StateLine("caveat", None, Phrase("The paste shows no status after its last command")))
     return tuple(lines)
 
 
@@ -322,7 +324,7 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
 def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
-    elif not state.hidden and ends_with_interruption(data):
+    elif not state.hidden and (ends_with_interruption(data) or may_have_started(data)):
         yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         yield StateLine("doubtful", LABELS["unsure" if state.hidden_may_run else "down"], _hidden_text(state))
@@ -417,7 +419,9 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(*facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
-        if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages):
+        if any(outage.trouble == "not monitored" for outage in state.outages):
+            text = Phrase("{count} of {all} resources shown as running", **resources)
+        elif state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages):
             text = Phrase("{count} of {all} resources known to be running", **resources)
         else:
             text = Phrase("{count} of {all} resources running", **resources)

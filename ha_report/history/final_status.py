@@ -93,6 +93,16 @@ def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus
     return node._replace(state="offline" if is_away else "online")
 
 
+def as_counted(data: ClusterData, node: NodeState) -> NodeState:
+    """Return `node` as `members_of` counts it: it may have joined or left while the files in `data` were collected."""
+    is_up, is_away = is_node_up(data, node.name), bool(current_away_periods(data, node.name))
+    if node.is_offline and is_up and not is_away:
+        return node._replace(state="online")
+    if node.is_active and is_up is False and is_away:
+        return node._replace(state="offline", roles=tuple(role for role in node.roles if role != "DC"))
+    return node
+
+
 def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[ResourceState]:
     """Return a row for each instance that runs, and one for each resource that does not."""
     status, history = last_status(data), history_of(data)
@@ -198,12 +208,12 @@ def members_of(data: ClusterData) -> Members:
     down = [_node_outage(data, name) for name in names if name not in up and current_away_periods(data, name)]
     online = max(len(up), logged_count)
     has_member_count = bool(logged_count or configured_count) or any(config.nodes for config in configurations(data))
-    modes = {node.name: node.lowercase_state for node in data.nodes}
+    passive = {node.name for node in data.nodes if node.is_in_standby or node.is_in_maintenance}
     return Members(
         total=max(len(names), configured_count, online + len(down)),
         online=online,
         down=tuple(down),
-        standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
+        standby=tuple(name for name in up if name in passive),
         sides=_split_sides(data),
         starting=tuple(name for name in names if name in unjoined_nodes(data) and not current_away_periods(data, name)),
         is_total_known=has_node_list or (has_member_count and not _has_lost_unnamed_node(data)),

@@ -1,12 +1,16 @@
 """The changes that people typed in a pasted session, and what its order proves."""
 
+from collections import deque
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
 from ha_report.cluster.model.core import Event, Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
-from ha_report.common.command_effects import SHUTDOWNS, Effect
+from ha_report.common.command_effects import SHUTDOWNS, TAKE_NODE_DOWN, Effect
 from ha_report.history.nodes.own_views import has_not_joined
+
+_MAX_EARLIER_COMMANDS = 50  # that may have caused a failure
 
 
 @per_cluster
@@ -77,26 +81,31 @@ def ends_without_time(data: ClusterData) -> bool:
 def open_commands(data: ClusterData) -> list[TypedCommand]:
     """Return the commands in `data` that follow the last status of their session: no output shows their result."""
     commands: list[TypedCommand] = []
-    for transcript in transcripts_of(data).values():
-        for last in transcript.statuses[-1:]:
-            commands += [command for command in transcript.commands if command.source > last.source]
+    for file, transcript in transcripts_of(data).items():
+        lines = [status.source.line for status in transcript.statuses]
+        lines += [snapshot.line for snapshot in data.snapshots if snapshot.file == file and snapshot.shows_state]
+        commands += [command for command in transcript.commands if lines and command.source.line > max(lines)]
     return commands
 
 
-def ends_with_command(data: ClusterData) -> bool:
-    """Say whether a session in `data` has a status, and goes on to change something without showing the result."""
-    return bool(open_commands(data))
+@per_cluster
+def nodes_being_started(data: ClusterData) -> frozenset[str]:
+    """Return the nodes that the last status in `data` shows offline, and on which the cluster may have been started since."""
+    offline = {node.name for snapshot in data.snapshots[-1:] for node in snapshot.nodes if node.is_offline}
+    started: set[str] = set()
+    for command in open_commands(data):
+        if command.effect is Effect.START:
+            started.update(command.nodes or offline)
+        elif command.effect in TAKE_NODE_DOWN:
+            started.difference_update(command.nodes)
+    return frozenset(started & offline)
 
 
 def ends_with_interruption(data: ClusterData) -> bool:
-    """Say whether a session may have taken a node or a service down after its last status."""
-    for transcript in transcripts_of(data).values():
-        for step in reversed(transcript.steps):
-            if isinstance(step, ShownStatus):
-                break
-            if isinstance(step, TypedCommand) and step.interrupts:
-                return True
-    return False
+    """Say whether a session in `data` may have taken a node or a service down after its last status, or has none."""
+    without_status = (each for each in transcripts_of(data).values() if not each.statuses and not data.snapshots)
+    commands = [*open_commands(data), *(command for transcript in without_status for command in transcript.commands)]
+    return any(command.interrupts for command in commands)
 
 
 def is_harmless_in_session(data: ClusterData, event: Event) -> bool:
@@ -128,21 +137,14 @@ def was_shut_down(data: ClusterData, snapshot: Snapshot, node: str) -> bool:
 
 
 @per_cluster
-def interference_before_failures(data: ClusterData) -> dict[Source, list[TypedCommand]]:
-    """Return for the line of a failed action the last commands before it that killed something or cut the network."""
-    by_line: dict[Source, list[TypedCommand]] = {}
+def commands_before_failures(data: ClusterData) -> dict[Source, tuple[TypedCommand, ...]]:
+    """Return for the line of each failed action in `data` the last commands above its status, the latest first."""
+    by_line: dict[Source, tuple[TypedCommand, ...]] = {}
     for transcript in transcripts_of(data).values():
-        commands: list[TypedCommand] = []
-        has_status_followed = False
+        commands: deque[TypedCommand] = deque(maxlen=_MAX_EARLIER_COMMANDS)
         for step in transcript.steps:
             if isinstance(step, ShownStatus):
-                by_line |= dict.fromkeys(step.failures, commands)
-                has_status_followed = True
+                by_line |= dict.fromkeys(step.failures, tuple(commands))
             elif isinstance(step, TypedCommand):
-                bypasses_cluster = step.effect in (Effect.KILL, Effect.NETWORK)
-                # Only an unbroken run of such commands counts.
-                if has_status_followed or not bypasses_cluster:
-                    commands, has_status_followed = [], False
-                if bypasses_cluster and step.interrupts:
-                    commands.append(step)
+                commands.appendleft(step)
     return by_line

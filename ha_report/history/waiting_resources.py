@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import ConstraintEdge, constraint_edges, name_and_parent_names
-from ha_report.cluster.config.lookups import group_of
+from ha_report.cluster.config.lookups import group_of, multi_node_resources, resource_of
 from ha_report.cluster.model.core import base_name
 from ha_report.history.final_resources import final_resources
 from ha_report.history.operations.folded_failures import failures
@@ -63,6 +63,16 @@ def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]
     return dict(by_needed)
 
 
+@per_cluster
+def _groups_in_status(data: ClusterData) -> list[list[str]]:
+    """Return in order the members of each group that only a status in `data` shows.  A bundle's begin with its name."""
+    groups: dict[str, list[str]] = defaultdict(list)
+    for row in data.resources:
+        if row.parent and row.agent and row.id not in multi_node_resources(data) and resource_of(data, row.id) is None:
+            groups[row.parent].append(row.id)
+    return [names for parent, names in groups.items() if not all(name.startswith(f"{parent}-") for name in names)]
+
+
 def _blocking_edges(data: ClusterData, stopped: list[str]) -> dict[str, ConstraintEdge]:
     """Return for each stopped resource its edge to the first other stopped one that it needs."""
     by_alias: dict[str, list[str]] = defaultdict(list)  # by each name that constraints may use
@@ -70,9 +80,9 @@ def _blocking_edges(data: ClusterData, stopped: list[str]) -> dict[str, Constrai
         for alias in name_and_parent_names(data, name):
             by_alias[alias].append(name)
     needs: dict[str, ConstraintEdge] = {}
-    groups = {group.id: group for name in stopped if (group := group_of(data, name))}
-    for group in groups.values():
-        members = [name for name in group.children if name in by_alias]
+    groups = {group.id: group.children for name in stopped if (group := group_of(data, name))}
+    for children in (*groups.values(), *_groups_in_status(data)):
+        members = [name for name in children if name in by_alias]
         needs |= {then: ConstraintEdge("order", then, first) for first, then in pairwise(members)}
     for edge in constraint_edges(data):
         if edge.constraint and edge.is_mandatory and not edge.is_role_specific and edge.needed in by_alias:

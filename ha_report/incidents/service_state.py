@@ -18,6 +18,7 @@ from ha_report.history.recent_failures import services_in_doubt
 from ha_report.history.service_state_model import ServiceState
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import last_of
+from ha_report.history.transcripts import open_commands
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.recoveries import recoveries_of
 
@@ -58,7 +59,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
         has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
         members=members_of(data),
         resources=len(stopped) + len(running) + len(unknown),
-        resources_running=len(running - {*present.unmonitored, *present.promoted_but_failed, *present.unpromoted}),
+        resources_running=len(running - {*present.promoted_but_failed, *present.unpromoted}),
         outages=present.undated_outages,
         stopped_as_configured=tuple(collapse_groups(data, as_configured)),
         is_fencing_down=_is_fencing_down(data),
@@ -67,7 +68,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
         hidden_may_run=hidden is not None and hidden.may_run,
         fence_devices_down=present.fence_devices_down,
         resources_unknown=len(unknown),
-        degraded=degraded_clones(data),
+        degraded=() if open_commands(data) else degraded_clones(data),
         flapping=flapping_services(data),
         is_cut_off=_is_status_incomplete(data),
         drbd_blocked=blocked_devices(data),

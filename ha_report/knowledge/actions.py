@@ -58,6 +58,7 @@ class Verb(Enum):
     RESTART = "restart"  # resource, node
     SET_PARAMETER = "set parameter"  # resource, name, value; without a value it is deleted
     SET_META = "set meta attribute"  # resource, name, value; likewise
+    SET_META_OF_MEMBERS = "set meta attribute of members"  # likewise, for those members that have it themselves
     SET_UTILIZATION = "set utilization"  # resource or node, name, value
     EDIT_OPERATION = "edit operation"  # resource, name
 

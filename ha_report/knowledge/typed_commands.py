@@ -38,6 +38,7 @@ _EFFECTS_OF_VERBS = {
     Verb.REPROBE: Effect.CLEAN_UP,
 }
 _NODE_VERBS = (Verb.SET_NODE_ATTRIBUTE, Verb.SET_TRANSIENT_ATTRIBUTE, Verb.DELETE_TRANSIENT_ATTRIBUTE)
+_ON, _OFF = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")
 _ANYTHING = (Action(Verb.UNKNOWN),)
 
 
@@ -118,6 +119,8 @@ def _meaning_of_actions(actions: Sequence[Action], *, has_all: bool) -> Meaning:
     effect = Effect.CONFIGURE if Effect.CONFIGURE in effects else _effect_of(actions[0])
     verbs = {action.verb for action in actions}
     only_lifts = verbs <= {Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT}
+    # Once the cluster manages a resource again, it carries out any stop that is due.
+    ends_maintenance = Effect.MAINTAIN in effects and not all(map(_begins_maintenance, actions))
     lacks_node = actions[0].verb in _NODE_VERBS and not nodes
     return Meaning(
         effect,
@@ -126,9 +129,15 @@ def _meaning_of_actions(actions: Sequence[Action], *, has_all: bool) -> Meaning:
         is_local=lacks_node and not has_all,
         is_for_all_nodes=lacks_node and has_all,
         other_resources=tuple(resources[1:]),
-        interrupts=Verb.DELETE_RESOURCE in verbs or not (only_lifts or effects.isdisjoint(INTERRUPTIONS)),
+        interrupts=ends_maintenance
+        or Verb.DELETE_RESOURCE in verbs
+        or not (only_lifts or effects.isdisjoint(INTERRUPTIONS)),
         actions=tuple(actions),
     )
+
+
+def _begins_maintenance(action: Action) -> bool:
+    return (action.value or "").lower() in (_OFF if action.name == "is-managed" else _ON)
 
 
 def _effect_of(action: Action) -> Effect:
@@ -136,8 +145,8 @@ def _effect_of(action: Action) -> Effect:
     if action.verb in _EFFECTS_OF_VERBS:
         return _EFFECTS_OF_VERBS[action.verb]
     if action.verb in _NODE_VERBS and action.name == "standby":
-        return Effect.UNSTANDBY if value in ("", "off", "false", "no", "n", "0") else Effect.STANDBY
-    if action.verb is Verb.SET_META and action.name == "target-role":
+        return Effect.STANDBY if value in _ON else Effect.UNSTANDBY
+    if action.verb in (Verb.SET_META, Verb.SET_META_OF_MEMBERS) and action.name == "target-role":
         return {"stopped": Effect.DISABLE, "started": Effect.ENABLE, "": Effect.ENABLE}.get(value, Effect.MOVE)
     if action.verb is Verb.REMOVE_CONSTRAINT and str(action.name).startswith("cli-"):
         return Effect.MOVE

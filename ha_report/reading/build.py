@@ -17,7 +17,7 @@ from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds, unknown_zone
 from ha_report.files.rotation import file_order
 from ha_report.files.sudo_arguments import without_private_arguments
-from ha_report.history.final_status import final_node_states, final_resource_states, last_status
+from ha_report.history.final_status import as_counted, final_node_states, final_resource_states, last_status
 from ha_report.history.hidden_resources import add_disabled_and_inactive, add_failed_and_inactive, add_stopped_of_cib
 from ha_report.history.nodes.leftover_nodes import nodes_unknown_to_corosync, split_off_leftovers
 from ha_report.history.nodes.own_views import has_not_joined, views_of_cluster, without_states
@@ -28,6 +28,7 @@ from ha_report.history.operations.scheduler_records import corrected_records
 from ha_report.history.pending_operations import with_ends_of_timeouts
 from ha_report.history.settings import derived
 from ha_report.history.trace_writers import writer_of
+from ha_report.history.transcripts import open_commands
 from ha_report.reading.clock_correction import on_one_clock
 from ha_report.reading.fenced_node_ids import name_fenced_nodes
 from ha_report.reading.line_order import refine_times
@@ -136,10 +137,12 @@ def _add_last_state(data: ClusterData, agents: dict[str, str]) -> None:
         candidates.insert(0, status.snapshot)
     data.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
     data.constraints = derived.lasting_constraints(data)
-    data.nodes = derived.with_modes(data, final_node_states(data))
+    data.nodes = derived.with_modes(data, [as_counted(data, node) for node in final_node_states(data)])
     data.resources = derived.with_flags(data, final_resource_states(data, agents))
     data.nodes = derived.after_clean_ups(data)  # failures are folded last, since restarts of nodes erase them
     data.fail_counts = derived.lasting_fail_counts(data)
+    if open_commands(data):
+        data.resources = derived.without_outdated_roles(data)
 
 
 def _event_sort_key(event: Event) -> tuple[int, str, int]:

@@ -3,14 +3,12 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import ACTIVE_NODE_STATES, NodeState, ResourceState, base_name
+from ha_report.cluster.model.core import NodeState, ResourceState, base_name
 from ha_report.cluster.time_order import latest_rows
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.numerals import natural_sort_key
-from ha_report.facts.model import FactKind
 from ha_report.history.last_state import current_away_periods, is_node_up
 from ha_report.history.operations.folded_failures import all_failed_operations
-from ha_report.incidents.present_state import present_state
 from reports.content.node_cards import NodeCard
 from reports.summary.summary_data import FailureGroup
 
@@ -31,7 +29,7 @@ def node_names(data: ClusterData) -> list[str]:
 
 def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
     """Return a card for each node."""
-    node_states = {node.name: _with_final_state(data, node) for node in data.nodes}
+    node_states = {node.name: _with_doubt(data, node) for node in data.nodes}
     status_files = last_status_files(data)
 
     def card(name: str) -> NodeCard:
@@ -49,16 +47,10 @@ def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tup
     return tuple(map(card, node_names(data)))
 
 
-def _with_final_state(data: ClusterData, node: NodeState) -> NodeState:
-    """Return a node as the state lines count it: it may have joined or left while the files were collected."""
-    state, is_up = node.lowercase_state, is_node_up(data, node.name)
-    is_away = bool(current_away_periods(data, node.name))
-    if "offline" in state and is_up and not is_away:
-        modes = present_state(data).facts_of_nodes([node.name], FactKind.STANDBY, FactKind.MAINTENANCE)
-        return node._replace(state=modes[-1].kind.value if modes else "online")
-    if state.startswith(ACTIVE_NODE_STATES) and is_up is False and is_away:
-        return node._replace(state="offline", roles=tuple(role for role in node.roles if role != "DC"))
-    return node
+def _with_doubt(data: ClusterData, node: NodeState) -> NodeState:
+    """Return `node` without a state if the last status shows it as a member, and the others have lost it since."""
+    is_lost = node.is_active and not is_node_up(data, node.name) and current_away_periods(data, node.name)
+    return node._replace(state=None) if is_lost else node
 
 
 def last_status_files(data: ClusterData) -> frozenset[str]:

@@ -39,6 +39,20 @@ def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
     ]
 
 
+def name_members_of_clones(statuses: Sequence[Snapshot]) -> None:
+    """Give each clone in `statuses` the member that any of them names: Pacemaker 1.0 does that only for a stopped one."""
+    members = {
+        row.parent: base_name(row.id) for status in statuses for row in status.resources if row.parent and not row.agent
+    }
+    for status in statuses:
+        status.resources = [
+            row._replace(id=members[row.id], parent=row.id)
+            if row.id in members and not (row.agent or row.parent)
+            else row
+            for row in status.resources
+        ]
+
+
 def stopped_nodes(previous: Snapshot, commands: Sequence[TypedCommand]) -> set[str]:
     """Return the nodes of a status on which the `commands` after it have stopped the cluster."""
     stopped: set[str] = set()

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import HEAD_BYTES, xml_format
 from parsers.text.forms.known_text import is_known_non_xml
+from parsers.text.steps import steps_in
 
 _ROOT = lazy_compile(r"(?m)^[ \t]*<(cib|crm_mon|pacemaker-result)\b")
 _UNDATED_MESSAGE = lazy_compile(r"(?m)^[\w.-]{1,64}(?:\([\w.:-]{1,128}\))?\[\d{1,8}\]: +\S")
@@ -48,6 +49,7 @@ def separate_xml(text: str) -> Separated | None:
 
 
 def _is_readable(text: str) -> bool:
-    """Say whether a text is a log, a known output, or has a program's message without a time."""
+    """Say whether `text` is a log, a known output, or has a typed change or a program's message without a time."""
     head = text[:HEAD_BYTES]
-    return is_known_non_xml(head) or _UNDATED_MESSAGE.search(head) is not None
+    has_change = any(step.is_change and step.has_prompt and step.host for step in steps_in(head.split("\n")))
+    return has_change or is_known_non_xml(head) or _UNDATED_MESSAGE.search(head) is not None

@@ -31,6 +31,7 @@ class StateLine(NamedTuple):
     brief_text: str | None = None  # stands for the whole line on the first screen
     counts_resources: bool = False
     is_of_other_incident: bool = False
+    comes_first: bool = False  # a caveat without which the lines below it would mislead
 
     @property
     def full_text(self) -> str:

@@ -22,9 +22,12 @@ def state_lines(report: Summary, terminal: Terminal, *, is_whole: bool = False) 
     figures = [line for line in report.state_lines if line.kind in ("plain", "source") and not line.label]
     figures = [line for line in figures if not (is_short and line.counts_resources)]
     present = [line for line in news if line.kind != "plain"]
+    for line in report.state_lines:
+        if line.comes_first:
+            yield from terminal.wrapped(line.full_text, "", "  ", "warning")
     yield from _short_lines(present, figures, terminal) if is_short else _whole_lines(present, figures, terminal)
     for line in report.state_lines:
-        if line.kind == "caveat":
+        if line.kind == "caveat" and not line.comes_first:
             yield from terminal.wrapped(capitalised(line.full_text), style="soft")
     for line in news:
         if line.kind == "plain" and not (is_short and line.brief_text):

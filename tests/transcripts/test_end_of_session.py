@@ -138,6 +138,7 @@ def test_other_failed_status_commands_leave_the_status(tmp_path, end):
         ("killall -9 httpd", True),
         ("ip link set eth0 down", True),
         ("systemctl restart pacemaker", True),
+        ("pcs property set maintenance-mode=false", True),
         ("pcs node unstandby --all", False),
         ("pcs resource clear web", False),
         ("pcs property set no-quorum-policy=ignore", False),
@@ -146,4 +147,6 @@ def test_other_failed_status_commands_leave_the_status(tmp_path, end):
 )
 def test_the_state_is_unknown_after_a_last_command_that_may_interrupt_a_service(tmp_path, command, interrupts):
     screen = screen_of(tmp_path, look(0), typed(command))
-    assert screen.startswith("Current state not known" if interrupts else "Nothing is down")
+    first, _, rest = screen.partition(", so the result is not known ")
+    assert first.startswith("The paste shows no status after")
+    assert rest.startswith("Current state not known" if interrupts else "Nothing is down")

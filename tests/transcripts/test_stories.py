@@ -258,8 +258,7 @@ def test_after_the_stop_of_one_node_nothing_is_said_of_the_other(tmp_path):
 )
 def test_a_command_after_the_last_status_is_pointed_out(tmp_path, command, state):
     screen = screen_of(tmp_path, look(0), typed(command))
-    assert screen.startswith(state)
-    assert "The paste shows no status after its last command" in screen
+    assert screen.startswith(f'The paste shows no status after "{command}", so the result is not known {state}')
 
 
 def test_a_list_of_resources_is_completed_with_the_typed_standby(tmp_path):

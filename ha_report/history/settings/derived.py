@@ -5,13 +5,15 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import configured_constraints
 from ha_report.cluster.model.configuration import Constraint
-from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, base_name
+from ha_report.cluster.model.core import UNPROMOTED, FailCount, NodeState, ResourceState, base_name
 from ha_report.history.settings.constraints import keys_of_constraint
 from ha_report.history.settings.failures import key_of_count
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, Position, SettingKey
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Certainty, Kind, Position, SettingKey
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
+from ha_report.history.settings.open_requests import may_have_left_on_fail_standby, may_have_started
 from ha_report.history.settings.order import placed_statuses
 from ha_report.history.settings.present import settings_of
+from ha_report.history.transcripts import nodes_being_started, open_commands
 
 
 def with_modes(data: ClusterData, nodes: Sequence[NodeState]) -> list[NodeState]:
@@ -23,9 +25,11 @@ def _state_of(data: ClusterData, node: NodeState) -> str | None:
     kinds = Kind.STANDBY, Kind.MAINTENANCE
     settings = {kind.value: settings_of(data).setting(SettingKey(kind, node=node.name)) for kind in kinds}
     has_record = any(setting.last for setting in settings.values())
+    mode = next((name for name, setting in settings.items() if setting.value), None)
+    if node.name in nodes_being_started(data):
+        return mode
     if node.is_on_fail_standby or not has_record:
         return node.state
-    mode = next((name for name, setting in settings.items() if setting.value), None)
     if node.is_active:
         return mode or "online"
     if node.lowercase_state.startswith("offline ("):
@@ -34,15 +38,10 @@ def _state_of(data: ClusterData, node: NodeState) -> str | None:
 
 
 def after_clean_ups(data: ClusterData) -> list[NodeState]:
-    """Return the nodes of `data`, without the standby of on-fail where all failures have been erased since."""
+    """Return the nodes of `data`, without the standby of on-fail where its failure may have been erased since."""
     nodes = []
     for node in data.nodes:
-        failures = (
-            settings_of(data).matching(SettingKey(Kind.FAILURE, None, node.name, None))
-            if node.is_on_fail_standby
-            else {}
-        )
-        is_over = bool(failures) and not any(setting.value for setting in failures.values())
+        is_over = node.is_on_fail_standby and may_have_left_on_fail_standby(data, node.name)
         nodes += with_modes(data, [node._replace(state="online")]) if is_over else [node]
     return nodes
 
@@ -65,6 +64,21 @@ def with_flags(data: ClusterData, rows: Sequence[ResourceState]) -> list[Resourc
             row._replace(disabled=(disabled.value or None) if disabled.last else row.disabled, managed=managed)
         )
     return flagged
+
+
+def without_outdated_roles(data: ClusterData) -> list[ResourceState]:
+    """Return the resources of `data`, without the role of those that the last commands may have started or promoted."""
+    rows = []
+    for row in data.resources:
+        demoted = settings_of(data).setting(SettingKey(Kind.DEMOTED, base_name(row.id)))
+        if base_name(row.id) in may_have_started(data):
+            rows.append(row._replace(role=None, node=None, failed=None, blocked=None))
+        elif row.role in UNPROMOTED and demoted.value is False and demoted.certainty is Certainty.REQUESTED:
+            is_open = demoted.last is not None and demoted.last.command in open_commands(data)
+            rows.append(row._replace(role=None) if is_open else row)
+        else:
+            rows.append(row)
+    return rows
 
 
 def lasting_constraints(data: ClusterData) -> list[Constraint]:

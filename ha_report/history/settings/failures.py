@@ -46,7 +46,7 @@ def key_of_count(count: FailCount) -> SettingKey:
 def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[SettingRecord]:
     """Return the records of a failed `operation`: one for each status of a session that lists it, else one at its time.
 
-    Without a time, it is as old as the status that lists it, at least.
+    Without a time, it takes the position of the status that lists it.
     """
     key, time = key_of_failure(operation), at(microseconds(operation.time) if operation.time else None)
     record = logged(key, time, next(iter(operation.sources), None), value=True)._replace(is_change=True)
@@ -55,8 +55,8 @@ def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[Se
         first = record._replace(position=positions[0], origin=Origin.OUTPUT, time=Bounds(None, time.latest_us))
         return [first, *(first._replace(position=position, is_change=False) for position in positions[1:])]
     if operation.time is None:
-        listings = (_status_positions(data).get(source.file, Position(END_OF_TIME, 1)) for source in operation.sources)
-        return [record._replace(position=max(listings, default=record.position))]
+        listings = filter(None, (_dated_positions(data).get(source.file) for source in operation.sources))
+        return [record._replace(position=max(listings, default=_position_of_undated(data)))]
     return [record]
 
 
@@ -73,8 +73,16 @@ def _statuses_by_failure(data: ClusterData) -> dict[Source, Source]:
 
 
 @per_cluster
-def _status_positions(data: ClusterData) -> dict[str, Position]:
-    return {status.snapshot.file: position for status, position in placed_statuses(data)}
+def _dated_positions(data: ClusterData) -> dict[str, Position]:
+    return {status.snapshot.file: position for status, position in placed_statuses(data) if status.time_us}
+
+
+@per_cluster
+def _position_of_undated(data: ClusterData) -> Position:
+    """Return the position of what an undated status lists: last, unless a dated one shows all failures of the present."""
+    for status, _ in _statuses_with_all_failures(data):
+        return Position(status.order_us - PROPAGATION_DELAY - 2)
+    return Position(END_OF_TIME, 1)
 
 
 def _fail_count_records(data: ClusterData) -> Iterator[SettingRecord]:
@@ -144,7 +152,8 @@ def _keys_listed_with(data: ClusterData, placed: PlacedStatus) -> Iterator[Setti
     """Yield all keys of the resources and nodes for which the `placed` status, or one of its moment, lists a failure."""
     in_session = placed.status.snapshot.file in transcripts_of(data)
     since = placed.position if in_session else Position(placed.position.time_us - PROPAGATION_DELAY)
-    later = [status.snapshot for status, position in placed_statuses(data) if position >= since]
+    candidates = (each for each in placed_statuses(data) if in_session or each.status.time_us)
+    later = [status.snapshot for status, position in candidates if position >= since]
     files = {snapshot.file for snapshot in later}
     listed = {key_of_count(count)[:3] for snapshot in later for count in snapshot.fail_counts}
     for operation in data.failed_operations:

@@ -76,7 +76,16 @@ def periods_of(data: ClusterData, key: SettingKey) -> list[Period]:
 
 def is_disabled(data: ClusterData, name: str) -> bool:
     """Say whether target-role keeps the primitive `name` stopped at the end of the files."""
-    return fold_of(data, Kind.DISABLED).settings.get(SettingKey(Kind.DISABLED, name), Setting()).value is True
+    return _is_on(data, SettingKey(Kind.DISABLED, name))
+
+
+def is_unmanaged(data: ClusterData, name: str) -> bool:
+    """Say whether is-managed or maintenance is set for the primitive `name` at the end of the files."""
+    return _is_on(data, SettingKey(Kind.UNMANAGED, name))
+
+
+def _is_on(data: ClusterData, key: SettingKey) -> bool:
+    return fold_of(data, key.kind).settings.get(key, Setting()).value is True
 
 
 def was_on(data: ClusterData, key: SettingKey, position: Position) -> bool:

@@ -3,10 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.common.times import microseconds
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Position, SettingRecord
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
@@ -31,14 +32,19 @@ def _all_requests(data: ClusterData) -> list[SettingRecord]:
                 present = step.snapshot
             elif isinstance(step, TypedCommand):
                 for action in step.actions:
-                    requests += _requests(data, step, _with_current_node(data, action, present))
-                present = None if step.interrupts or any(action.resumes for action in step.actions) else present
+                    requests += _requests(data, step, _with_current_node(data, step, action, present))
+                present = None
     return requests
 
 
-def _with_current_node(data: ClusterData, action: Action, status: Snapshot | None) -> Action:
-    """Give a ban that names no node the one on which `status` shows its resource."""
+def _with_current_node(data: ClusterData, command: TypedCommand, action: Action, status: Snapshot | None) -> Action:
+    """Give a ban that names no node the one on which `status` shows its resource, unless that failed before `command`."""
     if action.verb is not Verb.BAN or action.node or not action.resource or status is None:
+        return action
+    group = lineage_of(data).members(lineage_of(data).levels(action.resource)[-1])
+    failed = (operation for name in group for operation in failed_by_resource(data).get(name, ()))
+    since_us, until_us = command.earliest_us or END_OF_TIME, command.latest_us or END_OF_TIME
+    if any(operation.time and since_us < microseconds(operation.time) <= until_us for operation in failed):
         return action
     members = set(lineage_of(data).members(action.resource))
     rows = [row for row in status.resources if row.runs and base_name(row.id) in members]

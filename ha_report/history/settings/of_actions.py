@@ -40,7 +40,7 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
             return list(_node_requests(action))
         case Verb.SET_PROPERTY if action.name == "maintenance-mode":
             return [_request(CLUSTER_MAINTENANCE, value=(action.value or "").lower() in TRUE)]
-        case Verb.SET_META if action.resource:
+        case Verb.SET_META | Verb.SET_META_OF_MEMBERS if action.resource:
             return list(_meta_requests(action, action.resource, lineage))
         case Verb.CLEAR_FAILURES | Verb.REPROBE:
             return list(_clean_up_requests(action, lineage))
@@ -94,6 +94,8 @@ def _released_levels(action: Action, resource: str, levels: list[str], lineage: 
     """Return those `levels` of a primitive whose attribute no longer counts after `action` on `resource`."""
     if action.name == "is-managed":  # all tools apply it to the members, and a value overrides the parents'
         return levels
+    if action.verb is Verb.SET_META_OF_MEMBERS:
+        return levels[: levels.index(resource) + 1]
     if action.name == "maintenance":
         return [resource]
     own = [level for level in levels if resource in (level, lineage.element_of(level))]

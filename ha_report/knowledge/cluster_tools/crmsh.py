@@ -100,7 +100,7 @@ def _resource_actions(command: str, words: list[str]) -> Actions | None:
     node = next(iter(names[1:]), None)
     match command, names:
         case switch, [_, *_] if switch in _SWITCHES:
-            return requests.meta_attribute(words, *_SWITCHES[switch])
+            return requests.deep_meta_attribute(words, *_SWITCHES[switch])
         case "ban", [resource, *_]:
             return requests.ban(resource, node, lifetime, is_for_promoted_role=False)
         case "move" | "migrate", [resource, *_]:

@@ -106,7 +106,7 @@ def _resource_actions(options: dict[str, str]) -> Actions | None:
     if name := options.get("set-parameter") or options.get("delete-parameter"):
         value = options.get("parameter-value")
         if "meta" in options or name.replace("_", "-") == "target-role":  # old versions needed no --meta for that
-            return requests.meta_attribute([resource], name, value)
+            return requests.deep_meta_attribute([resource], name, value)
         return [Action(Verb.SET_PARAMETER, resource, name=name)]
     if "restart" in options:
         return [Action(Verb.RESTART, resource, node)]

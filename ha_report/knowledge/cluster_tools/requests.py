@@ -1,6 +1,6 @@
 """The actions that several tools have in common."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from ha_report.knowledge.actions import Action, Verb
 
@@ -21,6 +21,12 @@ def meta_attribute(resources: Iterable[str], name: str, value: str | None) -> Ac
     """Return the actions that set the meta attribute `name` of `resources`; a `value` of None deletes it."""
     spelling = name.replace("_", "-")  # Heartbeat 2 wrote target_role
     return [Action(Verb.SET_META, resource, name=spelling, value=value) for resource in resources]
+
+
+def deep_meta_attribute(resources: Sequence[str], name: str, value: str | None) -> Actions:
+    """Like `meta_attribute`, for crm_resource and crmsh: they also change the members of `resources` that set `name`."""
+    own = meta_attribute(resources, name, value)
+    return own + [action._replace(verb=Verb.SET_META_OF_MEMBERS) for action in own]
 
 
 def pairs_in(words: Iterable[str]) -> dict[str, str | None]:

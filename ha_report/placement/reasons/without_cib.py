@@ -92,7 +92,7 @@ def _unplaced_bans(data: ClusterData, name: str) -> Iterator[Reason]:
             resource = ban.resources[0]
             text = Phrase("A move or ban of {resource} left a constraint behind", resource=resource)
             clause = Phrase("a move or ban of {resource} left a constraint behind", resource=resource)
-            yield _with_source(Reason("left-by-move", text, resource=resource, clause=clause), ban.source)
+            yield _with_source(Reason("left-by-move", text, resource=resource, clause=clause, addition=""), ban.source)
 
 
 def _known_reasons_on_node(data: ClusterData, name: str, node: str) -> Iterator[Reason]:

@@ -198,6 +198,23 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         yield decided_finding(data, trouble, draft, offer)
 
 
+def unplaced_constraint_findings(data: ClusterData, explained: set[str | None]) -> Iterator[Finding]:
+    """Yield a notice for each constraint of a move whose node no file shows, except on the `explained` resources."""
+    skipped = {alias for name in explained if name for alias in name_and_parent_names(data, name)}
+    for constraint in constraints(data, "location"):
+        if constraint.id or constraint.node or not constraint.is_score_assumed or constraint.resources[0] in skipped:
+            continue
+        name = constraint.resources[0]
+        title = Phrase("A move or ban of {resource} left a constraint behind", resource=name)
+        offer = state_cause(title, CERTAIN, Phrase("The files do not show for which node."))
+        removal = Step.run(
+            Phrase("Remove the constraint that the move of {name} left behind, unless you still need it:", name=name),
+            clear_bans(data, name),
+        )
+        draft = Finding(severity="notice", evidence=quotes(data, [constraint.source]), steps=(removal,))
+        yield decided_finding(data, trouble_of_refusal(data, [name]), draft, offer)
+
+
 def _move_constraints_by_resource(data: ClusterData, explained: set[str | None]) -> dict[str, list[Constraint]]:
     """Return the constraints that manual moves have left, except those on the `explained` resources and their parents."""
     skipped: set[str] = set()

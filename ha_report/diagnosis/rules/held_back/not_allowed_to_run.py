@@ -36,6 +36,7 @@ from ha_report.diagnosis.rules.held_back.bans import (
     failure_ban_findings,
     leftover_constraint_findings,
     no_allowed_node_findings,
+    unplaced_constraint_findings,
 )
 from ha_report.diagnosis.rules.held_back.failed_probes import failed_probe_findings
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
@@ -78,11 +79,12 @@ from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
-from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.cib_at_time import latest_cib, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
@@ -129,7 +131,9 @@ def _held_back_findings(data: ClusterData, stopped: list[str]) -> Iterator[Findi
     # Standby, maintenance, and resources that were stopped by hand.
     manually_stopped = [name for name in stopped if manual_setting_of(data, name) is not None]
     has_cluster_wide_cause = is_split or any(finding.severity == "error" for finding in findings)
-    unexplained = manually_stopped if has_cluster_wide_cause else stopped
+    roots = blocking_roots(data, stopped)
+    waiting = [edge.dependent for root in manually_stopped for edge in roots.get(root, ())]
+    unexplained = list(dict.fromkeys([*manually_stopped, *waiting])) if has_cluster_wide_cause else stopped
     findings += standby_findings(data)
     findings += maintenance_findings(data, [name for name in unexplained if name not in manually_stopped])
     possibly_banned = hidden_banned_resources(data)
@@ -152,6 +156,7 @@ def _held_back_findings(data: ClusterData, stopped: list[str]) -> Iterator[Findi
     explained = {finding.resource for finding in (*findings, *disabled)}
     findings += failed_probe_findings(data, [name for name in unexplained if name not in explained])
     findings += leftover_constraint_findings(data, explained)
+    findings += unplaced_constraint_findings(data, explained)
     findings += failure_ban_findings(data)
     yield from (*findings, *drbd_constraint_findings(data, findings))
 
@@ -203,11 +208,20 @@ def _stopped_without_failure(data: ClusterData) -> list[str]:
     failed = {failure.resource for failure in failures(data) if not failure.is_probe}
     # A failure is not the reason if a setting would keep the resource down anyway.
     failed = {name for name in failed if is_blocked_by_lost_quorum(data) or not is_held_by_setting(data, name)}
+    failed = {name for name in failed if not _is_left_stopped(data, name)}
     failed.update(name for name, _ in unnoticed_failed_starts(data))
     present = present_state(data)
     names = [name for name in present.stopped if name not in failed and present.is_stopped(name)]
     unintended = (name for name in names if name not in present.stopped_as_configured)
     return sorted(unintended, key=lambda name: not is_user_service(data, name))
+
+
+def _is_left_stopped(data: ClusterData, name: str) -> bool:
+    """Say whether the cluster does not try to start the primitive `name`, as that is unmanaged or in maintenance."""
+    settings = present_state(data).settings
+    return latest_cib(data) is None and (
+        settings.is_on(SettingKey(Kind.UNMANAGED, name)) or settings.is_on(CLUSTER_MAINTENANCE)
+    )
 
 
 def _intended_stop_findings(data: ClusterData) -> Iterator[Finding]:

@@ -28,7 +28,7 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy, refused_copies
-from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
+from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, start, watch_attributes
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import wait_finding
@@ -46,11 +46,13 @@ from ha_report.history.final_status import last_status
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.operations.folded_failures import failures, failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.settings.folds import is_disabled
+from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.reader.status_lines import unclean_nodes
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.cib_at_time import latest_cib, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, is_banned_everywhere
 from ha_report.results.finding import Claim, Finding
@@ -156,8 +158,8 @@ def _unpromoted_clone_findings(data: ClusterData, stopped: list[str]) -> Iterato
     failed = {failure.resource for failure in failures(data)}
     for name, instances in _unpromoted_clones(data).items():
         clone = next((resource for resource in parents_of(data, name) if resource.kind != "group"), None)
-        role = clone.meta.get("target-role", "").lower() if clone else ""
-        if name in failed or role in ("slave", "unpromoted", "stopped"):
+        is_demoted_in_cib = latest_cib(data) and present_state(data).settings.is_on(SettingKey(Kind.DEMOTED, name))
+        if name in failed or is_demoted_in_cib or is_disabled(data, name):
             continue
         clone_id = clone.id if clone else instances[0].parent or name
         if _is_colocated_with_stopped(data, {clone_id, name}, failed):
@@ -214,6 +216,12 @@ def _cause_and_remedy(data: ClusterData, name: str, instances: list[ResourceStat
                 kind=StepKind.SEARCH,
             ),
         )
+    demoted = present_state(data).settings.setting(SettingKey(Kind.DEMOTED, name))
+    if demoted.value and demoted.to_release:
+        owner = demoted.to_release[0].owner or name
+        sentence = Phrase("If {resource} should have a promoted instance, allow that again:", resource=owner)
+        cause = Phrase("The target-role of {resource} keeps all its instances unpromoted.", resource=owner)
+        return cause, (Step.run(sentence, *start(data, owner)),)
     cause = Phrase(
         "The cluster promotes an instance only on a node where it has a promotion score. The"
         " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"

@@ -298,8 +298,8 @@ def _after_typed_command(data: ClusterData, failures: list[Failure], conclusion:
     The steps to search for a cause are dropped only if that command names the resource.
     """
     failure = failures[0]
-    interference = typed_interference(data, failure.first, effect) if len(failures) == 1 else None
-    if interference is None:
+    interference, *others = (typed_interference(data, each.first, effect) for each in failures)
+    if interference is None or not all(others):
         return conclusion
     command = interference.command
     conclusion = conclusion._replace(
