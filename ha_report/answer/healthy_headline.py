@@ -10,6 +10,7 @@ from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW,
 from ha_report.cluster.model.file_formats import is_log_format
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
 from ha_report.cluster.requested_window import misses_files
+from ha_report.common.phrases import listed
 from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
@@ -17,6 +18,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.coverage.collected_period import covered_period
 from ha_report.history.periods import history_of
 from ha_report.history.service_state_model import ServiceState
+from ha_report.history.settings.open_requests import may_have_started
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.all_incidents import incidents_of
@@ -159,6 +161,11 @@ def _reminder(data: ClusterData, held: Sequence[Finding], state: ServiceState) -
 
 def _session_sentence(data: ClusterData) -> str:
     """Return the headline of a pasted session that ends without a problem."""
+    if may_have_started(data):
+        return Phrase(
+            "Nothing that the paste shows keeps {resources} stopped any longer",
+            resources=listed(sorted(may_have_started(data)), 3),
+        )
     if any(link.role is LinkRole.FAULT for link in session_links(data)):
         return Phrase("The cluster reports no problem at the end of the paste")
     return Phrase("The paste shows no failure")

@@ -32,6 +32,7 @@ from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
+from ha_report.history.settings.open_requests import may_have_started
 from ha_report.history.time_bounds import last_of
 from ha_report.history.unlogged_operations import is_away_at_end, is_witnessed_since
 
@@ -135,7 +136,7 @@ class FinalResources:
         down = []
         for name in names:
             should_run = is_user_service(self._data, name) and history.disabled_or_removed(name) is None
-            if not should_run:
+            if not should_run or name in may_have_started(self._data):
                 continue
             is_down = self.is_down(name)
             if is_down is None:
@@ -154,7 +155,7 @@ class FinalResources:
         stopped = []
         for name in names:
             last_periods = history.last(name).values()
-            if not last_periods or history.disabled_or_removed(name) == REMOVED:
+            if not last_periods or history.disabled_or_removed(name) == REMOVED or name in may_have_started(self._data):
                 continue
             if not any(_may_be_active(period) for period in last_periods):
                 stopped.append(name)
@@ -273,7 +274,7 @@ def final_resources(data: ClusterData) -> FinalResources:
 
 @per_cluster
 def _location(data: ClusterData, resource: str) -> ResourceLocation:
-    last = history_of(data).last(base_name(resource))
+    last = {} if base_name(resource) in may_have_started(data) else history_of(data).last(base_name(resource))
     running = [node for node, period in last.items() if period.state in RUNNING_STATES]
     possibly = [node for node, period in last.items() if period.state is State.POSSIBLY_RUNNING]
     stopped = [node for node, period in last.items() if period.state in INACTIVE_STATES]

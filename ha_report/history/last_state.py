@@ -4,9 +4,8 @@ from bisect import bisect_left
 from itertools import takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, known_nodes, resource_and_parents, states_of
+from ha_report.cluster.config.lookups import configurations, known_nodes, states_of
 from ha_report.cluster.model.configuration import StackFacts
-from ha_report.cluster.model.core import FALSE
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.history.coverage.sources import coverage_of
@@ -18,13 +17,15 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.node_views import last_views, settled_views, unjoined_nodes
 from ha_report.history.periods import history_of
+from ha_report.history.settings.folds import is_unmanaged
+from ha_report.history.transcripts import nodes_being_started
 
 _NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 
 
 def is_only_usable_node(data: ClusterData, node: str) -> bool:
     """Say whether every other node is known to be away or in standby, so that none can take over."""
-    in_standby = {row.name for row in data.nodes if row.state and "standby" in row.state}
+    in_standby = {row.name for row in data.nodes if row.is_in_standby}
     others = [name for name in cluster_nodes(data) if name != node]
     is_listed = any(snapshot.nodes for snapshot in data.snapshots)
     return is_listed and all(name in in_standby or current_away_periods(data, name) for name in others)
@@ -36,7 +37,7 @@ def is_node_up(data: ClusterData, node: str) -> bool | None:
     if node not in history.nodes:
         return None
     last = history.nodes[node][-1]
-    if node in unjoined_nodes(data):
+    if node in unjoined_nodes(data) or node in nodes_being_started(data):
         return None
     if last.state == Membership.CUT_OFF:
         has_own_status = not last.is_exact or any(
@@ -71,7 +72,7 @@ def has_stopped_cluster(data: ClusterData, node: str) -> bool:
 
 def current_away_periods(data: ClusterData, node: str) -> list[NodePeriod]:
     """Return the periods since a node was last a member; none if it is not known to be away."""
-    periods = reversed(history_of(data).nodes.get(node, ()))
+    periods = () if node in nodes_being_started(data) else reversed(history_of(data).nodes.get(node, ()))
     return [*takewhile(lambda period: period.state in AWAY_STATES, periods)][::-1]
 
 
@@ -106,5 +107,5 @@ def is_disabled_or_unmanaged(data: ClusterData, resource: str) -> bool:
     return (
         history_of(data).disabled_or_removed(resource) is not None
         or any(state.managed is False for state in states_of(data, resource))
-        or any(level.meta.get("is-managed", "").lower() in FALSE for level in resource_and_parents(data, resource))
+        or is_unmanaged(data, resource)
     )
