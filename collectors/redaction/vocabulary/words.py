@@ -1,0 +1,70 @@
+"""The words of the software, as `tools/vocabulary` has written them into packages.txt and own.txt.
+
+A line with only a word makes that word *free*: it stays anywhere.  A word that could as well be a name, such as Mark or
+harvest, is *bound*: its line lists the words that the software puts before it and after it, and it stays only beside
+one of those.  Case matters, except in these neighbours.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from functools import cache
+from pathlib import Path
+
+PACKAGES, OWN = (Path(__file__).with_name(name) for name in ("packages.txt", "own.txt"))
+NUMBER = "0"  # as a neighbour, it stands for any word that begins with a digit
+START = "^"  # the neighbour before the first word of a sentence
+
+
+def as_neighbour(word: str) -> str:
+    """Return the form in which `word` is listed as a neighbour."""
+    return NUMBER if word[:1].isdigit() else word.lower().rstrip("0123456789")
+
+
+@dataclass
+class Vocabulary:
+    """The free words, and the neighbours of the bound ones."""
+
+    free: set[str] = field(default_factory=set)
+    own: set[str] = field(default_factory=set)  # what ha-report looks for, in lower case
+    _neighbours: dict[str, list[str]] = field(default_factory=dict)  # the rest of each line of a word
+
+    def read(self, lines: Iterable[str]) -> None:
+        """Add the words of `lines`."""
+        for line in lines:
+            word, _, neighbours = line.partition("\t")
+            if neighbours:
+                self._neighbours.setdefault(word, []).append(neighbours)
+            else:
+                self.free.add(word)
+
+    def has(self, word: str) -> bool:
+        """Return whether `word` is free, or is one that ha-report looks for."""
+        return word in self.free or word in self.own
+
+    def is_also_a_name(self, word: str) -> bool:
+        """Return whether a free `word` is also a name in English.  Only such a word has neighbours as well."""
+        return word in self.free and word in self._neighbours
+
+    def is_in_phrase(self, before: Iterable[str], word: str, after: str) -> bool:
+        """Return whether the software writes `word` after one of the neighbours `before`, or before `after`."""
+        for line in self._neighbours.get(word, ()):
+            earlier, later = line.split("\t")
+            if any(f" {each} " in f" {earlier} " for each in before if each) or (
+                after and f" {after} " in f" {later} "
+            ):
+                return True
+        return False
+
+
+def lines_of(path: Path) -> list[str]:
+    """Return the lines of the vocabulary in `path`, without its title."""
+    return path.read_text("utf-8").splitlines()[1:]
+
+
+@cache
+def software_words() -> Vocabulary:
+    """Return the vocabulary that comes with ha-report."""
+    own = lines_of(OWN)
+    vocabulary = Vocabulary(own={line.partition("\t")[0].lower() for line in own})
+    vocabulary.read([*lines_of(PACKAGES), *own])
+    return vocabulary
