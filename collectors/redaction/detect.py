@@ -19,7 +19,7 @@ from collectors.redaction.typed_lines import continued_commands
 from ha_report.common.literal_search import Match, group_finder, literal_finder
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
-from ha_report.files.secret_names import is_harmless_word, is_secret_name, is_secret_value
+from ha_report.files.secret_names import is_harmless_word, is_secret_name, is_secret_value, reads_like_path
 from ha_report.files.sudo_arguments import length_of_names
 
 MASK = b"******"
@@ -246,10 +246,13 @@ def _named_secrets(text: bytes, begin: int, end: int, *, is_custom_name: bool = 
         content = text[value.begin : value.end]
         if is_custom_name:
             is_secret = bool(content.strip(b"*"))  # any value that is neither empty nor masked
+        elif text.endswith(b"/", 0, begin) and reads_like_path(content):  # cp /etc/passwd /root/copy
+            is_secret = False
         else:
             is_secret = is_secret_value(name, content)
         if is_secret:
-            is_certain = value.is_certain or not PLAIN_WORD.fullmatch(content)
+            # If it is a path after all, the lines that only name this path must stay readable.
+            is_certain = (value.is_certain or not PLAIN_WORD.fullmatch(content)) and not reads_like_path(content)
             secrets.append(Secret(value.begin, value.end, name.decode("ascii", "replace"), is_certain, begin))
         end = max(end, value.end)
     return secrets, end

@@ -6,6 +6,7 @@ Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(
 """
 
 from collectors.redaction.common_words import ARCHITECTURES, begins_message, is_common
+from collectors.redaction.passphrases import only_begins_like_error
 from ha_report.common.safe_regex import lazy_compile
 
 COLON = lazy_compile(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
@@ -48,7 +49,9 @@ def is_false_positive(text: bytes, begin: int, end: int) -> bool:
     """Return whether the text after the name at `begin`:`end` is known not to be a secret value."""
     is_file = text[max(0, begin - 1) : begin] == b"/"
     if colon := COLON.match(text, end):
-        if begins_message(text, colon.end()) or (is_file and SENTENCE.match(text, colon.end())):
+        if is_file and SENTENCE.match(text, colon.end()):
+            return True
+        if begins_message(text, colon.end()) and not only_begins_like_error(text, begin, end):
             return True
     elif (is_file or b"." in text[begin:end]) and LINE_NUMBER.match(text, end):
         return True

@@ -123,7 +123,10 @@ HEXADECIMAL = lazy_compile(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0
 CERTAIN_TLDS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
 AMBIGUOUS_TLDS = b"org local io test home cloud us in no pl".split()
 _USUAL_TLDS = frozenset(CERTAIN_TLDS + AMBIGUOUS_TLDS)
-LAST_LABEL = lazy_compile(rb"\.(xn--[a-z0-9-]{2,59}|[a-z]{2,24})(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
+_TLDS_IN_CAPITALS = (b"com", b"edu", b"gov", b"corp", b"lan", b"intranet")  # these end no name of a class or a file
+LAST_LABEL = lazy_compile(
+    rb"\.(xn--[a-z0-9-]{2,59}|[A-Za-z][a-z]{1,23}|[A-Z]{2,24})(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)"
+)
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 MAX_HOST_LENGTH = 253  # bytes of a name
 # Names that reveal nothing about a site: projects, vendors, cloud endpoints, and keys of corosync and Java.
@@ -202,8 +205,8 @@ def _export_hosts(text: bytes) -> Iterator[bytes]:
 def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
     """Yield the dotted names that end in a top-level domain, and seem to be hosts rather than files or settings."""
     for match in LAST_LABEL.finditer(text):
-        tld = match[1]
-        if tld not in _USUAL_TLDS and not public_suffix(tld):
+        tld = match[1].lower()
+        if tld not in _USUAL_TLDS and (tld != match[1] or not public_suffix(tld)):
             continue
         before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
         before_name = before.rstrip(NAME_BYTES)
@@ -214,7 +217,9 @@ def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
             continue
         is_qualified = (b"." in name and not before_name.endswith(b"/")) or before_name.endswith(b"@")
         is_usual_host = tld in CERTAIN_TLDS or (tld in AMBIGUOUS_TLDS and is_qualified)
-        is_whole_word = not before_name.endswith(b"_")
+        if tld != match[1]:  # in capitals, as Windows and Kerberos write it; unlike System.IO and README.DE
+            is_usual_host = tld in _TLDS_IN_CAPITALS or (is_usual_host and is_qualified and name.isupper())
+        is_whole_word = not before_name.endswith(b"_") and tld == match[1]
         if is_usual_host or (is_whole_word and is_site_name(name + match[0])):
             yield name + match[0]
 

@@ -22,7 +22,7 @@ from ha_report.common.safe_regex import lazy_compile
 MIN_SECRET_LENGTH = 5  # bytes; shorter values appear everywhere by chance
 UNBOUNDED_LENGTH = 8  # from this length on, a non-alphabetic value needs no word boundaries
 MIN_DIGITS = 8  # shorter numbers may be PIDs, line numbers or times
-MAX_VALUES = 3000  # protects memory against a crafted bundle
+MAX_VALUES = 3000  # further values are searched for only as they are written, since each has many encoded forms
 LITERALS_PER_SEARCH, GROUPS = 64, 10  # literals per search; beyond this many groups, a single search is faster
 MAX_ESCAPED_LENGTH = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
 
@@ -93,33 +93,29 @@ class KnownSecrets:
     def __init__(self) -> None:
         self.values: dict[bytes, str] = {}  # value -> name
         self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
+        self._unencoded: set[bytes] = set()  # the values beyond the limit
         self._limit = MAX_VALUES
-        self._was_full = False
         self.lock = threading.Lock()
         self._lookups: dict[
             tuple[int, int], Lookup
         ] = {}  # cached by the sizes of `values` and `common`, which only grow
 
     @property
-    def is_full(self) -> bool:
-        """Whether further values are ignored."""
-        return len(self.values) >= self._limit
-
-    @property
     def has_been_full(self) -> bool:
-        """Whether any value may have been ignored."""
-        return self._was_full or self.is_full
+        """Whether the encoded forms of any value are ignored."""
+        return bool(self._unencoded)
 
     def make_room(self) -> None:
-        """Accept as many further values as at the beginning."""
-        self._was_full = self.has_been_full
+        """Search for the encoded forms of as many further values as at the beginning."""
         self._limit = len(self.values) + MAX_VALUES
 
     def learn(self, value: bytes, name: str) -> None:
         """Remember a value, also unescaped and unquoted."""
         for decoded in decodings(value.strip()):
-            if len(decoded) >= MIN_SECRET_LENGTH and not self.is_full and decoded not in self.values:
+            if len(decoded) >= MIN_SECRET_LENGTH and decoded not in self.values:
                 with self.lock:
+                    if len(self.values) >= self._limit:
+                        self._unencoded.add(decoded)
                     self.values[decoded] = name
 
     def learn_common(self, text: bytes) -> None:
@@ -158,6 +154,9 @@ class KnownSecrets:
     def _literals_for(self, value: bytes, name: str) -> Iterable[Literal]:
         bounded = self.needs_word_boundaries(value)
         if bounded is None:
+            return
+        if value in self._unencoded:
+            yield Literal(value, name, bounded, base64=False)
             return
         is_key_line = name == PRIVATE_KEY and len(value) >= MIN_KEY_LINE_BYTES
         if is_key_line or len(value) > MAX_ESCAPED_LENGTH:

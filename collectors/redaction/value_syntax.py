@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from collectors.redaction.false_positives import is_false_positive
+from collectors.redaction.passphrases import password_of_words
 from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.shell_traces import traced_value
 from collectors.redaction.sql_strings import after_password
@@ -156,6 +157,8 @@ def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     values = [_trim_to_quotes(text, value) for value in _candidate_values(text, begin, end)]
     spans = {value[:2] for value in values}
     values += [ValueSpan(*span, is_certain=True) for span in unescaped_values(text, begin, end) if span not in spans]
+    if words := password_of_words(text, begin, end):
+        values.append(ValueSpan(*words, is_certain=True))
     if traced := traced_value(text, end):
         values.append(ValueSpan(*traced, is_certain=True))
     return values

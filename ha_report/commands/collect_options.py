@@ -1,5 +1,6 @@
 """The options of `collect`; short options match those of hb_report and crm report where they mean the same."""
 
+import re
 from datetime import tzinfo
 from pathlib import Path
 from typing import NamedTuple
@@ -121,10 +122,17 @@ _nodes = in_group(
     click.option("--retry", type=click.Path(path_type=Path, exists=True, file_okay=False), metavar="BUNDLE",
                  help="Collect what is missing from BUNDLE, and add it."),
 )  # fmt: skip
+
+
+def _split_paths(_context: click.Context, _option: click.Parameter, values: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the paths in `values`.  As in hb_report, blanks separate several; here only before a slash."""
+    return tuple(path for value in values for path in re.split(r"\s+(?=/)", value.strip()))
+
+
 _contents = in_group(
     "What to collect",
     click.option("-l", "--ha-log", "ha_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="The cluster's log file, if it is not found automatically."),
-    click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, metavar="FILE", help="Absolute path of an additional log file to collect; can be repeated."),
+    click.option("-E", "--extra-log", "extra_logs", type=ANY_PATH, multiple=True, callback=_split_paths, metavar="FILE", help="Absolute path of an additional log file to collect; can be repeated, or list several."),
     click.option("--service-config", type=click.Choice(list(SERVICE_CONFIG)), default="failed", show_default=True,
                  help="Which service configuration files to collect: the world-readable ones of failed resources and replicated"
                  " databases, those of all resources, protected files too, or none. Keys are never collected."),

@@ -80,14 +80,23 @@ def _parse_unpack_limit(
 def check_secret_patterns(
     _context: click.Context, _parameter: click.Parameter, patterns: tuple[str, ...]
 ) -> tuple[str, ...]:
-    """Pass the values of --secret on, if they are regular expressions."""
+    """Return the `patterns` of --secret, if they are regular expressions.  As in hb_report, blanks separate several."""
     from collectors.redaction.detect import SecretFinder  # noqa: PLC0415 - most commands have no such option
 
     try:
         SecretFinder(patterns)
     except re.error as error:
         raise click.BadParameter(f"this is not a regular expression: {error.msg}.") from error
-    return patterns
+    parts = [part for pattern in patterns for part in pattern.split() if _is_regex(part)]
+    return tuple(dict.fromkeys((*patterns, *parts)))
+
+
+def _is_regex(text: str) -> bool:
+    try:
+        re.compile(text)
+    except re.error:
+        return False
+    return True
 
 
 def note_months(context: click.Context, _parameter: click.Parameter, text: str | None) -> str | None:
@@ -158,7 +167,7 @@ def _check_hidden_words(_context: click.Context, _option: click.Parameter, words
 
 secrets = click.option(
     "-p", "--secret", "secrets", multiple=True, callback=check_secret_patterns, metavar="PATTERN",
-    help="Also mask the values of names that match PATTERN; can be repeated.",
+    help="Also mask the values of names that match PATTERN; can be repeated, or list several.",
 )  # fmt: skip
 hidden_words = click.option(
     "--hide", "hidden_words", multiple=True, callback=_check_hidden_words, metavar="WORD",

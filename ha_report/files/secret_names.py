@@ -99,7 +99,7 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
         return False
     lower = name.lower()
     if b"passw" in lower or b"pwd" in lower or b"psk" in lower:
-        return not (SYSTEM_PATH.fullmatch(value) and _is_path(value))
+        return holds_password(name) or not reads_like_path(value)
     if lower.endswith((b"pass", b"pw")) and lower != b"pass":  # numbers count here; the URL of proxy_pass does not
         return not (URL.match(value) or _is_path(value))
     if b"pin" in lower and not SECRET.search(b"".join(WORDS.findall(lower))):
@@ -108,6 +108,17 @@ def is_secret_value(name: bytes, value: bytes) -> bool:
         return False
     is_harmless_key = b"key" in lower and (OPERATION_KEY.fullmatch(value) or FINGERPRINT.match(value))
     return not is_harmless_key
+
+
+def holds_password(name: bytes) -> bool:
+    """Return whether `name` ends in a word for a password, unlike a program or a file such as htpasswd or users.passwd."""
+    words = [word.lower() for word in WORDS.findall(name)]
+    return words[-1:] in ([b"password"], [b"passphrase"]) or (words[-1:] == [b"passwd"] and b"." not in name)
+
+
+def reads_like_path(value: bytes) -> bool:
+    """Return whether `value` could be the path of a file of the system."""
+    return bool(SYSTEM_PATH.fullmatch(value)) and _is_path(value)
 
 
 def is_secret_parameter(name: bytes, value: bytes) -> bool:

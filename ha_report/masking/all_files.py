@@ -29,7 +29,7 @@ def learn_files(redactor: Redactor, sources: Iterable[SecretSource]) -> None:
         if source.passages is None or source.has_sections:
             with suppress(*DECOMPRESSION_ERRORS):
                 _learn_file(redactor, source, passages, repeated)
-    # A log may have more tokens than can be remembered, so the one with the most comes last.
+    # A log may have more tokens than are searched for in all encodings, so the one with the most comes last.
     passages_of_logs.sort(key=len)
     for passage in chain.from_iterable(passages_of_logs):
         redactor.find_and_remember(passage)

@@ -86,7 +86,7 @@ class _Sieve:
 
     def _examine_at(self, block: Buffer, offsets: list[int]) -> bytes:
         """Examine the passages at the sorted `offsets`; return the last one if the next block may continue it."""
-        if not offsets or self._redactor.known.is_full:
+        if not offsets:
             return b""
         text, begin, end = bytes(block), 0, 0
         for offset in offsets:

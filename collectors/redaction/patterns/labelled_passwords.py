@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from collectors.redaction.common_words import begins_message, is_common
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.keywords import is_in_vocabulary
-from ha_report.files.secret_names import is_secret_value
+from ha_report.files.secret_names import is_secret_value, reads_like_path
 
 _WORDS = ("パスワード", "パスフレーズ", "暗証番号", "密码", "密碼", "口令", "비밀번호", "пароль", "Пароль")
 _WIDE_SIGNS = ("\N{FULLWIDTH COLON}", "\N{FULLWIDTH EQUALS SIGN}")
@@ -61,8 +61,10 @@ _NO_PLAIN_WORD = rb"(?![A-Za-z\x80-\xff]{1,200}[.,:;]?(?!\S))"
 
 
 def _unless_message(text: bytes, begin: int, end: int) -> Iterator[tuple[int, int]]:
-    """Yield the span of a value, unless it is a placeholder, a path or the start of an error message."""
-    if is_secret_value(b"password", text[begin:end]) and not begins_message(text, begin):
+    """Yield the span of a value, unless it is a placeholder, a file or the start of an error message."""
+    value = text[begin:end]
+    is_file = reads_like_path(value) and b"." in value  # in these languages, "password file" also ends in the label
+    if is_secret_value(b"password", value) and not is_file and not begins_message(text, begin):
         yield begin, end
 
 

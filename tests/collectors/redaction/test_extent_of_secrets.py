@@ -39,7 +39,7 @@ def unmarked(example):
         "with api key=«Kx7.pQ2z»",
         "passwd=«4711»",
         "token=4711",
-        "passwd=/etc/fence/ipmi",
+        "passwd=«/etc/fence/ipmi»",
         "login failed (passwd=«Kx7.pQ2z»)",
         'passwd=«"Kx7"pQ2z» lanplus=1',
         "<arg>--password</arg><arg>«Kx7.pQ2z»</arg>",
