@@ -56,6 +56,7 @@ class BundleCleaner:
     limits: UnpackLimits = LIMITS
     read_form: FormReader = field(default=lambda _path, _into: None)  # by default, all files are taken for plain text
     jobs: int = 1  # processes that may share the work
+    checks_names: bool = True  # `share` replaces more words afterwards, and checks then
     searched_bytes: int = 0  # how much text has been searched for names
     real_names: NameSearch | None = None  # what the check has searched the copy for
     check: FinalCheck = field(default_factory=FinalCheck)
@@ -141,7 +142,7 @@ class BundleCleaner:
                 self._copy(original, copy, file)
         if found := self.check.check_configurations(copies):
             secrets = SecretSearch(original_secrets(known, found))
-        self.check.check_texts(copies, secrets, names)
+        self.check.check_texts(copies, secrets, names if self.checks_names else None)
         for file, count in self.check.masked.items():
             self.redacted.setdefault(file, Counter())[FOUND_BY_CHECK] += count
 
@@ -394,7 +395,7 @@ class BundleCleaner:
             if path not in self._without_secrets:
                 read = reader(self.redactor.first_pass(file, read, counts))
             if self._renaming and not compression:
-                append = _new_file(target, mtime)
+                append = compressed_files.new_file(target, mtime)
                 for block in self.redactor.last_pass(file, read, counts, _renamed_later):
                     self._renaming.put(block, append)
             else:
@@ -409,7 +410,7 @@ class BundleCleaner:
             if self._renaming and received.plain.size <= BLOCK:  # such as a scheduler's input
                 plain = reader(received.plain.take())
                 text = b"".join(self.redactor.last_pass(file, plain, received.redacted, _renamed_later))
-                self._renaming.put(text, _new_file(target, mtime), received.compression)
+                self._renaming.put(text, compressed_files.new_file(target, mtime), received.compression)
             else:
                 compressed_files.write_masked(self.redactor, received, target, self._renaming_here())
         if received.problem:
@@ -437,18 +438,6 @@ def unreadable_reason(error: OSError) -> str:
 def _renamed_later(text: bytes) -> bytes:
     """Stand in for `Pseudonyms.pseudonymise_file` where the workers will put in the pseudonyms."""
     return text
-
-
-def _new_file(path: Path, mtime: float) -> Callable[[bytes], None]:
-    """Create an empty file, and return a function that appends to it."""
-
-    def append(block: bytes) -> None:
-        with path.open("ab") as file:
-            file.write(block)
-        os.utime(path, (mtime, mtime))
-
-    compressed_files.write(path, iter(()), mtime)
-    return append
 
 
 def _blocks(path: Path) -> Iterator[bytes]:

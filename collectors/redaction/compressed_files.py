@@ -112,3 +112,15 @@ def write(path: Path, contents: Iterator[bytes], mtime: float, compression: str 
     with create_private_file(path) as file, compressing(file, compression) as writer:
         writer.writelines(contents)
     os.utime(path, (mtime, mtime))
+
+
+def new_file(path: Path, mtime: float) -> Callable[[bytes], None]:
+    """Create the empty file `path` with the time `mtime`, and return a function that appends to it."""
+
+    def append(block: bytes) -> None:
+        with path.open("ab") as file:
+            file.write(block)
+        os.utime(path, (mtime, mtime))
+
+    write(path, iter(()), mtime)
+    return append

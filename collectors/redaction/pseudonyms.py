@@ -37,7 +37,6 @@ from collectors.redaction.node_names import (
     is_bundle_node,
     matched_names,
 )
-from collectors.redaction.ordered_names import PrefixedNames
 from collectors.redaction.organisations import is_registry, organisation_of
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
@@ -82,7 +81,8 @@ class Pseudonyms:
     hidden_words: HiddenWords = field(default_factory=HiddenWords)
     system_accounts: SystemAccounts = field(default_factory=SystemAccounts)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
-    prefixed: PrefixedNames = field(default_factory=PrefixedNames)
+    kept: frozenset[bytes] = frozenset()  # the names that the user wants to stay, in lower case
+    keyword_logins: set[bytes] = field(default_factory=set)  # they get no pseudonym, as they are also words of logs
     _nodes: set[bytes] = field(default_factory=set)
     _bundles: set[bytes] = field(default_factory=set)
     agents: set[bytes] = field(default_factory=set)  # in lower case; the account of a service may be named after one
@@ -196,13 +196,11 @@ class Pseudonyms:
                 self._learn_other_host(name)
 
     def _learn_user(self, name: bytes) -> None:
-        if (
-            len(name) >= MIN_USER_LENGTH
-            and name not in SYSTEM_USERS
-            and not is_in_vocabulary(name.decode("latin-1"))
-            and not name.isdigit()
-            and not name.startswith(SYSTEM_PREFIXES)
-        ):
+        if name in SYSTEM_USERS or name.lower() in self.kept:
+            return
+        if is_in_vocabulary(name.decode("latin-1")):
+            self.keyword_logins.add(name)
+        elif len(name) >= MIN_USER_LENGTH and not name.isdigit() and not name.startswith(SYSTEM_PREFIXES):
             self._accounts[name] = None
             for full_name in names_from_login(name):
                 self._full_names.setdefault(full_name.lower(), name)
@@ -221,7 +219,7 @@ class Pseudonyms:
         """Note the name of the cluster, unless it is also a word of logs, such as the default hacluster."""
         name = name.lower()
         is_word = name in COMMON or name in SYSTEM_USERS or is_in_vocabulary(name.decode("latin-1"))
-        if len(name) >= MIN_HOST_LENGTH and not is_word and not KEPT_HOSTS.fullmatch(name):
+        if len(name) >= MIN_HOST_LENGTH and not is_word and name not in self.kept and not KEPT_HOSTS.fullmatch(name):
             self.clusters.setdefault(name, b"cluster%d" % (len(self.clusters) + 1))
 
     def learn_bundles(self, names: set[bytes]) -> None:
@@ -243,7 +241,7 @@ class Pseudonyms:
             return
         if domain and not domain.replace(b".", b"").isdigit():
             self._learn_domain(domain, is_of_node=True)
-        if host not in self.hosts and (host not in COMMON or NUMBERED.fullmatch(host)):
+        if host not in self.hosts and host not in self.kept and (host not in COMMON or NUMBERED.fullmatch(host)):
             self.hosts[host] = self._new_host()
 
     def _learn_other_host(self, name: bytes) -> None:
@@ -276,7 +274,8 @@ class Pseudonyms:
             self._add_organisation(label)
 
     def _add_organisation(self, name: bytes) -> None:
-        self.organisations.setdefault(name, b"org%d" % (len(self.organisations) + 1))
+        if name not in self.kept:
+            self.organisations.setdefault(name, b"org%d" % (len(self.organisations) + 1))
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names, addresses and digests, and mask the fingerprints of keys and the bodies of certificates."""
@@ -305,9 +304,9 @@ class Pseudonyms:
         return replaced(text, _qualified_names(text), self._replace_qualified_host) if self.domains else text
 
     def with_other_addresses(self, text: bytes) -> bytes:
-        """Take the last step: certificates, addresses, and the prefixes of resources."""
+        """Take the last step: certificates and addresses."""
         text = without_subjects(CERTIFICATE.sub(rb"\1******\2", text))
-        return self.prefixed.applied_to(self.addresses.pseudonymise(text))
+        return self.addresses.pseudonymise(text)
 
     def pseudonymise_file(self, text: bytes) -> bytes:
         """Like `pseudonymise`, for a block of a file that may be analysed later."""
@@ -328,6 +327,11 @@ class Pseudonyms:
             self._names = [name for table in tables for name in table]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         return self._names
+
+    def all_pseudonyms(self) -> list[bytes]:
+        """Return the pseudonyms of all names and hidden words."""
+        tables = (*self._places(), self.users, self.qualified_hosts, self.hidden_words.pseudonyms)
+        return [pseudonym for table in tables for pseudonym in table.values()]
 
     def _places(self) -> tuple[dict[bytes, bytes], ...]:
         """Return the tables of all pseudonyms that are not those of people."""
@@ -382,8 +386,8 @@ class Pseudonyms:
             self.qualified_hosts[name] = self._new_host() + b"." + match["domain"]
         return self.qualified_hosts[name]
 
-    def as_json(self) -> str:
-        """Return the map from real names to pseudonyms, which only its owner may read."""
+    def as_json(self, **more: dict[bytes, bytes]) -> str:
+        """Return the map from real names to pseudonyms, with `more` tables.  Only its owner may read it."""
         real_domains = {pseudonym: name for name, pseudonym in self.domains.items()}
 
         def with_real_domain(match: re.Match[bytes]) -> bytes:
@@ -403,7 +407,7 @@ class Pseudonyms:
             "organisations": self.organisations,
             "accounts": self.cloud_accounts,
             "words": self.hidden_words.pseudonyms,
-            "resources": self.prefixed.by_real_name,
+            **more,
         }
         tables |= {what: table for what, table in optional.items() if table}
         decoded_tables = {what: _decoded(table) for what, table in tables.items()}

@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configured_resources, parameters_of
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.nodes.unit_setup import programs_of_unit
+from ha_report.files.masked_values import STAND_IN
 
 HANA_AGENTS = ("SAPHana", "SAPHanaController")
 VENDOR_AGENTS = (
@@ -72,7 +73,7 @@ def service_names(data: ClusterData, resource: str, agent: str | None, operation
     values = dict(parameters_of(data, resource) or {}).values()
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
     programs += programs_of_unit(data, agent, operation)
-    words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
+    words = re.findall(rf"{STAND_IN}|[A-Za-z]{{3,}}", f"{resource} {agent_type(agent) or ''}")
     known_programs = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
     return frozenset(name.lower() for name in (*known_programs, *programs, *words)) - _COMMON_WORDS
 
@@ -80,7 +81,8 @@ def service_names(data: ClusterData, resource: str, agent: str | None, operation
 @lru_cache(maxsize=1024)
 def matches_program_name(program: str, names: frozenset[str]) -> bool:
     """Say whether `program` is one of `names`, allowing a "d" or another suffix: ntpd, redis-server, postfix/smtpd."""
-    stem = re.split(r"[-_/@.\d]", program)[0]
+    stand_in = re.match(STAND_IN, program)
+    stem = stand_in[0] if stand_in else re.split(r"[-_/@.\d]", program)[0]
     return not names.isdisjoint((program, stem, stem.removesuffix("d")))
 
 
@@ -100,5 +102,5 @@ def has_sap(data: ClusterData) -> bool:
 
 def names_in_command(command: str) -> set[str]:
     """Return the words of a command, and the services that its tools are named after: apachectl, mysqladmin."""
-    words = re.findall(r"[a-z]+", command.lower())
+    words = re.findall(rf"{STAND_IN}|[a-z]+", command.lower())
     return {*command.split(), *words, *(re.sub(r"(?<=...)(?:ctl|admin|adm)$", "", word) for word in words)}

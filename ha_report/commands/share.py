@@ -4,11 +4,14 @@ import shlex
 from collections.abc import Iterator
 from datetime import tzinfo
 from pathlib import Path
+from tempfile import TemporaryFile
 from typing import NamedTuple
 
 import click
 
+from collectors.archives.destination import write_error
 from collectors.archives.limits import UnpackLimits
+from collectors.redaction.check.finished_files import regular_files
 from collectors.redaction.clean_bundle import EARLIER_REPORT, BundleCleaner
 from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
@@ -17,12 +20,11 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, result_paths, write_shared_files
-from ha_report.commands.share_summary import ArchiveContents, summary_lines
+from ha_report.commands.share_summary import ArchiveContents, keep_options, summary_lines
 from ha_report.common.processes import cores
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import temporary_folder, write_private
-from ha_report.files.vendor_traces import is_vendor_trace
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.choice import chosen_incident
 from ha_report.logs.reader.line_times import overlaps
@@ -40,7 +42,9 @@ from ha_report.reporting.sharing.anonymous_copy import (
 from ha_report.reporting.sharing.chosen_files import FileChoice, NamedRoots, chosen_files
 from ha_report.reporting.sharing.configuration_excerpt import configuration_excerpt
 from ha_report.reporting.sharing.deciding_input import replay_for
-from ha_report.reporting.sharing.public_copy import SuspectOutcome, mask_suspects
+from ha_report.reporting.sharing.name_order import reordered_names
+from ha_report.reporting.sharing.needed_words import quoted_words, words_for_cause
+from ha_report.reporting.sharing.public_copy import PublicNames, public_names, write_public_copy
 from ha_report.reporting.sharing.published_digests import publish_digests
 from ha_report.reporting.sharing.shortest_copy import (
     ReportSubject,
@@ -50,7 +54,6 @@ from ha_report.reporting.sharing.shortest_copy import (
     shortest_copy,
     subject_of,
 )
-from ha_report.reporting.sharing.staying_values import values_that_stay
 from reports.content.bug_details import BugDetails
 from reports.content.report_data import Report
 from reports.terminal import bug_report
@@ -59,7 +62,7 @@ from reports.text.control_characters import one_line
 from reports.text.formatting import count_text
 from reports.write_report import write_files
 
-_MAX_STAYING_WORDS = 100
+_WITH_PSEUDONYMS = "pseudonyms"  # the copy that still has its unknown words
 _PAGE, _MARKDOWN = "index.html", "report.md"  # the other files of a report are large, and `analyze` makes them again
 
 
@@ -67,9 +70,8 @@ class _Anonymised(NamedTuple):
     """What is known of the copy once it is written."""
 
     subject: ReportSubject
-    suffixes: frozenset[str]  # of the files
     kept_names: list[str]
-    suspects: SuspectOutcome
+    names: PublicNames
     is_shortened: bool
     unknown_digests: list[str]  # the resources of which an earlier masking hides whether they changed
     reordered: list[str]  # pseudonyms and names that are not in the order of the real names
@@ -84,7 +86,6 @@ class _Analysed(NamedTuple):
     incident: int | None  # its number, if it must be asked for
     details: BugDetails
     is_configuration_mistake: bool
-    kept_values: list[str]
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -95,6 +96,8 @@ class _Analysed(NamedTuple):
 @options.reading
 @options.secrets
 @options.hidden_words
+@click.option("--keep", "kept_words", multiple=True, metavar="WORD",
+              help="Do not replace WORD, in any case; can be repeated. Secrets are masked all the same.")  # fmt: skip
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist.")
 @options.quiet
@@ -112,6 +115,7 @@ def share(
     jobs: int | None,
     secrets: tuple[str, ...],
     hidden_words: tuple[str, ...],
+    kept_words: tuple[str, ...],
     logs: str,
     force: bool,
     quiet: bool,
@@ -119,8 +123,8 @@ def share(
     """Write an anonymised archive and text for a public bug report.
 
     A SOURCE is anything that show reads. The archive has its files and the report; secrets are masked, and
-    hosts, logins and addresses get pseudonyms. The names of resources and files stay, as does other text in
-    logs, unless you --hide them. Nothing is sent anywhere. With --incident, --from or --to, the
+    only the words of the cluster's software stay. Hosts, logins, addresses and all other words get stand-ins,
+    unless you --keep them. Nothing is sent anywhere. With --incident, --from or --to, the
     logs are cut to that time, plus as much as the diagnosis needs.
 
     \b
@@ -129,8 +133,11 @@ def share(
     ha-report share pacemaker.log cib.xml --from 14:00 -o failed-start
     """  # noqa: D301 - click needs a literal backspace
     asked = options.window_of(begin, end, zone)
+    if both := {word.lower() for word in kept_words} & {word.lower() for word in hidden_words}:
+        raise click.UsageError(f"{min(both)!r} is given to both --keep and --hide.")
     files = result_paths(output)
     check_destination(files, sources, force=force)
+    _check_writable(files.archive)
     roots: list[tuple[Path, str]] = []
     with progress_bar(quiet=quiet) as progress, temporary_folder() as scratch:
         bundle = scratch / "shared" / files.name
@@ -140,24 +147,44 @@ def share(
         ) as (data, problems):  # fmt: skip
             progress.opening("Replacing names")
             window = asked.for_logs(data.window_us, data.zone)
-            pseudonyms = pseudonyms_for(data, hidden_words)
-            cleaner = BundleCleaner(redactor_for(data, secrets), pseudonyms, scratch, jobs=jobs or cores())
-            copy = _anonymise(data, roots, window, choice, zone, cleaner, bundle)
+            pseudonyms = pseudonyms_for(data, hidden_words, kept_words)
+            cleaner = BundleCleaner(
+                redactor_for(data, secrets), pseudonyms, scratch, jobs=jobs or cores(), checks_names=False
+            )
+            copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle)
         progress.writing()
         analysed = _add_report(bundle, copy, zone, language, logs, scratch)
         report, text = analysed.report, scratch / files.text.name
         command = _show_command(files.archive, analysed.incident)
         write_private(text, bug_report.render(report, analysed.details, language, files.archive.name, command))
         warnings = check_reports(cleaner, bundle / _PAGE, bundle / _MARKDOWN, text)
-        write_shared_files(files, bundle, text.read_text("utf-8"), pseudonyms.as_json())
+        write_shared_files(files, bundle, text.read_text("utf-8"), copy.names.as_json())
+        if cause_of(report.answer.main_finding) != copy.subject.verdict.cause:
+            needed = words_for_cause(scratch / _WITH_PSEUDONYMS, copy.names, copy.subject, zone)
+            warnings.append(_other_cause_warning(needed))
     if not quiet:
         terminal = options.terminal(language)
         summary = summary_lines(files, _contents(analysed, copy), options.terminal("en"))
         click.echo("\n".join([*state_and_headline(report, terminal), "", *summary]))
     print_problems(map(one_line, [*copy.notes, *warnings]))
-    if cause_of(report.answer.main_finding) != copy.subject.verdict.cause:
-        print_problems(["with names and secrets replaced, the diagnosis is different; compare it with that of show"])
     exit_with_problems([*problems, *copy.problems])
+
+
+def _check_writable(archive: Path) -> None:
+    """Raise UserError unless `archive` can be created; its directories are not made yet."""
+    try:
+        TemporaryFile(dir=next(filter(Path.exists, archive.absolute().parents))).close()
+    except OSError as error:
+        raise write_error(archive, error) from error
+
+
+def _other_cause_warning(needed: list[str]) -> str:
+    if not needed:
+        return "with names and secrets replaced, the diagnosis is different; compare it with that of show"
+    return (
+        f"the archive gives another cause, because {first_names(needed)} had to be replaced; "
+        f"if that is not private, run share again with --force {keep_options(needed)}"
+    )
 
 
 def _anonymise(
@@ -167,6 +194,7 @@ def _anonymise(
     choice: str | None,
     zone: tzinfo | None,
     cleaner: BundleCleaner,
+    kept_words: tuple[str, ...],
     bundle: Path,
 ) -> _Anonymised:
     """Write the anonymised copy of the open sources into the new directory `bundle`."""
@@ -178,34 +206,31 @@ def _anonymise(
     try:
         copy = shortest_copy(data, files, periods, subject, zone, scratch / "copy")
         learn_from_originals(cleaner, files.files)
-        reordered = write_anonymous_copy(data, cleaner, scratch / "copy", copy.shortened, bundle)
-        suspects = mask_suspects(bundle, data, cleaner, zone)
-        unknown_digests = publish_digests(scratch / "copy", bundle, cleaner.pseudonymised, cleaner.jobs)
+        write_anonymous_copy(data, cleaner, scratch / "copy", copy.shortened, scratch / _WITH_PSEUDONYMS)
+        names = public_names(data, cleaner, scratch / _WITH_PSEUDONYMS, kept_words, subject.proof)
+        write_public_copy(scratch / _WITH_PSEUDONYMS, bundle, names)
+        unknown_digests = publish_digests(scratch / "copy", bundle, names.of_name, cleaner.jobs)
+        if cleaner.real_names:
+            cleaner.check.check_names(regular_files(bundle), cleaner.real_names)
     except OSError as error:
         raise UserError(
             f"The copy could not be written in {scratch.parent}: {error.strerror or error}.\nSet TMPDIR to another directory."
         ) from error
     notes = [*_left_out_notes(files), *cleaner.warnings()]
-    if not suspects.keeps_story:
-        notes.append("masking possible secrets has changed the diagnosis; compare the shared report with your own")
-    if suspects.staying:
-        notes.append(
-            f"these words stay, but may be secrets: {first_names(suspects.staying, _MAX_STAYING_WORDS)}; see --hide"
-        )
-    if cleaner.pseudonymised(bundle.name) != bundle.name:
+    notes += [f'--keep changed nothing for "{word}": no such word would be replaced' for word in names.unused_words]
+    if names.of_name(bundle.name) != bundle.name:
         notes.append(f"{bundle.name} has a real name in it, and appears in the archive and the text; see -o")
     if periods and copy.period == ALL_TIMES:
         notes.append("the logs are not cut, because a part of them gives another diagnosis")
     elif periods and copy.period != periods[0] and window != ALL_TIMES:
         notes.append("the logs reach beyond the time that you gave, because the diagnosis needs those lines")
     return _Anonymised(
-        subject=subject.renamed(cleaner.pseudonymised),
-        suffixes=frozenset(path.suffix for path in bundle.rglob("*")),
-        kept_names=names_that_stay(data, cleaner),
-        suspects=suspects,
+        subject=subject,
+        kept_names=names_that_stay(data, names.of_name),
+        names=names,
         is_shortened=copy.period != ALL_TIMES,
         unknown_digests=unknown_digests,
-        reordered=sorted(map(cleaner.pseudonymised, reordered)),
+        reordered=reordered_names(data, names.of_name),
         notes=notes,
         problems=[
             one_line(f"{file}: left out: {why}") for file, why in cleaner.left_out.items() if why != EARLIER_REPORT
@@ -233,16 +258,16 @@ def _add_report(
     written.mkdir()
     with read_cluster_data([str(bundle)], zone, lambda _: None) as (data, _):
         data.sources = [bundle.name]
-        incident = incident_in_copy(data, copy.subject)
+        incident = incident_in_copy(data, copy.subject.renamed(copy.names.of_name))
         contents = report_on(data, question=Question(incident), logs=logs)
         write_files(contents, written, language)
-        report, kept_values = contents.report, values_that_stay(data)
+        report = contents.report
         failure = failure_of(data, report.answer.main_finding)
         details = _details(data, report, failure, copy)
     for name in (_PAGE, _MARKDOWN):
         (written / name).rename(bundle / name)
     is_mistake = is_configuration_mistake(report.answer.main_finding, failure)
-    return _Analysed(report, incident.number if incident else None, details, is_mistake, kept_values)
+    return _Analysed(report, incident.number if incident else None, details, is_mistake)
 
 
 def _details(data: ClusterData, report: Report, failure: Failure | None, copy: _Anonymised) -> BugDetails:
@@ -267,10 +292,8 @@ def _contents(analysed: _Analysed, copy: _Anonymised) -> ArchiveContents:
         file_count=len(report.inputs),
         period=bug_report.logs_period(report.in_local_time),
         kept_names=copy.kept_names,
-        kept_values=analysed.kept_values,
-        suspect_count=copy.suspects.masked_count,
-        has_traces=any(entry.bytes and is_vendor_trace(entry.path) for entry in report.inputs),
+        stand_in_count=len(copy.names.stand_ins.by_word),
+        quoted_words=quoted_words(report, copy.names),
         is_shortened=copy.is_shortened,
-        suffixes=copy.suffixes,
         is_configuration_mistake=analysed.is_configuration_mistake,
     )

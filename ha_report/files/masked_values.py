@@ -15,6 +15,7 @@ TOO_MANY_SECRETS = Phrase(
     "The files contain too many secrets to remember. Some may be unmasked where nothing labels them."
 )
 MASKED = lazy_compile(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
+STAND_IN = r"(?i:rsc|fence|dir|file|word|id|x)\d+"  # what `share` writes for a word; its digits belong to that word
 REPLACED_DIGEST_PREFIX = "00000000"  # of what stands in for one of Pacemaker's digests
 CHANGED_PARAMETERS = (
     "ha-report-parameters-changed"  # an attribute of a failure, which says what its real digests showed

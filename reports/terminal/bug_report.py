@@ -119,8 +119,8 @@ def _attachment_lines(report: Report, terminal: Terminal, archive: str, command:
     if period := logs_period(report):
         yield from terminal.wrapped(Phrase("The logs cover {period}.", period=period))
     text = Phrase(
-        "{archive} has the files and the full report, index.html. Secrets are masked, and hosts, logins and addresses "
-        "have pseudonyms. To read it in a terminal:",
+        "{archive} has the files and the full report, index.html. Secrets are masked. Names, addresses and unknown words "
+        "have stand-ins, such as host1, rsc1 and word1. To read it in a terminal:",
         archive=archive,
     )
     yield from terminal.wrapped(text, cuts_words=False)

@@ -2,7 +2,6 @@
 
 import bz2
 import json
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -79,7 +78,7 @@ def test_a_word_whose_loss_would_ruin_the_files_is_refused(word):
 def test_the_text_has_the_settings_in_crm_syntax_without_descriptions_or_numbers_of_masks():
     run("share", "in")
     text = Path("bug-report.txt").read_text()
-    assert 'primitive falcon anything \\\n      params cmdline_options="--password ******"' in text
+    assert 'primitive rsc1 anything \\\n      params cmdline_options="--password ******"' in text
     assert "description" not in text
 
 
@@ -87,11 +86,3 @@ def test_an_anonymous_report_has_no_description():
     run("analyze", "--anonymize", "in", "-o", "out")
     assert "description1" in names_and_contents("out")
     assert "payroll" not in names_and_contents("out")
-
-
-@pytest.mark.skipif(not shutil.which("bzgrep"), reason="needs bzgrep")
-def test_the_printed_search_finds_a_word_in_names_texts_and_compressed_files():
-    lines = run("share", "in").stdout.splitlines()
-    script = "\n".join(line.removeprefix("  $ ") for line in lines if line.startswith("  $ "))
-    found = subprocess.run(["sh", "-c", script.replace("WORD", "Falcon")], capture_output=True, text=True, check=False)
-    assert {"bug-report/falcon.log", "bug-report/cib.xml", "bug-report/pe-input-1.bz2"} <= {*found.stdout.split()}

@@ -80,18 +80,18 @@ def test_the_archive_has_the_files_and_the_page_and_gives_the_same_diagnosis(out
     assert {"index.html", "report.md", "host2/journal.log", "host1/cib.xml"} <= members(archive).keys()
     shown = run("show", archive)
     assert (shown.exit_code, shown.stderr) == (0, "")
-    assert "shop failed to start on host2" in shown.stdout
+    assert "rsc1 failed to start on host2" in shown.stdout
     assert "user1 changed the owner" in shown.stdout
     assert "skipped" not in shown.stdout
 
 
 def test_the_text_is_plain_and_short(outage):
     text = (outage[0] / "bug-report.txt").read_text()
-    assert text.startswith("Subject: shop could not start on host2")
+    assert text.startswith("Subject: rsc1 could not start on host2")
     assert re.search(r"\n  Pacemaker +2\.1\.5", text)
     assert re.search(r"\n  kernel +unknown\n", text)
-    assert "shop[436]: /usr/local/bin/shop: 3: cannot create /var/lib/shop/started: Permission denied\n" in text
-    assert "  primitive shop systemd:shop \\\n" in text
+    assert "rsc1[436]: /usr/local/bin/rsc1: 3: cannot create /var/lib/rsc1/started: Permission denied\n" in text
+    assert "  primitive rsc1 systemd:rsc1 \\\n" in text
     assert not re.search(r"<details|```|\*\*|^#|\x1b", text, re.MULTILINE)
     assert text.count("\n") < 75
 
@@ -99,7 +99,7 @@ def test_the_text_is_plain_and_short(outage):
 def test_the_user_learns_what_fits_and_what_to_check(outage):
     _, printed = outage
     assert "Fits GitHub (limit: 25 MB). Fits Bugzilla" in printed
-    assert "These names stay: fence, vip, shop, g_shop." in printed
+    assert "These names stay, as they are words of the software: fence, vip." in printed
     assert "To make it smaller" not in printed
 
 
@@ -288,6 +288,11 @@ def test_a_secret_pattern_that_is_no_regular_expression_is_a_usage_error(command
     assert [path.name for path in Path().iterdir()] == ["messages"]
 
 
+def test_a_destination_that_cannot_be_written_is_refused_before_the_sources_are_read():
+    result = run("share", "nowhere", "-o", "/proc/public/report")
+    assert (result.exit_code, "/proc/public/report.tar.gz" in result.stderr) == (1, True)
+
+
 def test_a_name_that_ends_with_a_slash_is_a_new_directory():
     assert run("share", written("messages", FAILURE), "-o", "public/").exit_code == 0
     assert sorted(path.name for path in Path("public").iterdir()) == RESULTS
@@ -317,11 +322,11 @@ def test_the_manifest_does_not_name_a_node_in_what_was_masked():
 
 def test_the_names_of_groups_and_clones_are_among_those_that_stay():
     resources = (
-        '<clone id="cl_falcon"><group id="g_falcon"><primitive id="proxy" class="lsb" type="nginx"/></group></clone>'
+        '<clone id="cl_falcon"><group id="g_web"><primitive id="proxy" class="lsb" type="nginx"/></group></clone>'
     )
     written("in/cib.xml", f'<cib epoch="1"><configuration><resources>{resources}</resources></configuration></cib>')
     written("in/log", FAILURE)
-    assert "These names stay: proxy, g_falcon, cl_falcon." in run("share", "in").stdout
+    assert "words of the software: proxy, g_web." in " ".join(run("share", "in").stdout.split())
 
 
 def test_a_path_named_share_is_still_shown():

@@ -38,7 +38,7 @@ def shared(folder, files):
     (folder / "in").mkdir()
     for name, text in ({"corosync.conf": "totem {\n  version: 2\n  token: 1234\n}\n"} | files).items():
         (folder / "in" / name).write_text(text)
-    return run("share", folder / "in", "-o", folder), (folder / "bug-report.txt").read_text()
+    return run("share", folder / "in", "--keep", "café", "-o", folder), (folder / "bug-report.txt").read_text()
 
 
 def loaded(statements, cib):
@@ -49,11 +49,11 @@ def loaded(statements, cib):
     return cib.read_text()
 
 
-def test_the_free_text_that_stays_is_listed_and_each_failure_has_its_proof(tmp_path):
-    printed, text = shared(tmp_path, {"crm.txt": CONFIGURATION, "messages": LOG})
-    assert "configuration stay:\n    state=/srv/heron shop/state\n- " in printed
-    assert re.findall(r"primitive (\w+)", text) == ["disk", "mail", "shop"]
-    assert "Result of start operation for shop" in text
+def test_the_free_text_is_replaced_and_each_failure_has_its_proof(tmp_path):
+    _, text = shared(tmp_path, {"crm.txt": CONFIGURATION, "messages": LOG})
+    assert "/srv/file1 rsc1/state" in text
+    assert re.findall(r"primitive (\w+)", text) == ["disk", "mail", "rsc1"]
+    assert "Result of start operation for rsc1" in text
     assert "Result of stop operation for mail" in text
     assert "totem.token" not in text
 
@@ -66,8 +66,8 @@ def test_crm_loads_the_configuration_of_a_fencing(has_cib, tmp_path):
     _, text = shared(tmp_path, files | {"messages": LOG + FENCING})
     statements = textwrap.dedent(re.search(r"(?s)  # crm configure.*?\n\n", text)[0])
     cib = ET.fromstring(loaded(statements, tmp_path / "b.xml"))  # noqa: S314 - our own
-    assert {each.get("id") for each in cib.iter("primitive")} == {"power", "shop", "mail", "disk"}
-    assert cib.find(".//group//nvpair[@name='state']").get("value") == "/srv/heron shop/state"
+    assert {each.get("id") for each in cib.iter("primitive")} == {"power", "rsc1", "mail", "disk"}
+    assert cib.find(".//group//nvpair[@name='state']").get("value") == "/srv/file1 rsc1/state"
     assert (cib.find(".//rsc_order") is not None) == has_cib
     assert "totem.token = 1234" in text
 
@@ -81,7 +81,7 @@ def test_an_empty_set_of_attributes_is_left_out(tmp_path):
 </resources></configuration></cib>"""
     _, text = shared(tmp_path, {"cib.xml": cib, "messages": LOG})
     statements = textwrap.dedent(re.search(r"(?s)  # crm configure.*?\n(.*?)\n\n", text)[1])
-    assert statements.splitlines() == ["primitive mail ocf:pacemaker:Dummy", "primitive shop ocf:pacemaker:Dummy"]
+    assert statements.splitlines() == ["primitive mail ocf:pacemaker:Dummy", "primitive rsc1 ocf:pacemaker:Dummy"]
 
 
 @pytest.mark.commands

@@ -40,7 +40,7 @@ def test_a_short_or_common_secret_in_xml_is_masked_and_its_neighbours_stay(encod
 """
     written("in/messages", FAILURE.replace("licence", 'Kilo5&"ramu'))
     written("in/ds.xml", document.encode(encoding))
-    run("share", "in")
+    run("share", "in", "--keep", "twenty", "--keep", "thin")
     run("redact", "in", "out")
     for copy in (members(), {path.name: path.read_bytes() for path in Path("out").iterdir()}):
         assert re.findall(rb"zq.|oracle|ramu|twenty|thin", copy["ds.xml"] + copy["messages"]) == [b"twenty", b"thin"]

@@ -38,7 +38,7 @@ def test_incidents_of_one_instant_are_told_apart(tmp_path, number):
         incidents = incidents_of(data)
         assert incidents[0].begin == incidents[1].begin
         chosen = incidents[int(number) - 1].troubles[0]
-    done = run("share", source, "--incident", number, "-o", tmp_path)
+    done = run("share", source, "--incident", number, "--keep", "billing", "--keep", "wiki", "-o", tmp_path)
     with tarfile.open(tmp_path / "bug-report.tar.gz") as archive:
         report = next(archive.extractfile(each).read() for each in archive if each.name.endswith("report.md"))
     headline = next(row for row in report.decode().splitlines() if "failed its monitor" in row)

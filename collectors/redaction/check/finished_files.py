@@ -62,6 +62,12 @@ class FinalCheck:
         if names:
             self.note_names(name, path, names, markup)
 
+    def check_names(self, files: Mapping[str, Path], names: NameSearch) -> None:
+        """Note the `names` in `files`, which may have been renamed since their secrets were checked."""
+        markup = frozenset[bytes]().union(*set(self._markup.values()))
+        for name, path in files.items():
+            self.note_names(name, path, names, markup)
+
     def note_names(self, name: str, path: Path, names: NameSearch, markup: Collection[bytes]) -> None:
         """Note the words of a file that have one of the `names`, except those of its `markup`."""
         if any(names.spans_in(path.name.encode("utf-8", "replace"))):

@@ -1,7 +1,7 @@
 """Writes the copy without secrets and names, as `redact --anonymize` does, with all that the diagnosis knows of them."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 
 from collectors.redaction.check.finished_files import FinalCheck
@@ -19,7 +19,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.masking.names import learn_names
 from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.chosen_files import SharedFile
-from ha_report.reporting.sharing.name_order import keep_order_of_names
+from ha_report.reporting.sharing.name_order import keep_order_of_nodes
 
 _STOCK_AGENT = r"ocf:+(?:heartbeat|pacemaker|linbit|suse):.*|(?:systemd|service|lsb):+\w+"
 # Words in the names of stock fence agents.  Those of a site's own agents get the pseudonym.
@@ -28,9 +28,11 @@ _FENCED_PLATFORMS = set(
 )
 
 
-def pseudonyms_for(data: ClusterData, hidden_words: Iterable[str]) -> Pseudonyms:
-    """Return pseudonyms for the names that the parsers have found, the cluster's own included, and for `hidden_words`."""
-    pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words))
+def pseudonyms_for(data: ClusterData, hidden_words: Iterable[str], kept_words: Iterable[str]) -> Pseudonyms:
+    """Return pseudonyms for the names in `data`, the cluster's own included, and for `hidden_words`; none for `kept_words`."""
+    pseudonyms = Pseudonyms(
+        hidden_words=HiddenWords(hidden_words), kept=frozenset(encoded(word.lower()) for word in kept_words)
+    )
     learn_names(pseudonyms, data, _parsed_settings(data))
     name = data.cluster.name
     if name and name.lower() not in _words_of_agents(data):
@@ -69,16 +71,15 @@ def learn_from_originals(cleaner: BundleCleaner, files: Iterable[SharedFile]) ->
 
 def write_anonymous_copy(
     data: ClusterData, cleaner: BundleCleaner, copy: Path, shortened: Iterable[SharedFile], into: Path
-) -> list[str]:
-    """Write `copy` into a new directory, and return the names whose order the pseudonyms change.
+) -> None:
+    """Write `copy` into the new directory `into`.
 
-    The lines that it lacks count, too: they may label a secret or a name.
+    The lines that the `shortened` files have lost count, too: they may label a secret or a name.
     """
-    reordered: list[str] = []
 
     def order_names() -> None:
         if cleaner.pseudonyms:
-            reordered.extend(keep_order_of_names(data, cleaner.pseudonyms))
+            keep_order_of_nodes(data, cleaner.pseudonyms)
 
     with cleaner.searching_in_parallel():
         for file in shortened:
@@ -87,7 +88,6 @@ def write_anonymous_copy(
     cleaner.clean(copy, into, before_writing=order_names)
     cleaner.check.refuse_secrets()
     (into / RECORD).unlink()  # it would be one more file that a report cannot read
-    return reordered
 
 
 def check_reports(cleaner: BundleCleaner, page: Path, *texts: Path) -> list[str]:
@@ -110,11 +110,11 @@ def check_reports(cleaner: BundleCleaner, page: Path, *texts: Path) -> list[str]
     return list(check.warnings())
 
 
-def names_that_stay(data: ClusterData, cleaner: BundleCleaner) -> list[str]:
-    """Return the names of the cluster, its nodes, resources, groups and clones that get no pseudonym."""
+def names_that_stay(data: ClusterData, rename: Callable[[str], str]) -> list[str]:
+    """Return the names of the cluster, its nodes, resources, groups and clones in `data` that `rename` leaves."""
     resources = [base_name(resource.id) for resource in data.resources]
     resources += dict.fromkeys(resource.id for resource in configured_resources(data) if resource.agent)
     parents = [parent.id for name in resources for parent in parents_of(data, name)]
     parents += [base_name(resource.parent) for resource in data.resources if resource.parent]
     names = [data.cluster.name, *known_nodes(data), *resources, *parents]
-    return [name for name in dict.fromkeys(names) if name and cleaner.pseudonymised(name) == name]
+    return [name for name in dict.fromkeys(names) if name and rename(name) == name]

@@ -7,12 +7,14 @@ Source: pe__cmp_node_name(), compare_nodes(), cmp_dependent_priority() and cmp_p
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import partial
 from ipaddress import IPv4Address
 from itertools import accumulate, groupby, pairwise
 from string import ascii_lowercase, ascii_uppercase
 from typing import Any
 
 from collectors.redaction.node_names import host_and_domain
+from collectors.redaction.ordered_names import PrefixedNames
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes
@@ -21,20 +23,35 @@ from ha_report.masking.text_fields import encoded
 from ha_report.placement.cib.values import natural_order, whole_number
 from ha_report.reporting.sharing.latest_configuration import as_xml
 
+Rename = Callable[[str], str]
 
-def keep_order_of_names(data: ClusterData, pseudonyms: Pseudonyms) -> list[str]:
-    """Adjust pseudonyms that have learnt all files.  Return the real names whose order they still change."""
+
+def keep_order_of_nodes(data: ClusterData, pseudonyms: Pseudonyms) -> None:
+    """Adjust `pseudonyms`, which have learnt all files, to the nodes and the ranges of addresses in `data`."""
     for first, count in _address_ranges(data).items():
         pseudonyms.addresses.keep_range(first, count)
-    nodes, peer_groups = _nodes(data), _colocation_peers(data)
-    if not _keeps_node_order(_published(pseudonyms, nodes)):
+    nodes = _nodes(data)
+    if not _keeps_node_order(_published(partial(_pseudonymised, pseudonyms), nodes)):
         _renumber_nodes(pseudonyms, nodes)
-    if not all(_keeps_order(_published(pseudonyms, peers), str) for peers in peer_groups):
-        _prefix_resources(pseudonyms, {name for peers in peer_groups for name in peers})
-    changed = [peers for peers in peer_groups if not _keeps_order(_published(pseudonyms, peers), str)]
-    if not _keeps_node_order(_published(pseudonyms, nodes)):
-        changed.append(nodes)
-    return sorted({name for names in changed for name in names})
+
+
+def resource_prefixes(data: ClusterData, rename: Rename) -> PrefixedNames:
+    """Return the prefixes that the resources in `data` need after `rename`; mostly none."""
+    prefixed, peer_groups = PrefixedNames(), _colocation_peers(data)
+    if not all(_keeps_order(_published(rename, peers), str) for peers in peer_groups):
+        names = _published(rename, {name for peers in peer_groups for name in peers})
+        for name, prefix in _prefixes(names, {name for name in names if names[name] != name}).items():
+            if prefix:
+                prefixed.add(encoded(name), encoded(names[name]), encoded(prefix))
+    return prefixed
+
+
+def reordered_names(data: ClusterData, rename: Rename) -> list[str]:
+    """Return the new names of those nodes and resources in `data` whose order `rename` changes."""
+    changed = [peers for peers in _colocation_peers(data) if not _keeps_order(_published(rename, peers), str)]
+    if not _keeps_node_order(_published(rename, _nodes(data))):
+        changed.append(_nodes(data))
+    return sorted({rename(name) for names in changed for name in names})
 
 
 def _address_ranges(data: ClusterData) -> dict[IPv4Address, int]:
@@ -69,8 +86,12 @@ def _colocation_peers(data: ClusterData) -> list[set[str]]:
     return [names for names in peers.values() if len(names) > 1]
 
 
-def _published(pseudonyms: Pseudonyms, names: Collection[str]) -> dict[str, str]:
-    return {name: pseudonyms.pseudonymise(encoded(name)).decode(errors="replace") for name in names}
+def _published(rename: Rename, names: Collection[str]) -> dict[str, str]:
+    return {name: rename(name) for name in names}
+
+
+def _pseudonymised(pseudonyms: Pseudonyms, name: str) -> str:
+    return pseudonyms.pseudonymise(encoded(name)).decode(errors="replace")
 
 
 def _keeps_order(published: Mapping[str, str], key: Callable[[str], Any]) -> bool:
@@ -87,7 +108,7 @@ def _renumber_nodes(pseudonyms: Pseudonyms, nodes: set[str]) -> None:
         return host_and_domain(encoded(node))[0]
 
     movable = {node for node in nodes if host_of(node) in pseudonyms.hosts}
-    names = _published(pseudonyms, nodes) | _numbered(movable)
+    names = _published(partial(_pseudonymised, pseudonyms), nodes) | _numbered(movable)
     prefixes = _prefixes(names, movable)
     pseudonyms.rename_hosts({host_of(node): encoded(prefixes[node] + names[node]) for node in sorted(movable)})
 
@@ -103,13 +124,6 @@ def _numbered(nodes: Collection[str]) -> dict[str, str]:
     ranks = {node: rank for rank, node in enumerate(sorted(nodes), 10**width if width > 1 else 1)}
     zeros = accumulate((ranks[second] < ranks[first] for first, second in pairwise(by_number)), initial=0)
     return {node: f"host{ranks[node]}{'0' * count}" for node, count in zip(by_number, zeros, strict=True)}
-
-
-def _prefix_resources(pseudonyms: Pseudonyms, resources: set[str]) -> None:
-    names = _published(pseudonyms, resources)
-    for name, prefix in _prefixes(names, {name for name in resources if names[name] != name}).items():
-        if prefix:
-            pseudonyms.prefixed.add(encoded(name), encoded(names[name]), encoded(prefix))
 
 
 def _prefixes(published: Mapping[str, str], movable: Collection[str]) -> dict[str, str]:

@@ -1,108 +1,152 @@
-"""Masks the suspects in the anonymised copy, except those without which the files would tell another story.
+"""Writes the copy that is published: of the one with pseudonyms, it keeps only the words of the software."""
 
-The copy is diagnosed with and without the masks to find these.  After _MAX_TRIALS the rest is masked, and the user is
-warned if the diagnosis still differs.
-"""
-
-from collections.abc import Callable, Sequence
-from datetime import tzinfo
+import os
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple
 
+from collectors.archives.pack import compressed
+from collectors.redaction.address_spellings import packed_ipv4
 from collectors.redaction.check.finished_files import blocks_of, regular_files
-from collectors.redaction.clean_bundle import BundleCleaner
-from collectors.redaction.suspects.suspect_masks import search_for, write_masked_copy
+from collectors.redaction.clean_bundle import BundleCleaner, files_of
+from collectors.redaction.compressed_files import new_file
+from collectors.redaction.node_names import host_and_domain
+from collectors.redaction.ordered_names import PrefixedNames
+from collectors.redaction.pseudonyms import Pseudonyms
+from collectors.redaction.vocabulary.stand_ins import FoundWords, StandIns, plain_form, stand_ins_for, words_found_in
+from collectors.redaction.vocabulary.tokens import words_in
+from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
+from collectors.redaction.vocabulary.words import software_words
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.errors import UserError
-from ha_report.files.destination import remove_folder
+from ha_report.cluster.config.lookups import configured_resources, known_nodes
+from ha_report.common.workers import Workers
+from ha_report.files.compression import MAGIC_BYTES, compression_of
 from ha_report.masking.text_fields import encoded
-from ha_report.reading.read_sources import read_cluster_data
 from ha_report.reporting.sharing.manifest_updates import note_changes
-from ha_report.reporting.sharing.story_outline import StoryOutline, outline_of
-from ha_report.reporting.sharing.suspect_search import suspects_in
-
-_MAX_TRIALS = 24  # each is a diagnosis
+from ha_report.reporting.sharing.name_order import resource_prefixes
 
 
-class SuspectOutcome(NamedTuple):
-    """What became of the words that may be secrets."""
+@dataclass(frozen=True)
+class PublicNames:
+    """All that is replaced in one bundle."""
 
-    masked_count: int
-    staying: list[str]  # as WORD (FILE:LINE)
-    keeps_story: bool  # false if a word that the diagnosis needs is masked all the same
+    cleaner: BundleCleaner
+    stand_ins: StandIns
+    prefixed: PrefixedNames
+    unused_words: list[str]  # that were to be kept, but would not have been replaced
 
+    def applied_to(self, text: bytes) -> bytes:
+        """Return `text`, which has its pseudonyms, as it is published."""
+        return self.prefixed.applied_to(self.stand_ins.applied_to(text))
 
-def mask_suspects(copy: Path, data: ClusterData, cleaner: BundleCleaner, zone: tzinfo | None) -> SuspectOutcome:
-    """Mask the suspects in a copy that `cleaner` has made; `data` is that of the original."""
-    suspects = suspects_in(copy, data, cleaner)
-    words = sorted(suspects.to_mask)
-    needed: list[str] = []
-    keeps_story = True
-    if words:
-        needed, keeps_story = _mask_all_but_needed(copy, words, cleaner, zone)
-    staying = _places_of({*suspects.to_list, *needed}, copy)
-    return SuspectOutcome(len(words) - len(needed), staying, keeps_story)
+    def of_path(self, path: str) -> str:
+        """Return the published form of `path`, which has its pseudonyms.  A folder has one name, whatever is in it."""
+        return "/".join(os.fsdecode(self.applied_to(os.fsencode(f"/{part}")))[1:] for part in path.split("/"))
 
+    def of_name(self, name: str) -> str:
+        """Return the published form of the real `name` of a file, a node or a resource."""
+        return self.of_path(self.cleaner.pseudonymised(name))
 
-def _mask_all_but_needed(
-    copy: Path, words: list[str], cleaner: BundleCleaner, zone: tzinfo | None
-) -> tuple[list[str], bool]:
-    """Return the words that stay, and whether the copy tells the same story in the end."""
-    note_changes(copy)
-    story = _story_of(copy, zone)
-    unmasked = copy.rename(cleaner.scratch / "unmasked")
+    def replaced_words(self, text: str) -> list[str]:
+        """Return the words of the original `text` that have stand-ins."""
+        return [word for word in dict.fromkeys(words_in(text)) if word in self.stand_ins.by_word]
 
-    def keeps_story(masked: Sequence[str]) -> bool:
-        if copy.exists():
-            remove_folder(copy)
-        write_masked_copy(unmasked, copy, masked, cleaner.redactor.settings)
-        note_changes(copy)
-        return _story_of(copy, zone) == story
+    def keeping(self, words: Collection[str]) -> "PublicNames":
+        """Return the same names, except that `words` stay."""
+        return replace(self, stand_ins=self.stand_ins.without({plain_form(word) for word in words}))
 
-    if keeps_story(words):
-        return [], True
-    needed = needed_words(words, keeps_story)
-    return needed, keeps_story([word for word in words if word not in needed])
+    def as_json(self) -> str:
+        """Return the private map."""
+        stand_ins = {encoded(word): encoded(stand_in) for word, stand_in in self.stand_ins.by_word.items()}
+        return _pseudonyms_of(self.cleaner).as_json(stand_ins=stand_ins, resources=self.prefixed.by_real_name)
 
 
-def needed_words(words: list[str], keeps_story: Callable[[Sequence[str]], bool]) -> list[str]:
-    """Find the words whose masks change the story, by halving.  Those for which no trial is left are not needed."""
-    needed: list[str] = []
-    harmful, trials = [words], 0
-    while harmful:
-        group = harmful.pop()
-        if len(group) == 1:
-            needed += group
-        elif trials < _MAX_TRIALS:
-            halves = group[: len(group) // 2], group[len(group) // 2 :]
-            harmful += [half for half in halves if not keeps_story(half)]
-            trials += len(halves)
-    return needed
+def public_names(
+    data: ClusterData, cleaner: BundleCleaner, copy: Path, kept_words: Collection[str], proof: Iterable[str]
+) -> PublicNames:
+    """Search the `copy` that `cleaner` has made of the files of `data`, and give all but `kept_words` their stand-ins.
+
+    The words in the lines of `proof` get the lowest numbers.
+    """
+    pseudonyms = _pseudonyms_of(cleaner)
+    resources = cleaner.pseudonymised("\n".join(sorted(_resources(data)))).split("\n")
+    taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
+    finder = WordFinder(software_words(), taken, _logins(pseudonyms), _own_names(data, pseudonyms, resources))
+
+    found = FoundWords(measures=set(_node_ids(pseudonyms)))
+    for word in words_found_in(finder, b"\n".join(encoded(f"/{name}") for name in resources)).kinds:
+        found.add(word, Kind.RESOURCE)
+    parts = dict.fromkeys(part for _, name in files_of(copy) for part in name.split("/"))
+    found.update(words_found_in(finder, b"\n".join(os.fsencode(f"/{part}") for part in parts)))
+    with Workers(partial(words_found_in, finder), cleaner.jobs, cleaner.searched_bytes) as workers:
+        for block in (block for path in regular_files(copy).values() for block in blocks_of(path)):
+            workers.put(block, len(block), found.update)
+
+    found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
+    stand_ins = stand_ins_for(finder, found, taken, software_words().own)
+    replaced = set(map(plain_form, stand_ins.by_word))
+    unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
+    public = PublicNames(cleaner, stand_ins, PrefixedNames(), unused).keeping([*words_in("\n".join(kept_words))])
+    return replace(public, prefixed=resource_prefixes(data, public.of_name))
 
 
-def _story_of(folder: Path, zone: tzinfo | None) -> StoryOutline | None:
-    try:
-        with read_cluster_data([str(folder)], zone, lambda _: None) as (data, _):
-            return outline_of(data)
-    except UserError:  # nothing can be read any more
-        return None
+def _pseudonyms_of(cleaner: BundleCleaner) -> Pseudonyms:
+    return cleaner.pseudonyms or Pseudonyms()
 
 
-def _places_of(words: set[str], copy: Path) -> list[str]:
-    """Return the words that the files still have, each with its first place."""
-    search = search_for(words)
-    places: dict[bytes, str] = {}
-    files_to_read = regular_files(copy) if words else {}
-    for name, path in files_to_read.items():
-        line = 1
-        for block in blocks_of(path):
-            counted_to = 0
-            for begin, end in search.spans_in(block):
-                line += block.count(b"\n", counted_to, begin)
-                counted_to = begin
-                places.setdefault(block[begin:end], f"{name}:{line}")
-            line += block.count(b"\n", counted_to)
-    for name in regular_files(copy):
-        for begin, end in search.spans_in(encoded(name)):
-            places.setdefault(encoded(name)[begin:end], name)
-    return [f"{word.decode('utf-8', 'replace')} ({place})" for word, place in sorted(places.items())]
+def _resources(data: ClusterData) -> set[str]:
+    names = {name for row in data.resources for name in (row.id, row.parent)}
+    names.update(row.id for row in configured_resources(data))
+    names.update(event.resource for event in data.event_rows)
+    return set(filter(None, names))
+
+
+def _logins(pseudonyms: Pseudonyms) -> frozenset[str]:
+    """Return the logins without `pseudonyms` that are people's names, such as mark, and not roles, such as backup."""
+    logins = (login.decode("latin-1") for login in pseudonyms.keyword_logins)
+    return frozenset(filter(software_words().is_also_a_name, logins))
+
+
+def _own_names(data: ClusterData, pseudonyms: Pseudonyms, resources: list[str]) -> frozenset[str]:
+    """Return the words in the names of the bundle, in lower case, except those that the diagnosis may need."""
+    names = [*resources, data.cluster.name or "", *(name.decode("utf-8", "replace") for name in pseudonyms.users)]
+    names += (host_and_domain(encoded(node))[0].decode("utf-8", "replace") for node in known_nodes(data))
+    words = {word.lower() for word in words_in("\n".join(names)) if word.isalpha() and len(word) > 1}
+    return frozenset(words - software_words().own - _words_of_agents(data))
+
+
+def _words_of_agents(data: ClusterData) -> set[str]:
+    """Return the free words in the names of the agents and units in `data`: a resource is often called after its program."""
+    agents = {row.agent or "" for row in data.resources} | {row.agent or "" for row in configured_resources(data)}
+    return {word.lower() for word in words_in(" ".join(agents)) if word in software_words().free}
+
+
+def _node_ids(pseudonyms: Pseudonyms) -> Iterator[str]:
+    """Yield the numbers that corosync would make of the addresses in `pseudonyms`."""
+    for address in pseudonyms.addresses.known.values():
+        if packed := packed_ipv4(address):
+            for number in (int.from_bytes(packed, "big"), int.from_bytes(packed, "little")):
+                yield from (str(number), str(number & 0x7FFFFFFF))
+
+
+def write_public_copy(copy: Path, into: Path, names: PublicNames) -> None:
+    """Write the files and links of `copy`, which has its pseudonyms, into the new directory `into` with the `names`."""
+
+    def published(task: tuple[bytes, str | None]) -> bytes:
+        block, compression = task
+        return compressed(names.applied_to(block), compression)
+
+    with Workers(published, names.cleaner.jobs, names.cleaner.searched_bytes) as workers:
+        for path, name in files_of(copy):
+            target = into / names.of_path(name)
+            if path.is_symlink():
+                target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                target.symlink_to(names.of_path(str(path.readlink())))
+                continue
+            with path.open("rb") as file:
+                compression = compression_of(file.read(MAGIC_BYTES))
+            append = new_file(target, path.stat().st_mtime)
+            for block in blocks_of(path):  # all formats of compression allow several streams in a file
+                workers.put((block, compression), len(block), append)
+    note_changes(into)

@@ -46,6 +46,7 @@ class ReportSubject(NamedTuple):
     verdict: KeptVerdict
     time: str | None  # of its incident, as --incident takes it; the number may be another in the copy
     names: frozenset[str] = frozenset()  # its resources and nodes, as other incidents may begin at the same time
+    proof: tuple[str, ...] = ()  # the lines that its headline quotes
 
     def renamed(self, pseudonym: Callable[[str], str]) -> "ReportSubject":
         """Return the subject as it is known in the anonymous copy."""
@@ -73,9 +74,10 @@ def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
     warnings = tuple(getattr(warning, "template", warning) for warning in answer.data_warnings)
     verdict = KeptVerdict(str(headline.sentence), headline.confidence, cause_of(headline.finding), loss, warnings)
     incident = next((each for each in incidents_of(data) if each.number == answer.incident), None)
+    proof = tuple(line.text for line in (headline.finding or headline).evidence)
     if incident is None or not incident.begin.time_us:
-        return ReportSubject(verdict, None)
-    return ReportSubject(verdict, instant(incident.begin.time_us).isoformat(), _names_in(incident))
+        return ReportSubject(verdict, None, proof=proof)
+    return ReportSubject(verdict, instant(incident.begin.time_us).isoformat(), _names_in(incident), proof)
 
 
 def _names_in(incident: Incident) -> frozenset[str]:
@@ -92,7 +94,8 @@ def incident_in_copy(data: ClusterData, subject: ReportSubject) -> Incident | No
         return None
     simultaneous = (each for each in incidents_of(data) if each.begin.time_us == nearest.begin.time_us)
     incident = min(simultaneous, key=lambda each: len(_names_in(each) ^ subject.names))
-    return None if subject_of(data, None) == subject_of(data, incident) else incident
+    default, chosen = (subject_of(data, each)._replace(proof=()) for each in (None, incident))
+    return None if default == chosen else incident
 
 
 def periods_to_try(data: ClusterData, window: Window, incident: Incident | None) -> Iterator[Window]:

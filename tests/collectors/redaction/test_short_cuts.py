@@ -4,7 +4,6 @@ import re
 from pathlib import Path
 
 from collectors.redaction import host_names, possible_patterns, user_names
-from collectors.redaction.suspects import hinted_words, random_words
 from tests.support.each_row import for_each
 
 EXAMPLES = b"\n".join(path.read_bytes() for path in sorted(Path(__file__).parent.glob("*.*")) if path.is_file())
@@ -26,14 +25,3 @@ def test_no_pattern_for_names_is_ruled_out_for_a_text_that_it_matches(monkeypatc
 )
 def test_an_optional_or_differently_spelt_part_rules_nothing_out(row):
     assert any(possible_patterns.matches_of([re.compile(row)], PADDING + b"host x1\nz"))
-
-
-def test_all_arguments_are_found_from_their_starts():
-    leads = (" -k ", " --key=", "export A=", "+ A=", "user1:", "admin/", "root%", " admin ", "?k=", "&k=")
-    text = EXAMPLES.decode("latin-1") + "\n".join(f"{one}{other}tulips4ever" for one in leads for other in leads)
-    assert [*hinted_words._arguments_in(text)] == hinted_words._ARGUMENT.findall(text)  # noqa: SLF001
-
-
-def test_random_words_that_differ_only_in_digits_are_all_found():
-    words = {f"Zk2Lw9sBv{digit}TnEo" for digit in range(10)}
-    assert random_words.odd_words_in("".join(f"got {word} now\n" for word in words)).random == words

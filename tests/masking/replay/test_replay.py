@@ -46,7 +46,7 @@ def test_the_inputs_of_a_sample_replay_alike_and_the_text_has_the_command():
     assert [verdict.difference for verdict in verdicts] == [None] * 10
     commands = re.search(r"    (tar xzf .*)\n    (crm_simulate .*)\n\n", Path("bug-report.txt").read_text())
     printed = subprocess.check_output(["sh", "-ec", "\n".join(commands.groups())], text=True)
-    assert re.search(r"shop\s.*FAILED host1", printed)
+    assert re.search(r"rsc1\s.*FAILED host1", printed)
 
 
 @pytest.mark.parametrize(

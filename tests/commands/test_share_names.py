@@ -1,20 +1,31 @@
-"""`share` masks or lists what may be a secret, and replaces hosts wherever they are named.  All values are made up."""
+"""`share` keeps only the words of the software, and replaces hosts wherever they are named.  All values are made up."""
 
-import base64
 import bz2
-import hashlib
 import json
 import re
 from pathlib import Path
 
 import pytest
 
-from ha_report.reporting.sharing.public_copy import needed_words
+from ha_report.cluster.service_names import matches_program_name, service_names
+from ha_report.reading.read_sources import read_cluster_data
 from tests.commands.sharing import FAILURE, everything_public, members, run, written
 
 pytestmark = pytest.mark.bulk
 
 LINE = "2026-05-04T10:00:00+00:00 kyoto7 {}\n"
+SITE_ROW = """
+[[symptom]]
+id = "no-marigold"
+agents = ["ocf:heartbeat:nginx"]
+anchors = ["no marigold"]
+regex = "no marigold left"
+confidence = "certain"
+title = "the supply has run out"
+cause = "It needs more."
+remedy = ["Order more."]
+examples = ["ERROR: heron has no marigold left"]
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -34,10 +45,10 @@ def cib(resources, status=""):
     return f'<cib epoch="1"><configuration><nodes><node id="1" uname="kyoto7"/></nodes><resources>{resources}</resources></configuration><status>{status}</status></cib>'
 
 
-def shared(*messages):
+def shared(*messages, options=()):
     """Share the folder `in` with a log, and return what is printed on one line."""
     written("in/messages", "".join(map(LINE.format, messages)) + FAILURE)
-    done = run("share", "in")
+    done = run("share", "in", "--force", *options)
     assert done.exit_code == 0, done.output
     return " ".join(done.output.split())
 
@@ -46,47 +57,70 @@ def staying(words, text):
     return [word for word in words.split() if word in text]
 
 
-def test_suspects_are_masked_in_all_files():
-    written("in/cib.xml", cib(primitive("proxy", "nginx", panel="marigold", configfile="/etc/heron.conf")))
-    written("in/pe-input-1.bz2", bz2.compress(cib(primitive("proxy", "nginx", panel="snowdrop")).encode()))
-    printed = shared("nginx[2200]: the panel refused Vq7rTz2k and marigold")
-    public = everything_public() + bz2.decompress(members()["pe-input-1.bz2"]).decode()
-    assert staying("marigold snowdrop Vq7rTz2k heron", public) == ["heron"]
-    assert "Masked as a precaution: 3 other values" in printed
-    assert "configfile=/etc/heron.conf" in printed
+def stand_ins():
+    return json.loads(Path("bug-report.map.json").read_text())["stand_ins"]
 
 
-def test_a_long_encoded_value_gets_one_mask():
-    shared(f"shop[1]: read {base64.b64encode(hashlib.shake_128().digest(3001)).decode()} today")
-    assert re.search(rb"read \*{6}~[a-z]+\d+ today", members()["messages"])
+def test_an_unknown_word_has_one_stand_in_in_all_files_their_names_and_the_reports():
+    resource = primitive("vip_marigold", "nginx", panel="snowdrop", configfile="/srv/foxglove/heron.conf")
+    written("in/cib.xml", cib(resource))
+    written("in/marigold/pe-input-1.bz2", bz2.compress(cib(resource).encode()))
+    shared("nginx[2200]: Marigold refused snowdrop in /srv/foxglove/heron.conf")
+    files = members()
+    assert staying("arigold snowdrop foxglove heron", everything_public()) == []
+    assert bz2.decompress(files["rsc1/pe-input-1.bz2"]) == files["cib.xml"]
+    assert b'id="vip_rsc1"' in files["cib.xml"]
+    word = stand_ins()["snowdrop"]
+    assert f"Rsc1 refused {word} in /srv/dir1/file1.conf".encode() in files["messages"]
 
 
-def test_a_random_name_of_a_resource_or_file_stays_and_is_listed():
-    written("in/cib.xml", cib(primitive("Vq7rTz2k", "Dummy")))
-    written("in/b8WqZx4Tk.log", FAILURE)
-    assert "may be secrets: Vq7rTz2k (cib.xml:1), b8WqZx4Tk (b8WqZx4Tk.log)" in shared().replace(") and", "),")
-    assert b'id="Vq7rTz2k"' in members()["cib.xml"]
+def test_a_resource_keeps_its_programs_and_does_not_get_those_of_another():
+    written("in/cib.xml", cib(primitive("marigold", "Dummy") + primitive("snowdrop", "Dummy")))
+    shared("marigoldd[7]: started", "snowdrop[8]: started")
+    with read_cluster_data(["bug-report.tar.gz"], None, lambda _: None) as (data, _):
+        names = service_names(data, stand_ins()["marigold"], None)
+    assert [matches_program_name(stand_ins()[program], names) for program in ("marigoldd", "snowdrop")] == [True, False]
 
 
-def test_a_value_on_which_the_story_rests_stays_and_is_listed():
-    written("in/cib.xml", cib(primitive("proxy", "nginx", panel="terminated", other="marigold")))
-    printed = shared(
-        "pacemaker-controld[9]:  notice: Peer nara8 was terminated (reboot) by kyoto7 on behalf of pacemaker-controld.9: OK"
+def test_a_login_that_is_also_a_word_of_the_software_is_replaced():
+    shared("sshd[6]: Accepted publickey for mark from 192.0.2.7 port 5022 ssh2", "logger[7]: mark was here")
+    assert b"mark" not in members()["messages"]
+
+
+def test_a_word_is_kept_on_purpose_but_a_secret_is_not():
+    keep = ["--keep", "MARIGOLD", "--keep", "kyoto7", "--keep", "snowdrop", "--keep", "foxglove"]
+    printed = shared("nginx[2200]: Marigold sent password=snowdrop to heron", options=keep)
+    assert b"kyoto7 nginx[2200]: Marigold sent password=****** to word" in members()["messages"]
+    assert '--keep changed nothing for "foxglove"' in printed
+    assert "Marigold" not in stand_ins()
+
+
+def test_a_word_cannot_be_both_kept_and_hidden():
+    result = run("share", written("messages", FAILURE), "--keep", "Heron", "--hide", "heron")
+    assert (result.exit_code, "both --keep and --hide" in result.stderr) == (2, True)
+
+
+def test_the_user_learns_which_quoted_words_were_replaced():
+    written("in/messages", FAILURE.replace("licence", "marigold"))
+    printed = " ".join(run("share", "in").output.split())
+    assert (
+        "were replaced: marigold (word1). To keep one that is not private, run share again with --force --keep marigold"
+        in printed
     )
-    assert "may be secrets: terminated (cib.xml:1);" in printed
-    assert b"was terminated" in members()["messages"]
     assert "marigold" not in everything_public()
-    assert "changed the diagnosis" not in printed
 
 
-def test_a_story_that_the_trials_cannot_save_gives_a_warning(monkeypatch):
-    monkeypatch.setattr("ha_report.reporting.sharing.public_copy._MAX_TRIALS", 0)
-    written("in/cib.xml", cib(primitive("proxy", "nginx", panel="terminated", other="marigold")))
-    printed = shared(
-        "pacemaker-controld[9]:  notice: Peer nara8 was terminated (reboot) by kyoto7 on behalf of pacemaker-controld.9: OK"
+def test_a_word_on_which_the_cause_rests_is_named_but_not_kept_unasked():
+    written("site/quota.toml", SITE_ROW)
+    written("in/cib.xml", cib(primitive("proxy", "nginx")))
+    written(
+        "in/messages",
+        FAILURE.replace("nginx[", "nginx(proxy)[").replace("licence has expired", "ERROR: heron has no marigold left"),
     )
-    assert "masking possible secrets has changed the diagnosis" in printed
-    assert b"terminated" not in members()["messages"]
+    printed = " ".join(run("share", "in", "--knowledge", "site").output.split())
+    assert "another cause, because marigold had to be replaced" in printed
+    assert "marigold" not in everything_public()
+    assert "another cause" not in run("share", "in", "--knowledge", "site", "--force", "--keep", "marigold").output
 
 
 def test_secrets_in_a_url_after_a_backslash_or_from_a_fence_agent_are_masked():
@@ -96,12 +130,6 @@ def test_secrets_in_a_url_after_a_backslash_or_from_a_fence_agent_are_masked():
         "fence_apc[3]: DEBUG: Sent: walnutharbor",
     )
     assert staying("Vq7rTz2kLm9X K7x2Qm9 walnutharbor", everything_public()) == []
-
-
-def test_the_search_for_needed_words_is_bounded_and_masks_what_it_has_not_tried():
-    words, trials = [f"word{number}" for number in range(1000)], []
-    assert needed_words(words, lambda masked: "word77" not in masked) == ["word77"]
-    assert len(needed_words(words, trials.append)) < len(trials) < 30
 
 
 def test_hosts_of_corosync_and_of_logged_changes_are_replaced():
@@ -143,7 +171,8 @@ def test_a_login_inside_a_well_known_word_gives_no_warning():
     printed = shared(
         "sshd[6]: Accepted publickey for maria from 192.0.2.7 port 5022 ssh2", "shop[1]: libmariadb3 for mariasfiles"
     )
-    assert staying("mariadb mariasfiles", printed) == ["mariasfiles"]
+    assert staying("mariadb mariasfiles", printed) == []
+    assert b"mariasfiles" not in members()["messages"]
 
 
 def test_redact_masks_misspelt_referenced_and_embedded_passwords():
@@ -167,10 +196,10 @@ def test_a_list_of_arguments_keeps_its_commas():
 
 
 def test_the_names_that_stay_include_those_that_only_the_configuration_has():
-    written("in/cib.xml", cib(primitive("proxy", "Dummy") + primitive("heron", "Dummy")))
+    written("in/cib.xml", cib(primitive("proxy", "Dummy") + primitive("backup", "Dummy")))
     written(
         "in/crm_mon.txt",
         "Stack: corosync\nCurrent DC: kyoto7 - partition with quorum\n\nOnline: [ kyoto7 ]\n\n"
         "Full list of resources:\n\n proxy\t(ocf::heartbeat:Dummy):\tStarted kyoto7\n",
     )
-    assert re.search(r"These names stay: [^.]*heron", shared())
+    assert re.search(r"These names stay[^.]*backup", shared())

@@ -1,0 +1,169 @@
+"""Gives each unknown word one stand-in, which keeps its kind, its case and, for a number, its shape."""
+
+import html
+import re
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass, field
+from itertools import count
+from urllib.parse import unquote
+
+from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
+from ha_report.cluster.model.core import looks_like_fence_device
+from ha_report.common.safe_regex import lazy_compile
+
+_STEMS = {Kind.RESOURCE: "rsc", Kind.DIRECTORY: "dir", Kind.FILE: "file"}
+_NAMES = (Kind.RESOURCE, Kind.DIRECTORY, Kind.FILE, Kind.NAME)  # these are replaced even inside the software's phrases
+_DIGITS = lazy_compile(r"(?:0x)?(?=.*\d)[0-9A-Fa-f]{7,}|[0-9 .,()+-]+|[0-9A-Fa-f]+(?:[:-][0-9A-Fa-f]+){2,}")
+_DIGIT = lazy_compile(r"(?!\A0x)[0-9A-Fa-f]")
+_SYSTEM_ID = lazy_compile(r"[A-Z][A-Z0-9]{2}")  # of SAP, whose agents insist on this form
+_PROGRAM = lazy_compile(r"(.+?)(d|ctl|adm|admin)")  # the diagnosis takes shopd and shopctl for programs of shop
+_DRBD_UUID = lazy_compile(r"[0-9A-F]{16}")
+
+
+@dataclass
+class FoundWords:
+    """The finds of some texts."""
+
+    kinds: dict[str, Kind] = field(default_factory=dict)  # of the words, in the order in which they came
+    numbers: set[str] = field(default_factory=set)
+    personal_numbers: set[str] = field(default_factory=set)
+    measures: set[str] = field(default_factory=set)
+    like_stand_ins: set[str] = field(default_factory=set)
+
+    def add(self, word: str, kind: Kind) -> None:
+        """Note that `word` was found as `kind`."""
+        if kind is Kind.MEASURE:
+            self.measures.add(word)
+        elif kind is Kind.NUMBER:
+            self.numbers.add(word)
+        elif kind is Kind.PERSONAL_NUMBER:
+            self.personal_numbers.add(word)
+        elif kind is Kind.LIKE_STAND_IN:
+            self.like_stand_ins.add(word.lower())
+        elif kind is not Kind.IN_PHRASE:
+            self.kinds[word] = min(kind, self.kinds.get(word, kind))
+
+    def update(self, other: "FoundWords") -> None:
+        """Add the finds of `other`."""
+        for word, kind in other.kinds.items():
+            self.add(word, kind)
+        self.numbers |= other.numbers
+        self.personal_numbers |= other.personal_numbers
+        self.measures |= other.measures
+        self.like_stand_ins |= other.like_stand_ins
+
+
+def words_found_in(finder: WordFinder, text: bytes) -> FoundWords:
+    """Return what `finder` finds in `text`."""
+    found = FoundWords()
+    for _, line, finds in finder.lines_with_finds(text):
+        for begin, end, kind, _ in finds:
+            found.add(line[begin:end], kind)
+    return found
+
+
+@dataclass(frozen=True)
+class StandIns:
+    """The stand-ins of one bundle."""
+
+    finder: WordFinder
+    by_word: dict[str, str]
+    _names: frozenset[str]
+    _explained: frozenset[str]  # numbers that stay, except after a personal label
+
+    def applied_to(self, text: bytes) -> bytes:
+        """Return `text` with its stand-ins."""
+        lines = text.split(b"\n")
+        for index, line, finds in self.finder.lines_with_finds(text):
+            pieces, copied_to = [], 0
+            for begin, end, kind, _ in finds:
+                word = line[begin:end]
+                if word in self.by_word and self._is_replaced(word, kind):
+                    pieces += [line[copied_to:begin], self.by_word[word]]
+                    copied_to = end
+            if pieces:
+                lines[index] = "".join((*pieces, line[copied_to:])).encode("utf-8", "surrogateescape")
+        return b"\n".join(lines)
+
+    def _is_replaced(self, word: str, kind: Kind) -> bool:
+        if kind is Kind.IN_PHRASE:
+            return word in self._names
+        return kind is Kind.PERSONAL_NUMBER or word not in self._explained
+
+    def without(self, words: Collection[str]) -> "StandIns":
+        """Return the same stand-ins, except those of `words`, which are in lower case."""
+        by_word = {word: stand_in for word, stand_in in self.by_word.items() if plain_form(word) not in words}
+        return StandIns(self.finder, by_word, self._names, self._explained)
+
+
+def stand_ins_for(finder: WordFinder, found: FoundWords, taken: Iterable[str], own: Collection[str]) -> StandIns:
+    """Return stand-ins for all that `finder` has `found`.  None is one of the `taken`.
+
+    A number stays if any line explains it, as a process has one ID in all lines.  The phrases of `own` words stay.
+    """
+    digits = {word for word, kind in found.kinds.items() if kind is not Kind.RESOURCE and _DIGITS.fullmatch(word)}
+    words = {word: kind for word, kind in found.kinds.items() if word not in digits}
+    by_word = _of_words(words, {*taken, *found.like_stand_ins})
+    by_word |= _of_numbers(digits | found.personal_numbers | (found.numbers - found.measures), found.measures)
+    names = [word for word, kind in words.items() if kind in _NAMES and word.lower() not in own]
+    return StandIns(
+        finder.with_names(names), by_word, frozenset(names), frozenset(found.personal_numbers & found.measures)
+    )
+
+
+def plain_form(word: str) -> str:
+    """Return `word` in lower case, and without the escapes of XML and URLs."""
+    return unquote(html.unescape(word)).lower()
+
+
+def _of_words(kinds: dict[str, Kind], taken: set[str]) -> dict[str, str]:
+    """Return a stand-in for each of the words in `kinds`.  Shop and shop get Rsc1 and rsc1, and so remain two names."""
+    spellings: dict[str, list[str]] = defaultdict(list)
+    for word in kinds:
+        spellings[plain_form(word)].append(word)
+    series: dict[str, Iterator[str]] = {}
+    by_word: dict[str, str] = {}
+    of_resources: dict[str, str] = {}  # they come first
+    for plain, words in sorted(spellings.items(), key=lambda item: Kind.RESOURCE not in map(kinds.get, item[1])):
+        kind = min(kinds[word] for word in words)
+        form = _form_of(words, kind)
+        unused = series.setdefault(form, (name for name in map(form.format, count(1)) if name not in taken))
+        program = _PROGRAM.fullmatch(plain)
+        stand_in = of_resources[program[1]] + program[2] if program and program[1] in of_resources else next(unused)
+        if kind is Kind.RESOURCE:
+            of_resources[plain] = stand_in
+        for word in words:
+            in_case = _case_of(unquote(html.unescape(word)))
+            by_word[word] = in_case(stand_in) if in_case else stand_in if len(words) == 1 else next(unused)
+    return by_word
+
+
+def _form_of(words: list[str], kind: Kind) -> str:
+    if any(map(_SYSTEM_ID.fullmatch, words)):
+        return "x{:02}"
+    if kind is Kind.RESOURCE and looks_like_fence_device(words[0]):
+        return "fence{}"
+    if kind in _STEMS:
+        return _STEMS[kind] + "{}"
+    return "id{}" if re.search(r"\d", plain_form(words[0])) else "word{}"
+
+
+def _case_of(word: str) -> Callable[[str], str] | None:
+    return next((case for case in (str.lower, str.upper, str.capitalize) if case(word) == word), None)
+
+
+def _of_numbers(numbers: set[str], taken: set[str]) -> dict[str, str]:
+    """Return a stand-in for each of `numbers`, with the same length and separators; equally long ones keep their order."""
+    by_word, by_digits, ranks = {}, dict[str, str](), defaultdict[int, Iterator[int]](lambda: count(1))
+    for number in sorted(numbers):
+        digits = "".join(_DIGIT.findall(number)).lower()
+        # The last bit of a UUID of DRBD tells the role, and is ignored when two are compared.
+        kept_end = digits[-1] if _DRBD_UUID.fullmatch(number) and not digits.isdigit() else ""
+        digits = digits.removesuffix(kept_end)
+        while digits not in by_digits or by_digits[digits] in taken:
+            filler = "9" if digits.isdigit() else "e"
+            by_digits[digits] = filler + str(next(ranks[len(digits)])).zfill(len(digits) - 1)
+        new_digits = iter((by_digits[digits] + kept_end).upper() if number.isupper() else by_digits[digits] + kept_end)
+        by_word[number] = _DIGIT.sub(lambda _, new=new_digits: next(new), number) + "".join(new_digits)  # type: ignore[misc]
+    return by_word

@@ -1,0 +1,39 @@
+"""Recognises the terms that no list could hold: sizes, durations, devices, releases and flags.
+
+Sources: systemd.net-naming-scheme(7), the kernel's devices.txt, deb-version(7), and ps(1).
+"""
+
+from collectors.redaction.vocabulary.words import Vocabulary
+from ha_report.common.safe_regex import lazy_compile
+
+UNIT = r"(?:[kKMGTPE]i?(?:[Bb](?:it|ps)?)?|[kmgt]b?|[Bb]|[mun]?s(?:ec)?s?|min|[hdwy]|[kMG]?Hz|bits?|bytes|st|nd|rd|th)"
+_DEVICE = (
+    r"(?:eth|e[mn]|en[opsPX]|wl[ops]|ibp?|bond|team|br|vlan|tap|tun|vnet|virbr|nvme|dm|md|drbd|loop|tty[A-Z]{0,3}|cpu|CPU|irq|ata"
+    r"|scsi|port|pid|session|connection)\d{1,5}(?:[a-z]{1,2}\d{1,4}){0,4}|p\d\d?p\d\d?|(?:[shv]d|xvd|dasd)[a-z]\d{0,2}|mpath[a-z]{1,2}\d?"
+)
+_RELEASE = (
+    r"\d{0,4}(?:(?:deb|el|fc|ubuntu|build|sp|SP|rc|bpo|dfsg|nmu|amzn|pgdg|lp|uek)\d{1,3}(?:[a-z]{1,3}\d{0,2})?){1,2}"
+)
+_SAP_INSTANCE = r"(?:HDB|ASCS|SCS|ERS|DVEBMGS)\d\d"
+_ERROR_CODE = r"AH\d{5}|(?:SQL|ADM|DB)\d{4,5}[A-Z]|HY\d{3}|AADSTS\d{5,7}"  # of Apache, Db2, ODBC and Azure
+_STATE_OF_PROCESS = r"[DRSTZI]N?L?s?l?"
+_SHORT_CODE = (
+    r"[A-Za-z]\d{1,2}|\d{1,2}[a-z]|(?=.*\d)(?:[\da-f]{1,3}|[\dA-F]{1,3})|\d\d?of\d\d?|[fF]{4,16}|\dx[\dA-Fa-f]{1,8}"
+)
+_TERM = lazy_compile(
+    rf"[A-Za-z]|(?:\d{{1,20}}{UNIT}){{1,4}}|{_DEVICE}|{_RELEASE}|{_SAP_INSTANCE}|{_STATE_OF_PROCESS}|{_ERROR_CODE}|{_SHORT_CODE}"
+)
+_NUMBERED = lazy_compile(r"(?!(?i:admin|root|test|pass|secret|hello|welcome|changeme|login))([A-Za-z]{2,})\d\d?")
+_EXCEPTION = lazy_compile(r"((?:[A-Z][a-z]+){1,6})(?:Error|Exception)")
+_CAPITALISED = lazy_compile(r"[A-Z][a-z]+")
+
+
+def is_term(word: str, vocabulary: Vocabulary) -> bool:
+    """Return whether `word` is made of the `vocabulary` in a usual way.  The values of its digits do not matter."""
+    if _TERM.fullmatch(word):
+        return True
+    if numbered := _NUMBERED.fullmatch(word):
+        return numbered[1] in vocabulary.free and not vocabulary.is_also_a_name(numbered[1])
+    if exception := _EXCEPTION.fullmatch(word):
+        return all(part.lower() in vocabulary.free for part in _CAPITALISED.findall(exception[1]))
+    return False

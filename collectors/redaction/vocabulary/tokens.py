@@ -1,0 +1,99 @@
+"""Splits a line into words and numbers.  Escapes, masks, times and versions stand between them, and stay."""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from collectors.redaction.vocabulary.words import START, as_neighbour
+from ha_report.common.safe_regex import lazy_compile
+
+_HEX = "[0-9A-Fa-f]"
+# All but white space, punctuation and symbols.  Accents that combine, and bytes that are not UTF-8, are letters.
+_LETTER = r"[^\x00-/:-@\[-`{-\xbf\xd7\xf7\u2000-\u245f\u2500-\u2bff\u3000-\u3004\u3008-\u303f\ufeff\uff01-\uff0f\uff1a-\uff20]"
+_ESCAPED_LETTER = (
+    rf"%[C-Fc-f]{_HEX}(?:%{_HEX}{{2}})+|(?:%{_HEX}{{2}}){{4,}}|\\{{1,2}}x[C-Fc-f]{_HEX}(?:\\{{1,2}}x{_HEX}{{2}})*|(?:\\\d{{3}}){{2,}}"
+    rf"|\\{{1,2}}u(?!00[0-7]|20){_HEX}{{4}}|&#(?:[1-9]\d{{2,6}}|x[A-Fa-f]{_HEX}|x(?!00){_HEX}{{3,6}});"
+    r"|&[A-Za-z]{1,2}(?:uml|acute|grave|tilde|circ|ring|cedil|slash|lig);"
+)
+_ESCAPE = (
+    rf"(?:\x1b|#033|\\033|\\x1b|\\e)\[[\d;?]*[A-Za-z]|\\(?:x{_HEX}{{2}}|u{_HEX}{{4}}|\d{{3}}|[nrt])|#0[0-3]\d|%\d{_HEX}"
+    rf"|&(?:amp|lt|gt|quot|apos|nbsp|#\d{{1,7}}|#x{_HEX}{{1,6}});"
+)
+_WHOLE = rf"(?!{_LETTER})"
+_TIME = (
+    r"\d{4}-\d\d-\d\d[T_]\d\d(?:[:-]?\d\d){1,2}(?:[.,]\d{1,9})?Z?|\d{8}T\d{4,6}Z?|\d\d:\d\d:\d\d(?:[.,]\d{1,9})?Z?"
+    + _WHOLE
+)
+_VERSION = rf"\d{{1,2}}(?:\.\d{{1,3}}){{2}}(?:[-+~.][0-9a-f]{{1,40}}{_WHOLE}){{1,8}}|(?<=\d)\.\d{{1,9}}(?![\dx])"
+_LOG_POSITION = rf"(?<![\w/])[0-9A-F]{{1,4}}/[0-9A-F]{{5,8}}{_WHOLE}"  # of PostgreSQL
+_FILE_MODE = r"(?<!\w)[-dlcbps]?(?:[-r][-w][-xsStT]){3}(?![\w-])"
+_MASK = r"\*{6}~[a-z]{0,4}\d{1,9}"
+# UUIDs, keys, fingerprints, and the numbers of cards and telephones.
+_GROUPS = (
+    rf"{_HEX}{{8}}(?:-{_HEX}{{4}}){{3}}-{_HEX}{{12}}|{_HEX}{{4}}(?:-{_HEX}{{4}}){{2,15}}|(?<!MAC=)(?<!:){_HEX}{{2}}(?::{_HEX}{{2}}){{6,63}}"
+    r"|(?<!\d )\d{4}(?: \d{4}){3,5}|(?<!\d)\+\d{1,3}(?:[ -]\(?\d{1,8}\)?){2,5}"
+    r"|(?<![.-])(?:\(\d{3}\) ?\d{3}|\d{3}[.-]\d{3}|\d{3}-\d\d|\d{2,4}-\d{3,4})[.-]\d{4}|\d{2,3}(?:,\d{2,3}){7,}"
+)
+# Codes of errors and standards look like tickets.
+_CODES = "ORA|TNS|CRS|RMAN|PRC[A-Z]|PLS|SP2|MY|CVE|RHSA|DSA|USN|SHA2?|AES|RSA|ISO|RFC|UTF|CP|GMT|UTC|HY|EXT4|INFINITY"
+_TICKET = rf"(?!(?:{_CODES})-)[A-Z]{{2,10}}-\d{{2,12}}(?:-\d{{4,12}})?(?![._-]\d)"
+_IBAN = r"[A-Z]{2}\d\d(?: [0-9A-Z]{4}){3,7}(?: \d{1,3})?"
+_WORD_SIGN_NUMBER = r"[A-Z][a-z]{2,20}(?!#0[0-3]\d)[!#$*@]\d{1,6}"  # a usual password, whose parts could stay
+_TOKEN = lazy_compile(
+    rf"(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}"
+    rf"|(?P<word>(?:{_TICKET}|{_IBAN}|{_WORD_SIGN_NUMBER}){_WHOLE}|(?:{_LETTER}+|{_ESCAPED_LETTER})+)|{_ESCAPE}"
+)
+_TAG = lazy_compile(r"</?([\w:.-]+)")
+_JOINT = lazy_compile(r"[^\]<>]{0,3}")  # between neighbours, apart from white space
+_INSIDE_SENTENCE = lazy_compile(r"[\"'`]?[ ,]? ?[\"'`(]?|.*[/_@=]|[-.]")
+
+
+class Token(NamedTuple):
+    """A word, or groups of digits."""
+
+    begin: int
+    end: int
+    text: str
+    is_groups: bool
+
+
+def tokens_in(line: str) -> list[Token]:
+    """Return the tokens of `line`."""
+    return [
+        Token(*match.span(), match[0], match.lastgroup == "groups")
+        for match in _TOKEN.finditer(line)
+        if match.lastgroup
+    ]
+
+
+def words_in(text: str) -> Iterator[str]:
+    """Yield the tokens of `text` without their places."""
+    return (token.text for token in tokens_in(text))
+
+
+def neighbours(line: str, tokens: list[Token], index: int) -> tuple[list[str], str]:
+    """Return the neighbours before and after the token at `index` of the `tokens` of `line`, as the vocabulary lists them."""
+    token = tokens[index]
+    first, last = _bounds_of_phrase(line, token)
+    before, after = [], ""
+    previous = tokens[index - 1] if index and tokens[index - 1].begin >= first else None
+    joint = line[previous.end if previous else first : token.begin]
+    if previous and _are_joined(joint):
+        before.append(as_neighbour(previous.text))
+    if not (joint.endswith(("/", "_", "@")) or (previous and _INSIDE_SENTENCE.fullmatch(joint[-8:]))):
+        before.append(START)
+    following = tokens[index + 1] if index + 1 < len(tokens) and tokens[index + 1].end <= last else None
+    if following and _are_joined(line[token.end : following.begin]):
+        after = as_neighbour(following.text)
+    return before, after
+
+
+def _bounds_of_phrase(line: str, token: Token) -> tuple[int, int]:
+    """Return the part of `line` in which `token` has neighbours.  The two tags of an element must come out equal."""
+    opening = line.rfind("<", max(0, token.begin - 64), token.begin)
+    tag: re.Match[str] | None = _TAG.match(line, opening) if opening >= 0 else None
+    return tag.span(1) if tag and tag.end() >= token.end else (0, len(line))
+
+
+def _are_joined(joint: str) -> bool:
+    return _JOINT.fullmatch("".join(joint.split())) is not None

@@ -1,0 +1,175 @@
+"""Finds all that is not known to be the software's own in a text.
+
+Most lines of a log differ only in their digits.  So each line is examined once with zeros for its digits, and only the
+tokens whose digits matter are looked at again.
+"""
+
+from collections.abc import Iterable, Iterator
+from enum import IntEnum, auto
+from functools import lru_cache
+from typing import NamedTuple
+
+from collectors.redaction.vocabulary import numbers
+from collectors.redaction.vocabulary.labelled_names import LabelledNames
+from collectors.redaction.vocabulary.terms import is_term
+from collectors.redaction.vocabulary.tokens import Token, neighbours, tokens_in
+from collectors.redaction.vocabulary.words import Vocabulary
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.files.masked_values import STAND_IN
+
+_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
+_ESCAPE_WITH_DIGITS = lazy_compile(rb"\\u|&#|#0[0-3]|#(?<!\d#)\d{3}")  # its value says whether it is a letter
+_CACHED_LINES, _CACHED_BYTES = 1 << 16, 1000
+_MIN_PERSONAL_DIGITS = 4
+_HEXADECIMAL = lazy_compile(r"(?:0x)?(?:[0-9a-f]{7,}|[0-9A-F]{7,})")
+# Positions in a log, pointers, and what stands in for a digest or a MAC address.
+_POSITION_OR_DIGEST = lazy_compile(r"(?:0x)?(?:0{6}.*|[fF]{8}.*)|0x(?:5[56]|7f)[0-9a-f]{10}|02[0-9a-f]{10}")
+_PART_OF_ADDRESS = lazy_compile(r"[0-9a-f]{2,4}|[0-9A-F]{2,4}")
+_IN_ADDRESS = lazy_compile(r"(?<=[0-9A-Fa-f:]:)|(?<=\d\.)|\w+:[0-9A-Fa-f:]")
+_OPTION = lazy_compile(r"(?<=\s-)[A-Za-z]{2,3}(?![\w-])")
+_PSEUDONYM = lazy_compile(r"(?i)(?:host|user|domain|cluster|org|account|(?<!pass)word)\d+")
+_DESCRIPTION = lazy_compile(r"description\d{1,4}")
+_LIKE_STAND_IN = lazy_compile(STAND_IN)
+_REST_OF_SEGMENT = lazy_compile(r"[\w.+-]{0,255}?(?:(?P<folder>/)|(?P<suffix>\.[a-z]{2,7})?(?![\w.+-]))")
+_AFTER_SLASH = lazy_compile(r"/[\w.+-]*\Z")
+
+
+class Kind(IntEnum):
+    """What a token is.  For a word that is found as several kinds, the first counts."""
+
+    RESOURCE = auto()
+    DIRECTORY = auto()
+    FILE = auto()
+    NAME = auto()  # by its label
+    WORD = auto()
+    PERSONAL_NUMBER = auto()  # by its label, or as it is written in groups
+    MEASURE = auto()  # a long number that its label or column explains
+    NUMBER = auto()
+    IN_PHRASE = auto()  # a word that stays, unless the bundle has it as a name elsewhere
+    LIKE_STAND_IN = auto()  # it stays, so no stand-in may equal it
+
+
+class Find(NamedTuple):
+    """A token of a line that may need a stand-in."""
+
+    begin: int
+    end: int
+    kind: Kind
+    is_measure: bool = False  # if it should prove to be hexadecimal
+
+
+class WordFinder:
+    """Searches texts for the words that the vocabulary lacks."""
+
+    def __init__(
+        self, vocabulary: Vocabulary, pseudonyms: frozenset[str], logins: frozenset[str], names: frozenset[str]
+    ) -> None:
+        """Take the `pseudonyms` and `names` of the bundle in lower case, and those of its `logins` that are free words."""
+        self._vocabulary, self._pseudonyms, self._logins, self._names = vocabulary, pseudonyms, logins, names
+        self._cached_finds = lru_cache(_CACHED_LINES)(self._finds_in_shape)
+        self._unknown_parts = lru_cache(_CACHED_LINES)(self._unknown_parts_of)
+        self._is_known = lru_cache(_CACHED_LINES)(self._is_known_word)
+
+    def with_names(self, words: Iterable[str]) -> "WordFinder":
+        """Return a finder that also finds the free ones of `words` everywhere, unless ha-report looks for them."""
+        names = {word.lower() for word in words if word in self._vocabulary.free} - self._vocabulary.own - self._names
+        return WordFinder(self._vocabulary, self._pseudonyms, self._logins, self._names | names) if names else self
+
+    def lines_with_finds(self, text: bytes) -> Iterator[tuple[int, str, list[Find]]]:
+        """Yield the index, the text and the finds of each line of `text` that has any."""
+        lines, shapes = text.split(b"\n"), text.translate(_AS_ZEROS).split(b"\n")
+        has_escapes = _ESCAPE_WITH_DIGITS.search(text)
+        for index, (raw, zeroed) in enumerate(zip(lines, shapes, strict=True)):
+            shape = raw if has_escapes and _ESCAPE_WITH_DIGITS.search(raw) else zeroed
+            finds = self._cached_finds(shape) if len(shape) <= _CACHED_BYTES else self._finds_in_shape(shape)
+            if finds:
+                line = raw.decode("utf-8", "surrogateescape")
+                if confirmed := [each for find in finds for each in self._confirmed(line, find)]:
+                    yield index, line, confirmed
+
+    def _finds_in_shape(self, shape: bytes) -> list[Find]:
+        line = shape.decode("utf-8", "surrogateescape")
+        tokens, finds = tokens_in(line), []
+        names = LabelledNames(line, self._vocabulary.own)
+        for index, token in enumerate(tokens):
+            begin, end, word, is_groups = token
+            if is_groups:
+                finds.append(Find(begin, end, Kind.PERSONAL_NUMBER))
+            elif word.isascii() and word.isdigit():
+                if len(word) >= _MIN_PERSONAL_DIGITS and (kind := _kind_of_number(line, token)):
+                    finds.append(Find(begin, end, kind))
+            elif names.has(word, begin):
+                finds.append(Find(begin, end, min(Kind.NAME, _kind_by_place(line, token))))
+            elif not self._is_known(word) and not _is_known_by_place(line, token):
+                finds.append(self._find_of_word(line, tokens, index))
+        return finds
+
+    def _is_known_word(self, word: str) -> bool:
+        """Return whether `word` stays anywhere, whatever its digits are."""
+        if word in self._logins or word.lower() in self._names or _LIKE_STAND_IN.fullmatch(word):
+            return False
+        is_free = word in self._vocabulary.free and "0" not in word
+        return is_free or is_term(word, self._vocabulary) or _DESCRIPTION.fullmatch(word) is not None
+
+    def _find_of_word(self, line: str, tokens: list[Token], index: int) -> Find:
+        begin, end, word, _ = tokens[index]
+        before, after = neighbours(line, tokens, index)
+        if word.lower() not in self._names and self._vocabulary.is_in_phrase(before, word, after):
+            return Find(begin, end, Kind.IN_PHRASE)
+        is_measure = _HEXADECIMAL.fullmatch(word) is not None and line.endswith(("Build: ", "build "), 0, begin)
+        return Find(begin, end, _kind_by_place(line, tokens[index]), is_measure)
+
+    def _confirmed(self, line: str, find: Find) -> list[Find]:
+        """Return what remains of `find` with the real digits of `line`."""
+        text = line[find.begin : find.end]
+        if find.kind is Kind.MEASURE:
+            return [find._replace(kind=Kind.PERSONAL_NUMBER) if numbers.is_card(text) else find]
+        if find.kind is Kind.IN_PHRASE or text.isalpha():
+            return [find]
+        if find.kind is Kind.NUMBER:
+            return [] if numbers.is_impersonal(text) else [find]
+        if find.kind is Kind.PERSONAL_NUMBER:
+            return [find] if text.strip("0-:fF") else []
+        if find.is_measure:
+            return []
+        return [
+            Find(find.begin + begin, find.begin + end, kind or find.kind)
+            for begin, end, kind in self._unknown_parts(text)
+        ]
+
+    def _unknown_parts_of(self, word: str) -> list[tuple[int, int, Kind | None]]:
+        """Return the spans of a `word` with digits that need stand-ins; a pseudonym inside it stays."""
+        is_known = word in self._vocabulary.free or is_term(word, self._vocabulary) or word.lower() in self._pseudonyms
+        if is_known and _LIKE_STAND_IN.fullmatch(word):
+            return [(0, len(word), Kind.LIKE_STAND_IN)]
+        if is_known or (_HEXADECIMAL.fullmatch(word) and _POSITION_OR_DIGEST.fullmatch(word)):
+            return []
+        for pseudonym in _PSEUDONYM.finditer(word):
+            if pseudonym[0].lower() in self._pseudonyms:
+                rests = (0, word[: pseudonym.start()]), (pseudonym.end(), word[pseudonym.end() :])
+                parts = ((offset, part) for offset, rest in rests if rest for part in self._unknown_parts(rest))
+                return [(offset + begin, offset + end, kind) for offset, (begin, end, kind) in parts]
+        return [(0, len(word), None)]
+
+
+def _kind_of_number(line: str, token: Token) -> Kind | None:
+    if numbers.has_personal_label(line, token.begin):
+        return Kind.PERSONAL_NUMBER
+    if len(token.text) < numbers.MIN_DIGITS:
+        return None
+    return Kind.MEASURE if numbers.is_measure(line, token.begin, token.end) else Kind.NUMBER
+
+
+def _is_known_by_place(line: str, token: Token) -> bool:
+    """Return whether `token` is a few options of a command, or a part of an address, which has its pseudonym."""
+    if _PART_OF_ADDRESS.fullmatch(token.text) and _IN_ADDRESS.match(line, token.begin):
+        return True
+    return _OPTION.match(line, token.begin) is not None
+
+
+def _kind_by_place(line: str, token: Token) -> Kind:
+    rest = _REST_OF_SEGMENT.match(line, token.end)
+    is_after_slash = _AFTER_SLASH.search(line[max(0, token.begin - 64) : token.begin])
+    if rest and is_after_slash and not rest["suffix"]:
+        return Kind.DIRECTORY if rest["folder"] else Kind.FILE
+    return Kind.FILE if rest and rest["suffix"] else Kind.WORD

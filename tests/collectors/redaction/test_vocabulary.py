@@ -1,0 +1,102 @@
+"""Only the software's own words stay, and the stand-ins keep kind and shape.  All names and numbers are made up."""
+
+import re
+from xml.etree import ElementTree as ET
+
+from collectors.redaction.vocabulary.stand_ins import stand_ins_for, words_found_in
+from collectors.redaction.vocabulary.unknown_words import WordFinder
+from collectors.redaction.vocabulary.words import software_words
+from tests.support.each_row import for_each
+from tools.vocabulary import of_ha_report, of_packages
+from tools.vocabulary.package_texts import texts_of
+
+
+def published(text):
+    data, vocabulary = text.encode("utf-8", "surrogateescape"), software_words()
+    finder = WordFinder(vocabulary, frozenset({"host1"}), frozenset(), frozenset())
+    return stand_ins_for(finder, words_found_in(finder, data), {"host1"}, vocabulary.own).applied_to(data).decode()
+
+
+@for_each(
+    [
+        "Jan  5 04:30:57.123456 host1 pacemaker-controld[1234567]: notice: Result of start operation for vip on host1: ok",
+        "2026-05-04T10:00:00.095000+09:00 host1 corosync[71]:   [TOTEM ] Token has not been received in 22517 ms",
+        "heartbeat[812]: 2009/03/04_10:00:01 WARN: node host1: is dead",
+        "host1 systemd[1]: Stopped target Multi-User System.",
+        "kernel: EXT4-fs (nvme0n1p2): Remounting filesystem read-only; enp0s31f6 eth0 sdb1",
+        "Current DC: host1 (version 2.1.5-a3f44794f94) 4.18.0-372.9.1.el8.x86_64 3.1.7-1+deb12u2",
+        '<lrm_rsc_op call-id="123456" last-rc-change="1797628662" exec-time="20013" score="1000000"/>',
+        "drwxr-xr-x 2 root root     53211 Dec 18 21:13 /etc/corosync/corosync.conf",
+        "inet6 fe80::5074:50ff:feba:7940/64 192.0.2.7:50122 02:74:50:ba:79:40 size=73920418 16/B374D848",
+        "ORA-01017: AH00072: FileNotFoundError: password=******~kqzv12 &quot;a\\x2db&quot; failed#012again",
+    ]
+)
+def test_the_words_of_the_software_stay(row):
+    assert published(row) == row
+
+
+@for_each(
+    [
+        "held by «Marisol» «Etxeberria» since 20:55",
+        "logger[1605]: «Mark» is away, ask «Bill» «Page» or «May»",
+        "no certificate for «Next» «Square», owner: «Target»; «DE89 3704 0044 0532 0130 00» «Network!99»",
+        "«Müller», «山田», «Ольга», «Mu\u0308ller», «M\udcfcller»",
+        r"«M%C3%BCller» «M&#xFC;ller» «M\u00fcller» «M\xc3\xbcller» «\u0418\u0432» «M\303\274ller»",
+        "for «CHG0048213», «INC-20417», «INV-2026-48213», case «4821» and #«4822»",
+        "call «+49 171 5550123» or «415-555-0123»; card «4111 1111 1111 1111», VALUES (7,«4111111111111111»)",
+        "«73920418» rejected, then «480913»",
+        "tried «Vq7rTz2k», «Summer24», «admin123», «password1» and «7F3A-91BC-22D0»",
+        "«26492592bfcccad18170e71c72d676d59a03d9ab» «b14698b1-c45e-4982-909e-abe1b05b6a8b» «a1:b2:c3:d4:e5:f6:a7:b8»",
+        'database "«members»" in /srv/«horizon»/data',
+        "«ghost123» and «marigold»host1",
+    ]
+)
+def test_names_secrets_and_personal_numbers_go(row):
+    text, kept = row.replace("«", "").replace("»", ""), re.split("«.*?»", row)
+    match = re.fullmatch("(.+?)".join(map(re.escape, kept)), published(text))
+    assert match, published(text)
+    assert [part for part in re.findall("«(.*?)»", row) if part in published(text)] == []
+
+
+def test_stand_ins_keep_kind_case_and_shape():
+    text = "/opt/foxglove/heron.conf Marigold MARIGOLD marigold QZW b14698b1-c45e-4982-909e-abe1b05b6a8b (73920418 or 51920417"
+    expected = "/opt/dir1/file1.conf Word1 WORD1 word1 X01 e0000000-0000-0000-0000-000000000001 (90000002 or 90000001"
+    assert published(text) == expected
+
+
+def test_a_stand_in_differs_from_the_words_that_stay():
+    assert published("/etc/file1 /etc/marigold") == "/etc/file1 /etc/file2"
+
+
+def test_a_number_that_one_line_explains_stays_in_all():
+    assert published("sshd[73921]: done\n73921 and 73922 died") == "sshd[73921]: done\n73921 and 90001 died"
+
+
+def test_a_name_stays_only_in_a_phrase_of_the_software():
+    assert published("Max open files\nMax called") == "Max open files\nWord1 called"
+
+
+def test_a_word_that_one_line_calls_a_name_goes_in_all():
+    assert published('database "freelist" is gone\nopened freelist') == 'database "word1" is gone\nopened word1'
+
+
+def test_both_tags_of_an_element_come_out_equal():
+    assert ET.fromstring(published("<a><Max open='1'><marigold/></Max></a>"))[0][0].tag.startswith("word")  # noqa: S314
+
+
+def test_the_script_takes_messages_but_neither_comments_nor_authors(tmp_path):
+    script = tmp_path / "tool/usr/bin/tool"
+    script.parent.mkdir(parents=True)
+    script.write_text('#!/bin/sh\n# marigold\necho "Author: Etxeberria"\necho "Mark the quorumdisk as Grant table"\n')
+    dictionary = tmp_path / "usr/share/dict/american-english"
+    dictionary.parent.mkdir(parents=True)
+    dictionary.write_text("Grant\nMark\ntable\nwombat\n")
+    texts = {"pacemaker": list(texts_of(tmp_path / "tool"))}
+    lines = list(of_packages.vocabulary_lines(texts, of_packages.Dictionary(tmp_path)))
+    assert {"quorumdisk", "Grant\t\ttable"} <= set(lines)
+    assert not re.search("marigold|Etxeberria|wombat", "\n".join(lines))
+
+
+def test_the_script_takes_each_word_that_a_regex_can_match():
+    samples = of_ha_report.samples_of(r"[Ff]ail(?:ed|ure)\s+on (?P<node>\S+)")
+    assert {sample.split()[0] for sample in samples} == {"Failed", "Failure", "failed", "failure"}
