@@ -58,11 +58,11 @@ def foreign_file(dest: Path) -> str | None:
     names = {entry.name for entry in dest.iterdir()} if dest.is_dir() else set()
     if not bundle_format.is_bundle(dest):
         return min(names, default=None)
-    nodes = {node.name for node in bundle_format.load(dest).nodes}
-    return min(
-        names - nodes - {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT_FILES},
-        default=None,
-    )
+    own = {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT_FILES}
+    for node in bundle_format.load(dest).nodes:
+        own |= {node.name, *(f"{node.name}/{item.name}" for item in node.items)}
+        names |= {f"{node.name}/{path.name}" for path in (dest / node.name).glob("*") if path.is_file()}
+    return min(names - own, default=None)
 
 
 def is_bundle_archive(archive: Path, name: str) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
-from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links, write_private
+from ha_report.files.destination import REPORT_FILES, NoTemporaryDirectory, exchange, refuse_links, write_private
 from ha_report.files.postmortem_draft import POSTMORTEM, copy_beside, is_edited
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import MAX_ROWS, SCHEMA, FleetPage, WorstCluster, as_json, page_of, render
@@ -38,8 +38,6 @@ def write_fleet_report(
     Raises DestinationExists before anything is written.
     """
     check_destination(dest, force=force)
-    if index.resolve().is_relative_to(dest.resolve()):
-        raise DestinationExists(f"{dest} holds the index, so it is not replaced.\nChoose another directory with -o.")
     page = page_of(index, filters)
     try:
         dest.parent.mkdir(parents=True, exist_ok=True)
@@ -68,10 +66,22 @@ def check_destination(dest: Path, *, force: bool) -> None:
         raise DestinationExists(
             f"{dest} is no page of a fleet, so it is not replaced.\nChoose another directory with -o."
         )
+    if foreign := _foreign_file(dest):
+        raise DestinationExists(
+            f"{dest} contains files that are no part of the page ({foreign}), so it is not replaced, not even by "
+            "-Z/--force.\nMove them, or choose another directory with -o."
+        )
     if not force:
         raise DestinationExists(
             f"{dest} holds a page already.\nChoose another directory with -o, or replace that one with -Z/--force."
         )
+
+
+def _foreign_file(dest: Path) -> Path | None:
+    """Return a file in the fleet report `dest` that was put there by somebody else, such as a bundle or the index."""
+    own = {dest / "index.html", dest / MARKER}
+    own.update(folder / name for folder in dest.glob("clusters/*") for name in REPORT_FILES)
+    return next((path.relative_to(dest) for path in dest.rglob("*") if path.is_file() and path not in own), None)
 
 
 def is_fleet_report(marker: Path) -> bool:

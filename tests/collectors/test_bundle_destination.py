@@ -9,7 +9,7 @@ import pytest
 from collectors.archives import destination
 from collectors.archives.pack import pack, pack_folder
 from ha_report.errors import DestinationExists
-from ha_report.files.bundle_format import Manifest, NodeRecord
+from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from ha_report.files.compression import compression_of
 from tests.collectors.collecting import files_below
 from tests.support.archives import member, tar_of
@@ -23,8 +23,15 @@ def bundle(tmp_path):
     (folder / "node01").mkdir(parents=True)
     for name in ("node01/hosts", "index.html", "description.txt"):
         (folder / name).write_text(name)
-    Manifest("1", None, NOW, NOW, NOW, {}, [NodeRecord("node01")]).save(folder)
+    Manifest("1", None, NOW, NOW, NOW, {}, [NodeRecord("node01", items=[ItemRecord("hosts", "ok")])]).save(folder)
     return folder
+
+
+def test_a_bundle_is_not_replaced_with_a_log_that_was_added_to_a_node(bundle):
+    destination.check(bundle, None, force=True)
+    (bundle / "node01/shop.log").touch()
+    with pytest.raises(DestinationExists, match=r"did not create \(node01/shop\.log\)"):
+        destination.check(bundle, None, force=True)
 
 
 @pytest.mark.parametrize("name", [".", "..", "/", "bundles/..", "new\nline"])

@@ -1,5 +1,6 @@
 """-Z replaces what ha-report wrote, but neither a person's edits nor the command's own input."""
 
+import json
 import os
 import shutil
 from pathlib import Path
@@ -8,9 +9,13 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from ha_report.errors import DestinationExists
 from ha_report.files.postmortem_draft import is_edited, marked_as_draft
+from ha_report.fleet.report import check_destination as check_fleet_destination
+from ha_report.fleet.report_page import SCHEMA
 from tests.fleet.indexing import index
 from tests.fleet.small_bundles import DEMO, result, small_bundle
+from tests.reading.sources import write
 
 NOTE = "Customers could not order.\n"
 
@@ -51,7 +56,16 @@ def test_the_report_on_a_fleet_saves_edited_postmortems_and_spares_its_index():
     assert run("fleet", "report", "index", "-o", "out", "-Z", "-q").exit_code == 0
     assert Path("out.postmortem-1.md").read_text() == NOTE
     shutil.move("index", "out")
-    assert "holds the index" in run("fleet", "report", "out/index", "-o", "out", "-Z").stderr
+    assert "no part of the page (index/" in run("fleet", "report", "out/index", "-o", "out", "-Z").stderr
+
+
+@pytest.mark.parametrize("name", ["notes.txt", "bundles/shop.tar.gz", "clusters/1-shop/notes.txt"])
+def test_the_report_on_a_fleet_is_not_replaced_with_the_files_that_were_added_to_it(name):
+    write(Path("out"), {"fleet.json": json.dumps({"schema": SCHEMA}), "clusters/1-shop/report.md": "", name: NOTE})
+    with pytest.raises(DestinationExists, match=name):
+        check_fleet_destination(Path("out"), force=True)
+    Path("out", name).unlink()
+    check_fleet_destination(Path("out"), force=True)
 
 
 @pytest.mark.parametrize(
