@@ -30,9 +30,11 @@ if TYPE_CHECKING:
 _AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])(?:\s+ago)?"
 _AGO_IN_WORDS = r"(?i)(?P<number>\d+|an?\b)\s*(?P<unit>[a-z]+)\s+ago"
 _NAMED_DAY = r"(?i)(?P<day>yesterday|today)(?:\s+(?:at\s+)?(?P<time>.+))?"
-_TIME_OF_DAY = r"(?i)\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?"
+_CLOCK = r"(?i:\d{1,2}(?::\d\d){1,2}(?:\.\d+)?\s*(?:[ap]\.?m\.?)?|\d{1,2}\s*[ap]\.?m\.?)"
+_ZONE = r"[A-Z]{0,5}\s*(?:[+-]\d\d?(?::?\d\d)?)?"
+_TIME_OF_DAY = rf"{_CLOCK}\s*{_ZONE}"
 _AMBIGUOUS_DATE = r"(?<!\d)(?P<one>\d{1,2})[/.-](?P<other>\d{1,2})[/.-](?:\d{4}|\d\d)(?!\d)"
-_ZONE_BEFORE_OFFSET = r"(?i)(?<=[\dm])\s*(?P<name>(?![ap]m)[a-z]{3,5})\s*(?=[+-]\d\d?(?::?\d\d)?(?!\S))"
+_ZONE_BEFORE_OFFSET = r"(?i)(?<=[\dm.])\s*(?P<name>(?![ap]m)[a-z]{3,5})\s*(?=[+-]\d\d?(?::?\d\d)?(?!\S))"
 _UNITS = {
     "Y": "years",
     "y": "years",
@@ -80,7 +82,7 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
         return _time_ago(local, int(match["number"]), _UNITS[match["unit"]], text)
     if (match := re.fullmatch(_AGO_IN_WORDS, text)) and (unit := _UNIT_WORDS.get(match["unit"].lower())):
         return _time_ago(local, int(match["number"]) if match["number"].isdigit() else 1, unit, text)
-    if (match := re.fullmatch(_NAMED_DAY, text)) and is_time_of_day(clock := match["time"] or "0:00"):
+    if (match := re.fullmatch(_NAMED_DAY, text)) and re.fullmatch(_CLOCK, clock := match["time"] or "0:00"):
         day = local - timedelta(days=1) if match["day"].lower() == "yesterday" else local
         return _parse_absolute(clock, day.replace(hour=23, minute=59, second=59, microsecond=999_999))
     if text.startswith("@") and text[1:].isdigit():
@@ -113,7 +115,7 @@ def yearly_times(text: str, zone: tzinfo, *years: int) -> list[datetime]:
 
 
 def is_time_of_day(text: str) -> bool:
-    """Return whether `text` is a time without a date, such as 14:00 or 2pm."""
+    """Return whether `text` is a time without a date, such as 14:00, 2pm or 14:00 JST."""
     return re.fullmatch(_TIME_OF_DAY, text.strip()) is not None
 
 
@@ -150,8 +152,8 @@ def _parse_absolute(text: str, now: datetime) -> datetime:
         raise ValueError(
             f'{text!r} is not a time; use a form such as 14:00, 2pm, "2007/9/5 12:30", yesterday, "1 hour ago", 2d (days ago) or 10M (minutes ago)'
         ) from error
-    if is_time_of_day(text) and moment > now:
-        moment = (moment.replace(tzinfo=None) - timedelta(days=1)).replace(tzinfo=now.tzinfo)
+    if is_time_of_day(text):  # in another zone, the latest such time can be on tomorrow's date
+        moment += timedelta(days=(now - moment).days)
     return moment
 
 

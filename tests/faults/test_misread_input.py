@@ -9,8 +9,9 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.requested_window import AskedWindow
 from ha_report.commands.main import main
-from ha_report.common.times import parse_time
+from ha_report.common.times import HOUR, microseconds, parse_time
 from ha_report.reading.read_sources import read_cluster_data
 
 NOW = datetime(2026, 12, 30, tzinfo=timezone.utc)
@@ -27,6 +28,24 @@ def run(*words):
 )
 def test_a_zone_in_a_time_means_what_it_means_to_date(written):
     assert parse_time(f"2026-12-28 {written}", NOW, timezone.utc) == datetime(2026, 12, 28, 13, 54, tzinfo=timezone.utc)
+
+
+@pytest.mark.parametrize(
+    ("written", "latest"),
+    [
+        ("23:00 UTC", datetime(2027, 1, 4, 23, tzinfo=timezone.utc)),
+        ("02:00 JST", datetime(2027, 1, 5, 17, tzinfo=timezone.utc)),
+        ("5 p.m. GMT+9", datetime(2027, 1, 5, 8, tzinfo=timezone.utc)),
+        ("16:00-05:00", datetime(2027, 1, 4, 21, tzinfo=timezone.utc)),
+    ],
+)
+def test_a_time_of_day_with_a_zone_is_the_latest_in_the_past(written, latest):
+    assert parse_time(written, datetime(2027, 1, 5, 20, tzinfo=timezone.utc), timezone.utc) == latest
+
+
+def test_a_time_of_day_with_a_zone_is_on_the_last_day_of_older_logs():
+    first, last = (microseconds(datetime(2020, 5, 4, hour, tzinfo=timezone.utc)) for hour in (3, 9))
+    assert AskedWindow("14:00 JST").for_logs((first, last), timezone.utc).begin_us == first + 2 * HOUR
 
 
 @pytest.mark.parametrize("zone", ["CST", "IST", "XYZ", "JST+9"])
