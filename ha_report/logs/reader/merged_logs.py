@@ -203,7 +203,8 @@ def thorough_log_reader(data: ClusterData) -> LogReader:
 @per_cluster
 def complete_log_reader(data: ClusterData) -> LogReader:
     """Return the reader that finds a line wherever it stands; for that, it skims all of each log in `data` once."""
-    return LogReader(input_logs(data), data.fields_of, nodes_of(data), None)
+    logs = [log._replace(span=None) for log in input_logs(data)]  # the ends of a log do not bound its stray lines
+    return LogReader(logs, data.fields_of, nodes_of(data), None)
 
 
 def nodes_of(data: ClusterData) -> list[str]:
