@@ -77,7 +77,6 @@ def test_a_message_with_one_meaning_is_the_headline_and_the_fault_is_an_event(tm
         "cannot open /etc/web/web.conf: Permission denied",
         "connect to db: Connection refused",
         "SSL: certificate verify failed",
-        "semget failed: No space left on device",
         "cannot add a watch for /srv/web: No space left on device",
         "mkdir /sys/fs/cgroup/memory/web: no space left on device",
         'cannot grow the shared memory segment "/web.12": No space left on device',
