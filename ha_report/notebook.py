@@ -16,7 +16,7 @@ from ha_report import __version__, demo
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.changes import Change
-from ha_report.cluster.model.core import FailedOperation, InputFile
+from ha_report.cluster.model.core import FailedOperation, InputFile, Snapshot
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.requested_window import AskedWindow
@@ -48,8 +48,9 @@ _INTEGER_COLUMNS = ("exec_ms", "interval_ms", "call", "rc")
 _CHANGE_COLUMNS = "time since node user command kind effect subject name before after resources text sources".split()
 _INCIDENT_COLUMNS = (
     "number begin end lasts service least_seconds most_seconds response title finding"
-    " services phases longest_phase reasons fence_race ended_by facts account"
+    " services phases longest_phase fence_race ended_by facts account"
 ).split()
+_SNAPSHOT_COLUMNS = "file format time dc quorum nodes resources properties parameters".split()
 _METRIC_COLUMNS = "node measure device from to value unit file line".split()
 _TIME_BOUNDS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
 _FINDING_COLUMNS = [
@@ -167,6 +168,12 @@ class Loaded:
         return _with_time_columns(rows[_METRIC_COLUMNS].astype({"value": float, "line": int}), "from", "to")
 
     @cached_property
+    def snapshots(self) -> pd.DataFrame:
+        """One row for each status output and CIB, in order of time; only a CIB has `properties` and `parameters`."""
+        rows = pd.DataFrame(map(_snapshot_row, self.incident.snapshots), columns=_SNAPSHOT_COLUMNS)
+        return _with_time_columns(rows.astype({"quorum": "boolean"}), "time")
+
+    @cached_property
     def inputs(self) -> pd.DataFrame:
         """One row for each input file, with its format and result; `undecoded_count` is the number of lines not understood."""
         frame = _frame(InputFile, map(_as_dict, self.incident.inputs)).drop(
@@ -250,14 +257,29 @@ def load(
 
 
 def _finding_row(finding: Finding, steps: FindingSteps) -> list[object]:
-    lines = {
+    cells = {
+        "confidence": finding.confidence_in_cause,
         "remedy": steps.remedy,
         "verify": paste_safe_lines(finding.checks),
         "protect": steps.lines_for(Purpose.PROTECT),
         "restore": steps.lines_for(Purpose.RESTORE, Purpose.REJOIN),
         "workaround": paste_safe_lines(step for step in steps.steps if step.kind is StepKind.WORKAROUND),
     }
-    return [lines[name] if name in lines else getattr(finding, name) for name in _FINDING_COLUMNS]
+    return [cells[name] if name in cells else getattr(finding, name) for name in _FINDING_COLUMNS]
+
+
+def _snapshot_row(snapshot: Snapshot) -> dict[str, object]:
+    return {
+        "file": snapshot.file,
+        "format": snapshot.format,
+        "time": utc(snapshot.time_us),
+        "dc": snapshot.cluster.dc,
+        "quorum": snapshot.cluster.quorum,
+        "nodes": {node.name: node.state for node in snapshot.nodes},
+        "resources": [{"id": each.id, "role": each.role, "node": each.node} for each in snapshot.resources],
+        "properties": snapshot.properties,
+        "parameters": snapshot.parameters,
+    }
 
 
 def _keep_metric_texts(data: ClusterData) -> None:

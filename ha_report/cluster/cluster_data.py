@@ -262,16 +262,6 @@ class ClusterData:
         return {name: value for name, value in vars(self).items() if name != "cache"}
 
     @property
-    def gathered(self) -> frozenset[str]:
-        """The former name of `collected`, kept for compatibility."""
-        return self.collected
-
-    @property
-    def gathered_since_us(self) -> int | None:
-        """The former name of `collected_since_us`, kept for compatibility."""
-        return self.collected_since_us
-
-    @property
     def collected_since_us(self) -> int | None:
         """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
         times = (file.first_time_us for file in self.inputs if file.path in self.collected and file.first_time_us)

@@ -169,7 +169,7 @@ def _finding_row(data: ClusterData, finding: Finding, rank: int, cluster: str, b
         rule=finding.rule,
         symptom=finding.symptom,
         severity=finding.severity,
-        confidence=finding.confidence,
+        confidence=finding.confidence_in_cause,
         title=finding.title,
         cause=finding.cause,
         resource=finding.resource,

@@ -66,7 +66,7 @@ class FindingRow(NamedTuple):
     rule: Annotated[str, "see ha-report rules"]
     symptom: Annotated[Text, "the known message that shows the cause"]
     severity: Annotated[str, "error, warning, notice"]
-    confidence: Annotated[str, "certain, likely, possible"]
+    confidence: Annotated[str | None, "certain, likely, possible; null without a cause"]
     title: Annotated[str, "what failed, where, why"]
     cause: Annotated[str, "a few more sentences"]
     resource: Annotated[Text, "that the finding is about"]

@@ -1,53 +1,38 @@
-"""Says why the recovery from an incident took as long as it did, and what ended the outage."""
+"""Gives the phases of an outage, why the service had nowhere to run, and what ended the outage."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
+from collections.abc import Mapping, Sequence
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_about
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
-from ha_report.cluster.model.core import TIMED_OUT
-from ha_report.cluster.nodes.token_timeout import SECOND_MS, TOKEN_AND_CONSENSUS, token_timeout_at
 from ha_report.cluster.service_names import has_sap
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY, ROUNDING, SLOW_COMMAND
-from ha_report.common.phrases import duration_text
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND
-from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
-from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.facts.of_failures import failed_facts
-from ha_report.facts.specifics import FailureMode, Operation
-from ha_report.history.operations.monitor_durations import failed_run_us
+from ha_report.facts.specifics import Operation
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.action_targets import can_have_repaired
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.fence_races import (
-    delay_s,
-    delay_statement,
-    delays_between,
     race_statements,
-    watchdog_statement,
 )
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, of_kind
+from ha_report.incidents.model import Incident, ServiceOutage, of_kind
 from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
     OutagePhase,
     PhaseStretch,
-    maintenance_before,
-    noticed_trouble,
     phase_weight_us,
     phases_of,
 )
-from ha_report.wording.statements import Statement, describe_end, describe_start, statement_of
+from ha_report.wording.statements import Statement, describe_end, describe_start
 from ha_report.wording.times import time_formatter
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
-_NOTABLE_SHARE = 0.2  # of an outage or a phase; a quick operation or a delay that took less does not explain it
 _REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
 
 
@@ -92,25 +77,17 @@ def _course_of_outage(
     if since_trigger_us:
         weights_us[PhaseKind.DETECTION] = since_trigger_us
     longest = max(phases, key=lambda phase: weights_us[phase.kind])
-    reasons = {}
-    stranded_us = None
-    for phase in phases:
-        if phase.kind is PhaseKind.NOWHERE_TO_RUN:
-            stranded_us = phase.longest.begin_us
-        if outage.end is None:  # what matters is what it still waits for
-            needs_reasons = phase.kind in _WAITS and phase.last.end_us == data.window_us[1]
-        else:
-            needs_reasons = phase is longest or _is_notable(phase, weights_us[phase.kind])
-        if needs_reasons:
-            reasons[phase.kind] = tuple(_reasons(data, incident, outage, _stretch_to_explain(phase, outage)))
+    obstacles: tuple[Statement, ...] = ()
+    stranded = next((phase for phase in phases if phase.kind is PhaseKind.NOWHERE_TO_RUN), None)
+    if stranded and (outage.end or stranded.last.end_us == data.window_us[1]):  # not a wait before the present one
+        obstacles = tuple(why_nowhere(data, outage, _span_to_explain(stranded, outage)))
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
         phases=tuple((phase.kind, phase.length) for phase in phases),
         longest=None if _is_close_call(phases, weights_us, since_trigger_us) else longest.kind,
-        reasons=(*_earlier_wait(data, outage, phases), *chain.from_iterable(reasons.values())),
-        obstacles=reasons.get(PhaseKind.NOWHERE_TO_RUN, ()),
-        stranded=at(stranded_us),
+        obstacles=obstacles,
+        stranded=at(stranded.longest.begin_us if stranded else None),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )
 
@@ -126,35 +103,11 @@ def _is_close_call(
     return (detection.earliest_us or 0) < max(others_us) < (since_trigger_us or detection.latest_us or END_OF_TIME)
 
 
-def _stretch_to_explain(phase: OutagePhase, outage: ServiceOutage) -> PhaseStretch:
-    """Return the longest part of a phase.  For a service that is still stranded, only the last moment counts."""
-    if outage.end is None and phase.kind is PhaseKind.NOWHERE_TO_RUN:
-        return phase.last._replace(begin_us=phase.last.end_us)
-    return phase.longest
-
-
-def _earlier_wait(data: ClusterData, outage: ServiceOutage, phases: Sequence[OutagePhase]) -> Iterator[Statement]:
-    """Yield the reasons for the longest wait of a service that is still down, if they differ from the present ones."""
-    if outage.end is not None:
-        return
-    for phase in phases:
-        wait = phase.longest
-        if phase.kind is not PhaseKind.NOWHERE_TO_RUN or wait.end_us == data.window_us[1]:
-            continue
-        span = wait.begin_us, wait.end_us
-        obstacles = obstacles_during(data, outage, span)
-        if any(fact.end and fact.follows is None for fact in obstacles):
-            text = Phrase(
-                "Until {time}, {service} had nowhere to run: {why}",
-                time=time_formatter(data)(min(wait.end_us, *(fact.span[1] for fact in obstacles))),
-                service=outage.service,
-                why=Phrase.joined((reason.text for reason in why_nowhere(data, outage, span)), "; "),
-            )
-            yield statement_of(text, obstacles)
-
-
-def _is_notable(phase: OutagePhase, weight_us: int) -> bool:
-    return phase.kind is PhaseKind.NOWHERE_TO_RUN or min(weight_us, likely_length_us(phase.length)) >= QUICK_RECOVERY
+def _span_to_explain(wait: OutagePhase, outage: ServiceOutage) -> tuple[int, int]:
+    """Return the longest part of `wait`.  For a service that is still stranded, only the last moment counts."""
+    if outage.end is None:
+        return wait.last.end_us, wait.last.end_us
+    return wait.longest.begin_us, wait.longest.end_us
 
 
 def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
@@ -163,96 +116,6 @@ def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]
     from ha_report.incidents.replicas import replica_statements  # noqa: PLC0415 - only with replicas
 
     return replica_statements(data, incident)
-
-
-def _reasons(
-    data: ClusterData, incident: Incident, outage: ServiceOutage, stretch: PhaseStretch
-) -> Iterator[Statement]:
-    if stretch.kind is PhaseKind.NOWHERE_TO_RUN:
-        yield from why_nowhere(data, outage, (stretch.begin_us, stretch.end_us))
-    elif stretch.kind is PhaseKind.FENCING:
-        yield from _fencing_reasons(data, incident, stretch)
-    elif stretch.kind is PhaseKind.DETECTION:
-        trouble = noticed_trouble(incident, outage)
-        if trouble is None:
-            return
-        if trouble.kind is FactKind.ABSENT:
-            yield from _membership_timeouts(data, trouble, stretch)
-        elif not maintenance_before(data, trouble, outage):  # the account has that as an obstacle
-            yield from _monitor_settings(data, trouble)
-    elif stretch.result and _is_slow(stretch.operation_us, outage):
-        result = stretch.result
-        length = duration_text(stretch.operation_us / SECOND)
-        words = {"operation": result.operation, "resource": result.resource, "length": length}
-        if result.status == TIMED_OUT:
-            text = Phrase("The {operation} operation of {resource} ran into its timeout after {length}", **words)
-        else:
-            text = Phrase("The {operation} operation of {resource} took {length}", **words)
-        yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
-
-
-def _is_slow(operation_us: int, outage: ServiceOutage) -> bool:
-    share_us = _NOTABLE_SHARE * (outage.length.earliest_us or 0)
-    return operation_us >= QUICK_RECOVERY or operation_us > max(ROUNDING, share_us)
-
-
-def _fencing_reasons(data: ClusterData, incident: Incident, stretch: PhaseStretch) -> Iterator[Statement]:
-    delays = delays_between(data, stretch.begin_us, stretch.end_us)
-    notable_us = _NOTABLE_SHARE * stretch.length_us
-    for fact in incident.troubles:
-        if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
-            continue
-        if fact.kind is FactKind.FENCING_FAILED:
-            yield describe_start([fact], None)
-        elif fact.kind is FactKind.FENCED:
-            for node in fact.others:
-                if node in delays and delay_s(delays[node]) * SECOND >= notable_us:
-                    yield delay_statement(delays[node], fact)
-            waits = logged_about(data, fact.node, stretch.begin_us, stretch.end_us, "fencing-by-watchdog")
-            if waits:
-                yield watchdog_statement(waits[0], fact)
-
-
-def _membership_timeouts(data: ClusterData, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
-    """Yield the timeouts that corosync logged then, or else the configured one."""
-    lines = between(events_of(data, "token-lost"), stretch.begin_us, stretch.end_us)
-    for line in lines:
-        match = TOKEN_AND_CONSENSUS.search(line.text)
-        if match:
-            token, consensus = (duration_text(int(number) / SECOND_MS) for number in match.groups())
-            text = Phrase(
-                "Before it declares a node lost, corosync waits {token} for the token and {consensus} for consensus",
-                token=token,
-                consensus=consensus,
-            )
-            yield Statement(text, (absence.id,), distinct_sources(line))
-            return
-    timeout = token_timeout_at(data, absence.node, absence.time_us)
-    if timeout is None:
-        return
-    if lines or not timeout.is_token:  # without a lost token in the log, corosync may not have waited for it
-        text = Phrase('The setting "{setting}" decides how long a node may be silent', setting=timeout.setting)
-        yield Statement(text, (absence.id,), (timeout.source,))
-
-
-def _monitor_settings(data: ClusterData, failure: Fact) -> Iterator[Statement]:
-    interval_ms = _intervals_by_failure(data).get(failure.id)
-    if interval_ms:
-        length = duration_text(interval_ms / SECOND_MS)
-        text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
-        yield statement_of(text, [failure])
-    if failure.failure_mode is FailureMode.TIMED_OUT:
-        yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
-        return
-    run_us = failed_run_us(data, str(failure.resource), failure.node, order_of(failure))
-    if run_us >= QUICK_RECOVERY:
-        text = Phrase("The check that failed took {length}", length=duration_text(run_us / SECOND))
-        yield statement_of(text, [failure])
-
-
-@per_cluster
-def _intervals_by_failure(data: ClusterData) -> dict[str, int | None]:
-    return {fact.id: failure.first.interval_ms for failure, fact in failed_facts(data).items()}
 
 
 def _ending(

@@ -26,8 +26,7 @@ class RecoveryCourse(NamedTuple):
     begin: Bounds = Bounds()
     phases: tuple[tuple[PhaseKind, Bounds], ...] = ()  # each with its length
     longest: PhaseKind | None = None
-    reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
-    obstacles: tuple[Statement, ...] = ()  # those of `reasons` that say why it had nowhere to run
+    obstacles: tuple[Statement, ...] = ()  # why the service had nowhere to run
     stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
     delays: tuple[Statement, ...] = ()  # the recorded waits that made it last; its account adds them
     race: tuple[Statement, ...] = ()

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 from enum import Enum, IntEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
@@ -12,12 +12,6 @@ from ha_report.results.trouble_evidence import TroubleEvidence, TroubleId
 
 SEVERITIES = ("error", "warning", "notice")
 WHAT_LED_TO_IT = Phrase("root cause unknown")  # the most general open question
-_RENAMED_FIELDS = {
-    "faulty": "faulty_object",
-    "quoted": "quoted_messages",
-    "blocks": "blocked_resources",
-    "waits_for": "awaited_failures",
-}
 
 
 class Topic(Enum):
@@ -152,16 +146,6 @@ class Claim(NamedTuple):
     reasoning: Reasoning = Reasoning()
     repair: Repair = Repair()
     links: ClaimLinks = ClaimLinks()
-
-    if not TYPE_CHECKING:  # type: ignore[misc]  # mypy keeps our own code off these names
-
-        def __getattr__(self, name: str) -> object:
-            """Return a field of a part.  Notebooks may read it from the claim itself, where releases had it."""
-            field = _RENAMED_FIELDS.get(name, name)
-            for part in (self.at_end, self.scope, self.reasoning, self.repair, self.links):
-                if field in part._fields:
-                    return getattr(part, field)
-            raise AttributeError(f"a claim has no attribute {name!r}")
 
     @property
     def is_about_future(self) -> bool:
@@ -309,6 +293,11 @@ class Finding(NamedTuple):
         if self.basis is Basis.STATED:
             return self.confidence == "certain" and self.symptom is None
         return self.basis is Basis.CONFIRMED
+
+    @property
+    def confidence_in_cause(self) -> str | None:
+        """The confidence, for exports; None if the finding names no cause."""
+        return None if self.claim.lacks_cause else self.confidence
 
     @property
     def basis(self) -> Basis:

@@ -14,7 +14,6 @@ from ha_report.answer.subject import Question, choose_subject
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import NodeState, NoteKind, Source, base_name
 from ha_report.cluster.nodes.node_differences import differences_of
-from ha_report.cluster.service_names import has_hana
 from ha_report.copies.replicated import replicated_resources
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.changes.limits import notes_on_limits
@@ -32,7 +31,6 @@ from ha_report.views.build_summary import (
 )
 from ha_report.views.configuration_table import settings_of
 from ha_report.views.context_lines import line_contexts, with_routine_marked
-from ha_report.views.hana_periods import hana_periods
 from ha_report.views.node_cards import node_cards, stopped_resources
 from ha_report.views.replication import copy_periods, gap_entries
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
@@ -93,8 +91,6 @@ def build_report(
         report.charts = metric_charts(data, shown)
     if replicated_resources(data):
         report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
-    if has_hana(data):
-        report.hana_periods = tuple(hana_periods(data))
     report.settings, report.changes = settings_of(data), changes_of(data)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
     quoted = {Source(line.file, line.line) for finding in shown for line in finding.evidence}

@@ -100,19 +100,6 @@ class ConfigurationRow(NamedTuple):
     source: Source
 
 
-class HanaPeriod(NamedTuple):
-    """A period in which the attributes of a HANA site showed one role and one sync state."""
-
-    sid: str
-    node: str
-    role: str | None
-    sync: str | None
-    sources: tuple[Source, ...]
-    begin: datetime | None
-    end: datetime | None = None
-    lasts: bool = True
-
-
 class Placement(NamedTuple):
     """Where a resource ran, and when."""
 
@@ -281,7 +268,6 @@ class Report(Summary):
     charts: tuple["NodeCharts", ...] = ()
     copies: tuple["CopyPeriod", ...] = ()
     replication_gaps: tuple["GapEntry", ...] = ()
-    hana_periods: tuple[HanaPeriod, ...] = ()
     downtime: tuple["DowntimeRow", ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()

@@ -59,7 +59,6 @@ def _course_entry(course: RecoveryCourse) -> dict[str, Any]:
     return {
         "phases": [{"kind": kind.value, "seconds": seconds_entry(length)} for kind, length in course.phases],
         "longest_phase": course.longest.value if course.longest else None,
-        "reasons": [_statement_entry(reason) for reason in course.reasons],
         "ended_by": _statement_entry(course.ended_by) if course.ended_by else None,
     }
 

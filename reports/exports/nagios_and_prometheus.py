@@ -151,7 +151,7 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
     yield Gauge("findings", "The number of findings, with those that are over.", by_severity)
     if finding:
         labels = {name: getattr(finding, name) for name in ("rule", "symptom", "resource", "node")}
-        labels["confidence"] = None if finding.claim.lacks_cause else finding.confidence
+        labels["confidence"] = finding.confidence_in_cause
         yield Gauge("cause_info", "The leading finding.", [(labels, 1)])
 
 

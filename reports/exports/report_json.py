@@ -35,11 +35,10 @@ if TYPE_CHECKING:
     from ha_report.results.finding import Finding, Part
     from reports.content.event_table import EventTable
     from reports.content.node_cards import CountsByResource
-    from reports.content.report_data import HanaPeriod, Report, StoryStep
+    from reports.content.report_data import Report, StoryStep
     from reports.summary.answer_data import Answer
 
 SCHEMA = "ha-report/1"  # report.json begins with it
-_BROADER_ASPECTS = {"meaning": "impact"}  # the list of aspects is closed, so finer ones are only in "kind"
 
 
 def render(report: Report) -> str:
@@ -130,22 +129,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
     if report.copies:
         document["copies"] = [copy_entry(period) for period in report.copies]
         document["replication_gaps"] = [gap_entry(gap) for gap in report.replication_gaps]
-    if report.hana_periods:
-        document["hana_replication"] = [_hana_entry(period) for period in report.hana_periods]
     return document
-
-
-def _hana_entry(period: HanaPeriod) -> dict[str, Any]:
-    return {
-        "sid": period.sid,
-        "node": period.node,
-        "role": period.role,
-        "sync": period.sync,
-        "from": iso_or_none(period.begin),
-        "to": iso_or_none(period.end),
-        "lasts": period.lasts,
-        "sources": [source_entry(source) for source in period.sources],
-    }
 
 
 def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
@@ -272,7 +256,7 @@ def _finding_entry(finding: Finding, steps: FindingSteps) -> dict[str, Any]:
         "rule": finding.rule,
         "symptom": finding.symptom,
         "severity": finding.severity,
-        "confidence": finding.confidence,
+        "confidence": finding.confidence_in_cause,
         "basis": finding.basis.value,
         "open_question": finding.open_question,
         "title": finding.title,
@@ -296,7 +280,6 @@ def _finding_entry(finding: Finding, steps: FindingSteps) -> dict[str, Any]:
 def part_entry(part: Part) -> dict[str, Any]:
     """Return a part of a finding's explanation."""
     return {
-        "aspect": _BROADER_ASPECTS.get(part.aspect.value, part.aspect.value),
         "kind": part.aspect.value,
         "text": part.sentence,
         "speaker": part.speaker,

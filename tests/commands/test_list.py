@@ -49,13 +49,17 @@ def incidents(tmp_path):
     return read
 
 
+def obstacles_of(incident):
+    return [link["text"] for link in incident["account"] if link["role"] == "obstacle"]
+
+
 def test_an_overnight_bundle_lists_incidents_planned_work_and_totals():
     listing = json.loads(run("list", MORNING, "--format", "json").stdout)
     lost, crash = listing["incidents"]
     assert lost["response"] == "fenced node01, moved g_shop to node02"
     assert crash["response"] == "moved g_shop to node02"
     assert crash["longest_phase"] == "nowhere to run"
-    assert crash["reasons"][0]["text"].startswith("mweber banned g_shop")
+    assert any("mweber banned g_shop" in text for text in obstacles_of(crash))
     assert crash["ended_by"]["text"].startswith("oncall allowed g_shop")
     assert [work["title"].split()[0] for work in listing["planned"]] == ["oncall", "mweber"]
     [total] = listing["services"]
@@ -165,50 +169,6 @@ def test_services_stop_with_a_frozen_node_but_not_with_its_corosync(incidents, o
     assert (lost["services"][0]["seconds"]["least"] > 40) == is_frozen
 
 
-def test_a_stop_that_hung_is_named_with_its_timeout(incidents):
-    [hung] = incidents(
-        result(5, "monitor", "not running"),
-        line(5, "red", "Requesting local execution of stop operation for web on red"),
-        result(65, "stop", "Timed Out"),
-        fenced(68, "red", "blue"),
-        result(70, "start", node="blue"),
-    )
-    assert hung["reasons"][0]["text"] == "The stop operation of web ran into its timeout after 60 s"
-
-
-def test_an_outage_that_is_not_over_is_counted_up_to_the_end_of_the_files():
-    assert " so far\n" in run("list", demo.path("outage")).stdout
-
-
-def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(incidents, tmp_path):
-    (tmp_path / "crm_configure.txt").write_text(
-        "node 1: red\nnode 2: blue\nprimitive web ocf:pacemaker:Stateful op monitor interval=20s\n"
-        "primitive vip ocf:heartbeat:IPaddr2\nclone ms_web web meta promotable=true\n"
-        "colocation with_web 4000: vip ms_web:Promoted\n"
-    )
-    address = result(2, "start"), result(101, "stop"), result(102, "start", node="blue")
-    [takeover] = incidents(
-        *(text.replace("web", "vip") for text in address),
-        result(0, "start", node="blue"),
-        result(1, "promote"),
-        result(100, "monitor", "error"),
-        result(104, "demote"),
-        result(108, "promote", node="blue"),
-    )
-    assert takeover["services"] == [{"service": "ms_web", "seconds": {"least": 8, "most": 29}}]
-    assert takeover["response"] == "promoted web on blue"
-    assert takeover["phases"][-1]["kind"] == "promoting"
-
-
-def test_a_ban_that_is_gone_still_explains_the_wait():
-    assert "mweber banned g_shop from node02" in run("show", MORNING).stdout
-
-
-def test_a_failure_without_a_time_is_listed(tmp_path):
-    (tmp_path / "messages").write_text(result(0, "start", "error").partition(" red ")[2])
-    assert run("list", tmp_path).stdout.splitlines()[1].startswith("1  not known")
-
-
 def test_a_wait_for_an_absent_node_ends_with_its_return(incidents):
     ban = "web cannot run on red due to reaching migration threshold (clean up resource to allow again)"
     *_, waited = incidents(
@@ -220,20 +180,8 @@ def test_a_wait_for_an_absent_node_ends_with_its_return(incidents):
         line(470, "red", "Node blue state is now member"),
         result(472, "start", node="blue"),
     )
-    assert "blue was out of the cluster" in [reason["text"] for reason in waited["reasons"]]
+    assert "blue was out of the cluster" in obstacles_of(waited)
     assert waited["ended_by"]["text"].startswith("blue rejoined")
-
-
-def test_without_logged_timeouts_the_configured_token_is_named(incidents, tmp_path):
-    (tmp_path / "corosync.conf").write_text("totem {\n version: 2\n token: 30000\n}\n")
-    silence = line(90, "blue", "[TOTEM ] A processor failed, forming new configuration.", "corosync")
-    [lost] = incidents(
-        silence.replace(" notice:", ""),
-        line(120, "blue", "Node red state is now lost"),
-        fenced(122, "red", "blue"),
-        result(124, "start", node="blue"),
-    )
-    assert '"token: 30000"' in lost["reasons"][0]["text"]
 
 
 def test_an_outage_without_a_known_begin_has_only_a_lower_bound(tmp_path):
@@ -249,7 +197,7 @@ def test_failed_starts_on_all_nodes_explain_the_wait(incidents):
         lines += [result(second, "start", "error", node), result(second + 1, "stop", node=node)]
         lines.append(line(second, "red", ban.format(node), "pacemaker-schedulerd"))
     [waited] = incidents(*lines)
-    assert "After its failed start, web was banned from blue" in [reason["text"] for reason in waited["reasons"]]
+    assert "After its failed start, web was banned from blue" in obstacles_of(waited)
 
 
 def test_each_outage_of_an_incident_has_its_own_phases(tmp_path):

@@ -103,8 +103,8 @@ def test_a_plugin_that_cannot_run_says_unknown_and_not_critical(command, mistake
 def test_the_verdict_has_the_first_step_of_each_kind_with_its_effect(show):
     text = show(DOWN, "--format", "json").stdout
     document = json.loads(text)
-    restore, fix = document["steps"][:2]
-    assert (restore["kind"], fix["kind"]) == ("restore", "fix")
+    restore, fix = document["plan"][:2]
+    assert (restore["purpose"], fix["kind"]) == ("restore", "search")
     assert (restore["commands"][0]["command"], restore["commands"][0]["effect"]) == ("crm node online blue", "changes")
     assert [outage["resource"] for outage in document["state"]["outages"]] == [document["cause"]["resource"]] == ["web"]
     assert len(text) < 7_000  # with the three first checks of nginx

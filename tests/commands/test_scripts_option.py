@@ -50,7 +50,6 @@ def test_all_outputs_have_the_same_script(source, tmp_path):
     page = html.unescape((tmp_path / "report/index.html").read_text())
     for name, content in scripts_in(tmp_path / "scripts").items():
         assert commands[name] == content.replace("#!/bin/sh", "(") + ")"
-        assert commands[name] in [each["command"] for step in verdict["steps"] for each in step["commands"]]
         assert f"\n{name}\n{commands[name]}" in everything
         assert f">{commands[name]}</code>" in page
 

@@ -2,11 +2,10 @@
 
 import pytest
 
-from ha_report.common.times import utc
+from ha_report.copies.hana_replication import hana_databases, sites_at
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.setbacks import SetbackKind, setbacks_of
 from ha_report.copies.waiting_commits import waiting_commits
-from ha_report.views.hana_periods import hana_periods
 from tests.copies.lost_replica import LOST
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster
 from tests.support.timed_logs import at, line, logs
@@ -42,9 +41,9 @@ def test_the_sync_states_of_a_hana_site_follow_each_other_as_they_were_logged(tm
     ]
     attributes = {"hana_ha1_roles": "4:P:master1::worker: 4:S:master1::worker:", "hana_ha1_sync_state": "PRIM SOK"}
     with logs(tmp_path, cluster("SAPHana", attributes=attributes, log=log, parameters="SID=HA1")) as data:
-        periods = [period for period in hana_periods(data) if period.node == "node02"]
-    logged = [(utc(at(second)), state) for second, state in changes.items()]
-    assert [(period.begin, period.sync) for period in periods[: len(logged)]] == logged
+        [database] = hana_databases(data)
+        sites = [site for second in changes for site in sites_at(data, database, at(second + 1))]
+    assert [site.sync.text for site in sites if site.node == "node02"] == list(changes.values())
 
 
 @pytest.mark.parametrize(("stopped", "is_setback"), [(300, True), (500, False)])

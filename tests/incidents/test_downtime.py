@@ -22,18 +22,11 @@ from tests.support.outputs import (
 pytestmark = pytest.mark.bulk
 
 
-@staged("crash-in-maintenance-two-incidents")
-def test_the_wait_before_an_operation_is_no_part_of_its_duration(case):
-    reasons = " ".join(reason.text for reason in case.report.incidents[1].course.reasons)
-    [seconds] = re.findall(r"stop operation of \w+ took ([\d.]+) s", reasons)
-    assert float(seconds) == pytest.approx(3, abs=0.2)
-
-
 @staged("disk-full-old-ban-cleared")
 def test_a_quick_operation_does_not_explain_a_long_outage(case):
     course = case.report.main_incident.course
     assert PhaseKind.STOPPING in dict(course.phases)
-    assert {fact_with_id(case.data, fact).kind for reason in course.reasons for fact in reason.facts} == {
+    assert {fact_with_id(case.data, fact).kind for reason in course.obstacles for fact in reason.facts} == {
         FactKind.BANNED
     }
     assert "stop operation" not in str(course)

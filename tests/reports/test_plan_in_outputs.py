@@ -116,12 +116,6 @@ def test_programs_get_the_plan_as_data(render, name):
     ]
 
 
-def test_the_steps_of_the_verdict_have_only_the_first_choice_and_the_released_kinds():
-    first, second = json.loads(verdict_json.render(report_with(*PLAN)))["steps"]
-    assert [command["command"] for command in first["commands"]] == [LINK_UP.text]
-    assert (first["kind"], second["kind"]) == ("restore", "fix")
-
-
 def test_a_terminal_sends_only_those_back_to_status_who_came_from_it():
     assert CLOSING not in "\n".join(default_view.lines(report_with(*PLAN), Terminal()))
 

@@ -257,11 +257,11 @@ def test_a_link_without_a_carrier_is_named_but_not_an_idle_bridge(tmp_path):
 
 def test_the_export_has_the_periods_of_each_site(tmp_path):
     with data_of(write(tmp_path, cluster(PRIMARY, SECONDARY, [LOST, changed(500, "SFAIL", "SOK")]))) as data:
-        periods = document_without_events(build_report(data, [], version=""))["hana_replication"]
-    (lapse,) = (row for row in periods if row["sync"] == "SFAIL")
+        periods = document_without_events(build_report(data, [], version=""))["copies"]
+    (lapse,) = (row for row in periods if row["reported"] == "SFAIL")
     assert (lapse["node"], lapse["from"][11:19], lapse["to"][11:19]) == ("node02", "00:05:00", "00:08:20")
-    last = [(row["node"], row["role"], row["sync"]) for row in periods if row["lasts"]]
-    assert last == [("node01", "P", "PRIM"), ("node02", "S", "SOK")]
+    last = [(row["node"], row["state"]) for row in periods if row["lasts"]]
+    assert last == [("node01", "primary"), ("node02", "in sync")]
 
 
 def scale_out(second, states):

@@ -2,7 +2,6 @@
 
 import pytest
 
-from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from tests.support.all_cases import staged
@@ -48,15 +47,6 @@ def test_a_loss_of_quorum_appears_once_with_what_it_stopped(case):
     assert clock(loss) == "13:03:37"
     assert row.count("13:03:37") == 1
     assert "and stopped encoder" in row
-
-
-@staged("wrong-node-powered-off")
-def test_an_earlier_wait_for_a_node_is_kept_although_another_fault_keeps_the_service_down(case):
-    course = case.report.main_incident.course
-    [wait] = [reason for reason in course.reasons if reason not in course.obstacles]
-    facts = [fact_with_id(case.data, fact) for fact in wait.facts]
-    assert {fact.kind for fact in facts} == {FactKind.STANDBY, FactKind.ABSENT}
-    assert "node02 in standby" in wait.text
 
 
 @staged("link-lost-then-service-killed")
