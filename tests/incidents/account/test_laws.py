@@ -105,8 +105,10 @@ def figure(case):
                 yield f"the phases of incident {entry.number} take {filled}, its outage {outage.elapsed}"
     entry = report.main_incident
     if entry and entry.downtimes and not entry.lasts:
-        length = for_how_long(entry.downtimes[0].length)
         for line in (line.full_text for line in report.state_lines):
+            # The line leaves out a service that may not have been down at all.
+            told = (length for service, length in entry.downtimes if service in line or least(length))
+            length = for_how_long(next(told, entry.downtimes[0].length))
             if "Was down" in line and "planned stop" not in line and length not in line:
                 yield f"{line!r}, but the list has {length!r}"
     yield from differences_from_list(report)
