@@ -103,6 +103,7 @@ nav:
       - dev/files.md
       - dev/design.md
       - dev/choosing-causes.md
+      - dev/settings.md
       - dev/segments.md
       - Tests and measurements:
           - dev/tests.md

@@ -46,10 +46,9 @@ def _accepted_commands(lines: Sequence[str]) -> Iterator[tuple[int, list[str]]]:
     for step in steps_in(lines):
         if not (step.has_prompt and step.took_effect and step.command.startswith(("pcs ", "crm "))):
             continue
-        try:
-            yield step.line, shlex.split(step.command)
-        except ValueError:  # a quote is still open
-            continue
+        words = shlex.split(step.command)
+        if not any(word.startswith(("'", '"')) for word in words):  # else a quote is still open
+            yield step.line, words
 
 
 def _apply(builder: ConfigurationBuilder, words: list[str], source: Source) -> None:

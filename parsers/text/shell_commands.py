@@ -24,7 +24,7 @@ _SHELLS = ("sh", "bash", "su")
 _ASSIGNMENT = lazy_compile(r"[A-Za-z_]\w*=.*")
 _OTHER_CIB = ("CIB_file=", "CIB_shadow=")  # with these, a tool leaves the cluster alone
 _HIDDEN_OUTPUT = lazy_compile(r"(?<!\S)(?:[12&]?> ?/dev/null|2>&1)(?![^\s;|&'\"])")
-_NEEDS_QUOTES = lazy_compile(r"[\s'\"]|^$")
+_NEEDS_QUOTES = lazy_compile(r"[\s'\"\\]|^$")
 _MAX_DEPTH = 5  # of commands within commands
 PREFIXES = (*_WRAPPERS, "LC_ALL", "LANG")  # the first words behind which a command may stand
 

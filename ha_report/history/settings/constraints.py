@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
 from ha_report.cluster.model.configuration import TYPED_COMMANDS, Constraint
 from ha_report.cluster.model.core import ListedBan, Snapshot, base_name
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.settings.from_configuration import configured
@@ -33,9 +34,12 @@ def constraint_records(data: ClusterData) -> Iterator[SettingRecord]:
     """Yield all records in `data` on bans and preferences, but those of typed commands."""
     yield from _logged_records(data)
     has_configuration = any(each.source_format != TYPED_COMMANDS for each in configurations(data))
+    latest_us = max((status.time_us or 0 for status, _ in placed_statuses(data)), default=0)
     for placed in placed_statuses(data):
+        # Only a session shows the commands between its statuses.
+        is_current = placed.status.order_us >= latest_us - ONE_COLLECTION
         is_in_session = placed.status.snapshot.file in transcripts_of(data)
-        if is_in_session or not has_configuration:  # a configuration has the scores and the rules
+        if is_in_session or (is_current and not has_configuration):  # a configuration has the scores and the rules
             yield from _listed_records(data, placed)
         if is_in_session:
             yield from _signs_in_runs(data, placed)

@@ -92,7 +92,7 @@ def periods_in(records: Iterable[SettingRecord]) -> list[Period]:
 
 def setting_after(setting: Setting, record: SettingRecord) -> Setting:
     """Return `setting` as it is after `record`."""
-    if _is_stale(record, setting) or (record.origin is Origin.SIGN and record.value == setting.value):
+    if _is_stale(record, setting) or (record.origin is Origin.SIGN and not setting.value):
         return setting
     if record.value is None or _is_unordered_conflict(record, setting):
         changed = Setting(suspects=(*setting.holders, *setting.suspects))

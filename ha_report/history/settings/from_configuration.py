@@ -50,8 +50,7 @@ def meta_records(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
 def configured_holders(data: ClusterData, kind: Kind, name: str) -> tuple[Holder, ...]:
     """Return the elements that turn `kind` on for the primitive `name`.  The owner of a default is empty."""
     levels = [(level.id, level.meta) for level in resource_and_parents(data, name)]
-    if levels:
-        levels.append(("", next(configurations(data)).rsc_defaults))
+    levels.append(("", next((each.rsc_defaults for each in configurations(data)), {})))
     holders = []
     for _, attribute, values in (row for row in META_SETTINGS if row[0] is kind):
         for owner, meta in levels:

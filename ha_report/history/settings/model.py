@@ -65,7 +65,7 @@ class Origin(Enum):
 
     LOG = "log"  # a line tells of the change, or of the value at that time
     OUTPUT = "output"  # a status or a configuration shows it
-    SIGN = "sign"  # an effect that the value allows, such as a start; it may be under way when the value changes
+    SIGN = "sign"  # an effect that shows it off, such as a start; that may have been under way when it was turned on
     REQUEST = "request"  # a typed command, or a step of a plan
     UNORDERED = "unordered"  # a configuration beside a pasted session: nothing shows which of them is later
 

@@ -52,7 +52,7 @@ def test_a_hold_is_ended_on_the_level_that_has_it(own, of_group, commands):
 )
 def test_a_default_is_changed_only_if_it_holds_resources(tmp_path, default, command):
     with logs(
-        tmp_path, {"cib.txt": ["node 1: oak", "primitive web ocf:heartbeat:Dummy", f"rsc_defaults {default}"]}
+        tmp_path, {"cib.txt": ["node 1: oak", "primitive shop ocf:heartbeat:Dummy", f"rsc_defaults {default}"]}
     ) as data:
         assert changes(data) == [command]
 
