@@ -94,7 +94,6 @@ nav:
           - security.md
           - reference/downloads.md
           - reference/performance.md
-          - reference/known-mistakes.md
   - Development:
       - contributing.md
       - architecture.md

@@ -31,7 +31,7 @@ from tests.support.paths import ROOT, listed_in
 
 FILE = "tests/data/exceptions.txt"
 FAILED = "failed_cases.txt"
-VERDICTS = ("right", "vaguer", "wrong")
+VERDICTS = ("right", "vaguer")
 INVARIANTS = ("read", "agree", "quotes", "wording", "names", "redact", "heal", "cut", "earlier", "file", "routine")
 DISTRIBUTIONS = ("rhel8", "rhel9", "sles15")
 CHECKS = (
@@ -111,7 +111,7 @@ def surprises(check, case, differences):
 
 
 def hold_all_to_list(case, differences_by_check):
-    """Fail for any surprise.  Otherwise, end as an expected failure if the case is listed as vaguer or wrong."""
+    """Fail for any surprise.  Otherwise, end as an expected failure if the case is listed as vaguer."""
     lines = [line for check, found in differences_by_check.items() for line in surprises(check, case, found)]
     if lines:
         pytest.fail("\n".join(lines), pytrace=False)
