@@ -23,6 +23,7 @@ def logged_dependencies(data: ClusterData) -> Iterator[tuple[str, str]]:
         needed = _NEEDED.match(plan.reason_text)
         if needed:
             yield plan.base_resource, base_name(needed["name"])
+    yield from _starts_that_follow_recovery(data)
     for complaint in events_of(data, "colocation-broken", "clone-not-placed"):
         if complaint.resource and complaint.value:
             yield complaint.base_resource, base_name(complaint.value)
@@ -32,6 +33,22 @@ def logged_dependencies(data: ClusterData) -> Iterator[tuple[str, str]]:
             yield from pairwise(change.resources)
         elif change.name == "members" and change.after:
             yield from ((change.subject, member) for member in change.after.split())
+
+
+def _starts_that_follow_recovery(data: ClusterData) -> Iterator[tuple[str, str]]:
+    """Yield each failed resource with those whose pending start the scheduler moved to its new node along with it."""
+    targets: dict[str, str] = {}  # of the starts that are planned, by resource
+    recovery = None
+    for plan in events_of(data, "action-planned", "transition-calculated"):
+        if plan.operation == "Start":
+            route = [targets.get(plan.base_resource), "->", plan.value_text]
+            if recovery and recovery.value_text.split()[-3:] == route:
+                yield plan.base_resource, recovery.base_resource
+            targets[plan.base_resource] = plan.value_text
+        elif plan.operation == "Recover":
+            recovery = plan
+        elif plan.kind == "transition-calculated":
+            recovery = None
 
 
 @per_cluster

@@ -8,7 +8,7 @@ from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import family_of
 from tests.incidents.agreement import listing_of
 from tests.incidents.pacemaker_lines import idle, plan, result, said
-from tests.incidents.small_cluster import cluster, edit, lost, recovery, standby
+from tests.incidents.small_cluster import cluster, edit, fenced, lost, recovery, standby
 from tests.support.all_cases import Diagnosed
 from tests.support.timed_logs import at, line, logs
 
@@ -50,6 +50,14 @@ def test_the_schedulers_reason_makes_two_resources_a_family(tmp_path):
     with log_alone(tmp_path, reason, *recovery(600, "shop"), *recovery(610, "disk", "not running")) as data:
         assert family_of(data, "shop") == family_of(data, "disk") != family_of(data, "mail")
         assert resources_of(incidents_of(data)) == [["disk", "shop"]]
+
+
+@pytest.mark.parametrize(("node", "is_family"), [("red", True), ("blue", False)])
+def test_a_pending_start_that_follows_a_failed_resource_to_another_node_shows_a_colocation(tmp_path, node, is_family):
+    first = transition(100, "Start disk ( blue )", "Start shop ( blue )")
+    second = transition(102, "Recover disk ( blue -> red )", f"Start shop ( {node} )")
+    with log_alone(tmp_path, *first, *second) as data:
+        assert (family_of(data, "shop") == family_of(data, "disk")) is is_family
 
 
 def failure_of_group():
@@ -153,6 +161,17 @@ def test_a_stop_that_may_have_been_asked_for_only_widens_the_downtime_of_the_fai
 def repeated(second, operation, outcome, node):
     text = f"Unexpected result ({outcome}) was recorded for {operation} of shop on {node} at Nov 23 00:05:00 2026"
     return [said(second, text, "schedulerd"), said(second + 0.01, CALCULATED, "schedulerd")]
+
+
+@pytest.mark.parametrize("outcome", ["not running", "error"])
+@pytest.mark.parametrize("first_line", [330, 900], ids=["seconds before the log", "minutes before the log"])
+def test_a_failure_that_the_scheduler_only_repeats_opens_no_outage(tmp_path, outcome, first_line):
+    loss = [*lost(1000, "red", "blue"), *transition(1000.5, "Move shop ( red -> blue )"), fenced(1005, "red", "blue")]
+    lines = [*repeated(first_line, "monitor", outcome, "red"), *loss, result(1010, "start")]
+    with logs(tmp_path, {"messages": lines}) as data:
+        [incident] = (each for each in incidents_of(data) if each.outages)
+    assert FactKind.FAILED not in {fact.kind for fact in incident.troubles}
+    assert incident.downtimes["shop"].earliest_us <= 10 * SECOND
 
 
 @pytest.mark.parametrize(("has_run", "begin"), [(True, 400), (False, 300)])
