@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 import pytest
 
+from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import fact_with_id, facts_of
@@ -57,6 +58,7 @@ class Told(NamedTuple):
         frozenset()
     )  # the bans, standbys and so on in its account; they have a finding only while they last
     downtimes: tuple = ()  # each service with its certain downtime
+    logged_downtimes: tuple = ()
 
     def meets(self, other):
         overlaps = self.begin_us - SLACK <= other.end_us and other.begin_us <= self.end_us + SLACK
@@ -76,6 +78,14 @@ def cause_of(finding):
     return Cause(finding.claim.topic, finding.rule, finding.resource, finding.symptom, faulty, finding.basis)
 
 
+def logged_downtimes(data, incident):
+    """Yield each service with its certain downtime.  One that lasts also counts the collection, which no log covers."""
+    saved_us = [each.time_us for each in data.snapshots if each.time_us and not each.input_name]
+    unlogged_us = data.window_us[1] - min(saved_us) if incident.lasts and saved_us else 0
+    for service, length in incident.downtimes.items():
+        yield service, (length.earliest_us or 0) - min(unlogged_us, ONE_COLLECTION)
+
+
 def told(data, incident, findings):
     account = account_of(data, incident, findings, course_of(data, incident))
     explaining = [account.fault.finding, *(finding for _, finding in account.explained_links)]
@@ -88,6 +98,7 @@ def told(data, incident, findings):
         causes={cause_of(finding): str(finding.title) for finding in faults},
         holds=frozenset((fact.kind, fact.node) for fact in (incident.request, *facts) if fact and fact.kind in HOLDS),
         downtimes=tuple((service, length.earliest_us or 0) for service, length in incident.downtimes.items()),
+        logged_downtimes=tuple(logged_downtimes(data, incident)),
     )
 
 
@@ -131,7 +142,7 @@ def lost_downtimes(views, whole):
     """Yield each service that one bundle alone shows down for longer than all of them together."""
     for own in (incident for view in views for incident in view.incidents):
         twins = [each for each in whole.incidents if each.meets(own)]
-        for service, least_us in own.downtimes:
+        for service, least_us in own.logged_downtimes:
             together_us = sum(length_us for each in twins for name, length_us in each.downtimes if name == service)
             if together_us + SLACK < least_us:
                 yield f"{service} was down for {least_us // SECOND} s, and together for {together_us // SECOND} s"
