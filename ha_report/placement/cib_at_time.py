@@ -174,7 +174,15 @@ def latest_cib(data: ClusterData) -> LatestCib | None:
 
 def with_later_stops(data: ClusterData, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
-    return [_as_stopped_answer(answer) if _has_stopped(data, answer) else answer for answer in answers]
+    corrected = []
+    for answer in answers:
+        if _has_stopped(data, answer):
+            corrected.append(_as_stopped_answer(answer))
+        elif _is_dead_but_active(data, answer):
+            corrected.append(answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None, stays=False))
+        else:
+            corrected.append(answer)
+    return corrected
 
 
 def answer_at(data: ClusterData, answer: PlacementAnswer, time_us: int) -> PlacementAnswer:
@@ -226,6 +234,12 @@ def _has_stopped(data: ClusterData, answer: PlacementAnswer) -> bool:
     return answer.verdict == NodeVerdict.RUNS and any(
         answer.node in final_resources(data).location(name).stopped for name in names
     )
+
+
+def _is_dead_but_active(data: ClusterData, answer: PlacementAnswer) -> bool:
+    """Say whether a monitor found the resource of `answer` dead.  After a failed stop, the scheduler counts it as active."""
+    names = primitives_in(data, answer.resource)
+    return answer.verdict == NodeVerdict.RUNS and any(final_resources(data).is_down(name) for name in names)
 
 
 def _as_stopped_answer(answer: PlacementAnswer) -> PlacementAnswer:
