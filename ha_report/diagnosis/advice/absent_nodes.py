@@ -11,6 +11,8 @@ from ha_report.cluster.nodes.token_timeout import SECOND_MS, token_timeout, toke
 from ha_report.cluster.time_tolerances import STACK_START_OR_STOP, UNNOTICED_TROUBLE
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import erased_primary
 from ha_report.diagnosis.advice import cluster_daemons, journal, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log, log_before_boot
 from ha_report.facts.all_facts import facts_of
@@ -168,6 +170,9 @@ def rejoin_after_fencing(data: ClusterData, node: str, failed_us: int) -> Iterat
         return
     # A node that is back before its fencing is confirmed leaves again at once.
     if len(absences) > 1 and (absences[-1].begin.latest_us or 0) > fencings[0].span[1] + STACK_START_OR_STOP:
+        return
+    erasures = filter(None, (erased_primary(data, resource) for resource in replicated_resources(data)))
+    if any(erased == node for erased, _ in erasures):  # a start could write over what is left of its data
         return
     if outside_cluster(data, node):
         yield from rejoin(data, node)

@@ -122,7 +122,8 @@ def is_printed(text, screen):
 
 
 def is_done_by(step, plan):
-    """One clean-up on all nodes stands for those on each."""
+    """One step for several nodes, or a clean-up on all of them, stands for those on each."""
+    plan = [*plan, *(original for each in plan if each.actions or not step.actions for original in each.stands_for)]
     if step.is_clean_up:
         actions = {action for each in plan for action in each.actions}
         return all({action, action._replace(node=None)} & actions for action in step.actions)
