@@ -1,17 +1,20 @@
 """Brings the nodes, resources, constraints and fail counts at the end of the files in line with the settings."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import configured_constraints
 from ha_report.cluster.model.configuration import Constraint
-from ha_report.cluster.model.core import UNPROMOTED, FailCount, NodeState, ResourceState, base_name
+from ha_report.cluster.model.core import UNPROMOTED, FailCount, NodeState, ResourceState, Snapshot, base_name
+from ha_report.cluster.model.transcript import ShownStatus
 from ha_report.history.settings.constraints import keys_of_constraint
 from ha_report.history.settings.failures import key_of_count
+from ha_report.history.settings.folds import was_on
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Certainty, Kind, Position, SettingKey
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
 from ha_report.history.settings.open_requests import may_have_left_on_fail_standby, may_have_started
-from ha_report.history.settings.order import placed_statuses
+from ha_report.history.settings.order import placed_statuses, position_in_session
 from ha_report.history.settings.present import settings_of
 from ha_report.history.transcripts import nodes_being_started, open_commands
 
@@ -64,6 +67,16 @@ def with_flags(data: ClusterData, rows: Sequence[ResourceState]) -> list[Resourc
             row._replace(disabled=(disabled.value or None) if disabled.last else row.disabled, managed=managed)
         )
     return flagged
+
+
+def with_disabled_rows(data: ClusterData, status: ShownStatus) -> Snapshot:
+    """Return the snapshot of `status`, with the flag on all that was disabled then: not every output prints it."""
+    position = position_in_session(data, status.source) or Position(0)
+    rows = [
+        row._replace(disabled=True) if was_on(data, SettingKey(Kind.DISABLED, base_name(row.id)), position) else row
+        for row in status.snapshot.resources
+    ]
+    return replace(status.snapshot, resources=rows)
 
 
 def without_outdated_roles(data: ClusterData) -> list[ResourceState]:

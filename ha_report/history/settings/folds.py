@@ -3,6 +3,7 @@
 The history of resources is built from these folds, so nothing here may ask for it.  Failures do: see `failures.py`.
 """
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from functools import partial
 
@@ -62,7 +63,8 @@ def _constraint_records(data: ClusterData) -> list[SettingRecord]:
 
 def _may_be_in_maintenance(data: ClusterData, position: Position) -> bool:
     """Say whether the cluster was in maintenance at `position`.  A configuration without a time may be from then."""
-    return any(period.first.position == AFTER_ALL or _covers(period, position) for period in cluster_maintenance(data))
+    is_undated = any(period.first.position == AFTER_ALL for period in cluster_maintenance(data)[-1:])
+    return is_undated or was_on(data, CLUSTER_MAINTENANCE, position)
 
 
 def _covers(period: Period, position: Position) -> bool:
@@ -90,7 +92,9 @@ def _is_on(data: ClusterData, key: SettingKey) -> bool:
 
 def was_on(data: ClusterData, key: SettingKey, position: Position) -> bool:
     """Say whether the setting `key` was on at `position`."""
-    return any(_covers(period, position) for period in periods_of(data, key))
+    periods = periods_of(data, key)
+    index = bisect_right(periods, position, key=lambda period: period.first.position)
+    return index > 0 and _covers(periods[index - 1], position)
 
 
 def cluster_maintenance(data: ClusterData) -> list[Period]:

@@ -22,6 +22,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.facts.of_failures import failed_facts
+from ha_report.history.settings.derived import with_disabled_rows
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.history.transcripts import change_by, transcripts_of
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, link_of
@@ -249,7 +250,9 @@ def _status_link(data: ClusterData, previous: Snapshot | None, status: ShownStat
         viewer = status.snapshot.host or status.snapshot.cluster.dc
         text = Phrase("As {node|one side} saw it, {what}", node=viewer, what=text)
     statement = Statement(text, ids_of(*facts), (status.source,))
-    role = LinkRole.FAULT if status.is_one_sided or shows_trouble(status.snapshot) else LinkRole.RESPONSE
+    role = (
+        LinkRole.FAULT if status.is_one_sided or shows_trouble(with_disabled_rows(data, status)) else LinkRole.RESPONSE
+    )
     return AccountLink(role, at(status.snapshot.time_us), statement, tie=Tie.TIME)
 
 
