@@ -9,13 +9,14 @@ from ha_report.diagnosis.advice import constraints_of, for_this_cluster
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.plan.planner import plan_of
+from ha_report.plan.procedures import procedure_for
 from ha_report.plan.request import PlanRequest
 from ha_report.plan.spares import FailureBan, findings_behind, lifts
 from ha_report.results.audit import Problem
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
-MAX_PLANS = 10  # each rehearses the whole cluster
+MAX_PLANS = 10  # each rehearses the whole cluster; further problems get the steps of their causes unrehearsed
 _KINDS_OF_TROUBLE = ("node-lost", "no-promotion-score")  # obstacles that only the diagnosis can explain
 
 
@@ -27,12 +28,13 @@ def with_planned_fixes(data: ClusterData, problems: Sequence[Problem]) -> Iterat
         causes = _findings_behind(data, problem, findings)
         if not causes:
             yield problem._replace(fix=problem.fix or _search_steps(data, problem))
-        elif planned_count < MAX_PLANS:
-            planned_count += 1
-            yield _with_cause(problem, causes)._replace(fix=_planned_steps(data, problem, causes, findings))
+            continue
+        planned_count += 1
+        if planned_count <= MAX_PLANS:
+            plan = plan_of(PlanRequest(data, None, causes, (), findings, only=_resources_of(data, problem)))
         else:
-            repair = Step(Phrase("First repair the cause. `ha-report show --all` has the steps."))
-            yield _with_cause(problem, causes)._replace(fix=(repair, *problem.fix))
+            plan = procedure_for(causes, findings).steps
+        yield _with_cause(problem, causes)._replace(fix=_with_own_steps(data, plan, problem))
 
 
 def _is_left_by_trouble(problem: Problem) -> bool:
@@ -77,11 +79,8 @@ def _with_cause(problem: Problem, causes: Sequence[Finding]) -> Problem:
     return problem._replace(why=why, proof=tuple(dict.fromkeys((*problem.proof, *cause.evidence[:1]))))
 
 
-def _planned_steps(
-    data: ClusterData, problem: Problem, causes: Sequence[Finding], findings: Sequence[Finding]
-) -> Steps:
-    """Return the plan against `causes`, and then the steps of `problem` that it lacks."""
-    plan = plan_of(PlanRequest(data, None, causes, (), findings, only=_resources_of(data, problem)))
+def _with_own_steps(data: ClusterData, plan: Steps, problem: Problem) -> Steps:
+    """Return the repairs in `plan`, and then the steps of `problem` that they lack."""
     steps = [step for step in plan if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY)]
     actions = [action for step in steps for action in step.actions]
     for step in problem.fix:

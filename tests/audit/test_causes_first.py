@@ -4,6 +4,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.audit import planned_fixes
+from ha_report.audit.accepted_deviations import Deviation
 from ha_report.audit.audit import audit_of
 from ha_report.audit.merged_problems import merged_by_check
 from ha_report.common.translation import Phrase
@@ -39,10 +40,14 @@ def test_a_cause_that_no_check_finds_is_named_and_repaired_before_the_clean_up()
     assert fix_of(banned).index("chown") < fix_of(banned).index("--cleanup")
 
 
-def test_beyond_the_last_plan_the_clean_up_still_waits_for_the_repair(monkeypatch):
+@pytest.mark.parametrize(("sample", "repair"), [("nic", "Give node02 an interface"), ("outage", "chown")])
+def test_beyond_the_last_rehearsed_plan_a_problem_still_has_its_repair_and_then_one_clean_up(
+    monkeypatch, sample, repair
+):
     monkeypatch.setattr(planned_fixes, "MAX_PLANS", 0)
-    _, consequence, *_ = audit_on(demo.path("nic")).problems
-    assert fix_of(consequence).startswith("First repair the cause.")
+    [fix] = [fix_of(problem) for problem in audit_on(demo.path(sample)).problems if "--cleanup" in fix_of(problem)]
+    assert fix.count("--cleanup") == 1
+    assert fix.index(repair) < fix.index("--cleanup")
 
 
 def test_a_fail_count_without_a_known_cause_follows_no_other_problem(tmp_path):
@@ -58,10 +63,20 @@ DISABLED = device("st", {"target-role": "Stopped"}, pcmk_host_list="node01 node0
 def test_a_disabled_device_is_to_be_enabled_and_no_node_to_be_added_to_its_list(tmp_path):
     only_node01 = (*APP_RUNS, state("node02", 'in_ccm="false" crmd="offline" join="down" expected="down"'))
     problems = audited(tmp_path, cib(devices=DISABLED, states=only_node01)).problems
-    [disabled] = [problem for problem in problems if problem.rule.startswith("device-")]
+    [disabled] = [problem for problem in problems if problem.rule == "device-for-each-node"]
     assert disabled.level is CheckLevel.WILL_FAIL
-    assert disabled.sentence == "The fence device st is disabled, and no other can fence node01 and node02"
+    assert disabled.sentence == "The fence device st is disabled, and no other can fence node01 (likewise node02)"
     assert "pcmk_host_list" not in "".join(map(fix_of, problems))
+
+
+def test_a_site_accepts_a_disabled_last_device_node_by_node(tmp_path):
+    (tmp_path / "cib.xml").write_text(cib(devices=DISABLED))
+    accepted = [Deviation("device-for-each-node", "Being replaced.", node=node) for node in ("node01", "node02")]
+    with data_of(tmp_path / "cib.xml") as data:
+        audit = audit_of(data, accepted)
+    assert [problem.nodes for problem in audit.accepted] == [("node01",), ("node02",)]
+    assert [problem.rule for problem in audit.of_level(CheckLevel.WILL_FAIL) if not problem.scenarios] == []
+    assert "device-for-each-node" not in [check.id for check in audit.passed]
 
 
 def test_a_disabled_device_beside_an_enabled_one_is_only_a_risk(tmp_path):

@@ -208,10 +208,19 @@ def _check_device_for_each_node(data: ClusterData) -> Verdicts:
     else:
         remote = [resource.id for resource in primitives(data) if resource.agent == REMOTE_AGENT]
         for node in (*full_nodes(data), *remote):
-            if _devices_configured_for(data, node):  # device-state reports those that are disabled
+            if devices_for(data, node):
                 yield PASSED
+            elif disabled := _devices_configured_for(data, node):
+                yield _disabled_device_violation(data, disabled[0], node, is_remote=node in remote)
             else:
                 yield _no_device_violation(data, node, is_remote=node in remote)
+
+
+def _disabled_device_violation(
+    data: ClusterData, device: ConfiguredResource, node: str, *, is_remote: bool
+) -> Violation:
+    steps, level = [enable_fence_device(data, device.id)], failing_if(not is_remote)
+    return Violation("disabled", [device.source], steps, at_most=level, device=device.id, node=node)
 
 
 def _no_device_violation(data: ClusterData, node: str, *, is_remote: bool) -> Violation:
@@ -228,7 +237,7 @@ def _check_device_state(data: ClusterData) -> Verdicts:
     failed = {*failed_devices(data), *(base_name(row.resource) for row in data.fail_counts if row.value != "0")}
     for device in devices(data):
         if is_disabled(data, device.id):
-            yield _disabled_device_violation(data, device)
+            yield Violation("disabled", [device.source], [enable_fence_device(data, device.id)], resource=device.id)
         elif device.id in failed:
             last = [row for row in data.failed_operations if base_name(row.resource) == device.id][-1:]
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
@@ -237,18 +246,6 @@ def _check_device_state(data: ClusterData) -> Verdicts:
             yield PASSED
         else:
             yield MissingInput("crm_mon.txt")
-
-
-def _disabled_device_violation(data: ClusterData, device: ConfiguredResource) -> Violation:
-    unfenced = [
-        node
-        for node in full_nodes(data)
-        if device in _devices_configured_for(data, node)
-        and not (devices_for(data, node) or uses_watchdog_fencing(data, node))
-    ]
-    fix = [enable_fence_device(data, device.id)]
-    kind = "disabled-last" if unfenced else "disabled"
-    return Violation(kind, [device.source], fix, resource=device.id, nodes=listed(unfenced))
 
 
 @check("device-placement", needs_configuration, needs_fencing)

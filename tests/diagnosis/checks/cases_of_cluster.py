@@ -67,7 +67,7 @@ FENCING = [
     Case("device-for-each-node.uncovered", "will fail", "fence node02", [edit("cib.xml", 'list" value="node01 node02', 'map" value="node01:node02')],
          edit("cib.xml", "node01:node02", "node01:1;node02:2")),
     Case("device-state.disabled", "at risk", "fence is disabled", [meta(FENCE, **{"target-role": "Stopped"}), cib("resources", primitive("other", "stonith:fence_ipmilan", pcmk_host_list="node01 node02"))], edit("cib.xml", "Stopped", "Started")),
-    Case("device-state.disabled-last", "will fail", "no other can fence node01 and node02", [meta(FENCE, **{"target-role": "Stopped"})], edit("cib.xml", "Stopped", "Started")),
+    Case("device-for-each-node.disabled", "will fail", "no other can fence node01", [meta(FENCE, **{"target-role": "Stopped"})], edit("cib.xml", "Stopped", "Started")),
     Case("device-state.failed", "at risk", "fence has failed", [cib("state2", fail_count_fence=1)], edit("cib.xml", "count-fence", "count-web")),
     Case("device-placement.only-target", "will fail", "fence, the fence device of node01",
          [cib("constraints", '<rsc_location id="l" rsc="fence" node="node02" score="-5"/>')], edit("cib.xml", '"-5"', '"5"')),
