@@ -1,16 +1,18 @@
 """Names the causes of a fleet: each symptom or rule as a whole phrase that is true for all clusters."""
 
 import re
+from pathlib import Path
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
-from ha_report.knowledge.toml_files import rule_texts
+from ha_report.knowledge.toml_files import parse_toml, rule_texts
 
+WRITTEN_NAMES = Path(__file__).with_suffix(".toml")
+# The message at the end of a title.  Its default, such as "see its log", is true of some cases only.
+_LAST_WORDS = lazy_compile(r"(?:, line \{line\|\w+\})?: \{\w+\|[^{}]*\}$| \(\{\w+\|see [^{}]*\}\)$")
 _WITH_DEFAULT = lazy_compile(r"\{(\w+)\|((?:[^{}]|\{\w+\})*)\}")
 # What a title says of one case: where it happened, and the details at its end or in brackets.
-_DETAILS = lazy_compile(
-    r" on \{node\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$|: see the .*"
-)
+_DETAILS = lazy_compile(r" on \{node\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$")
 _PLACEHOLDER = lazy_compile(r"(?:(?P<before>[\w']+) )?(?<![^\s(])\{(?P<name>\w+)\}(?![^\s:,)])")
 _LEFT_OVER = lazy_compile(r"\{(\w+)\}")
 # After one of these, a placeholder is only the name of the thing.
@@ -19,9 +21,6 @@ _NOUNS = frozenset(
     " group groups image instance interface key label library link listener log module name namespace network node option"
     " parameter path point pool port process program property resource script server service setting slot socket system tag"
     " target ticket unit user watchdog".split()
-)
-_QUANTITIES = frozenset(
-    "bits code count first least limit line mine ms number second seconds signal status theirs user value".split()
 )
 _TERMS = {
     "config": "a configuration file",
@@ -32,24 +31,25 @@ _TERMS = {
     "peer": "another node",
     "vg": "a volume group",
 }
-_PLAIN_NAMES = (_NOUNS - {"name"}) | {"client", "clone", "function", "host", "machine", "volume"}
+_PLAIN_NAMES = (_NOUNS - {"name", "user"}) | {"client", "clone", "function", "host", "machine", "volume"}
 
 
 def cause_in_words(rule: str, symptom: str | None = None) -> str:
     """Return the name of `symptom`, or else of `rule`.  The id of an unknown rule is returned unchanged."""
-    if symptom and (title := _symptom_titles().get(symptom)):
-        return whole_phrase(title)
+    if symptom and (name := _symptom_names().get(symptom)):
+        return name
     return str(rule_texts()[rule]["summary"]) if rule in rule_texts() else rule
 
 
 @cached_by_site()
-def _symptom_titles() -> dict[str, str]:
-    titles = {symptom.id: symptom.title for symptom in symptoms()}
-    return titles | {symptom.id: symptom.title for symptom in daemon_symptoms()}
+def _symptom_names() -> dict[str, str]:
+    made = {symptom.id: whole_phrase(symptom.title) for symptom in (*symptoms(), *daemon_symptoms())}
+    return made | parse_toml(WRITTEN_NAMES.read_text("utf-8"))
 
 
 def whole_phrase(title: str) -> str:
     """Return a symptom's `title` with a subject, and without the values of one case: "a path does not exist"."""
+    title = _LAST_WORDS.sub("", title)
     while (shorter := _WITH_DEFAULT.sub(_default_or_name, title)) != title:
         title = shorter
     title = _PLACEHOLDER.sub(_in_general, _DETAILS.sub("", title))
@@ -70,9 +70,7 @@ def _in_general(match: re.Match[str]) -> str:
     before, name = match["before"] or "", match["name"]
     if before in _NOUNS:
         return before
-    if name in _QUANTITIES or match.string.startswith((" s ", " s,"), match.end()):
-        term = "N"
-    elif before.lower() in ("the", "its", "a", "an"):
+    if before.lower() in ("the", "its", "a", "an"):
         term = name.replace("_", " ") if name in _PLAIN_NAMES else f"{{{name}}}"
     elif name in _PLAIN_NAMES:
         term = f"an {name}" if name[0] in "aeio" else f"a {name}"

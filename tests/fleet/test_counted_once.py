@@ -6,11 +6,12 @@ from datetime import datetime, timezone
 import pytest
 from pyarrow import parquet
 
-from ha_report.fleet.cause_names import whole_phrase
+from ha_report.fleet.cause_names import WRITTEN_NAMES, cause_in_words, whole_phrase
 from ha_report.fleet.index_layout import ROWS_FILE
 from ha_report.fleet.report import write_fleet_report
 from ha_report.fleet.run_query import NO_FILTERS, Filters
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.toml_files import parse_toml
 from tests.fleet.indexing import ask, index
 from tests.fleet.small_bundles import result, small_bundle
 
@@ -69,6 +70,7 @@ def test_only_its_owner_can_read_any_part_of_a_report(tmp_path):
             "corosync does not start on {node}: it cannot read {file|{other}}",
             "corosync does not start: it cannot read a file",
         ),
+        ("the request failed: {words|no response}", "the request failed"),
         ("Quorum options on {node} conflict: {reason}", "Quorum options conflict"),
     ],
 )
@@ -76,6 +78,14 @@ def test_a_cause_is_named_without_the_values_of_one_case(title, name):
     assert whole_phrase(title) == name
 
 
-def test_no_name_of_a_cause_has_a_gap_or_lacks_its_subject():
-    names = [whole_phrase(symptom.title) for symptom in (*symptoms(), *daemon_symptoms())]
-    assert [name for name in names if re.search(r"[{}…]|^its\b|\(\)|[:,]$", name)] == []
+def test_no_name_of_a_cause_has_a_gap_or_a_placeholder_or_lacks_its_subject():
+    for symptom in (*symptoms(), *daemon_symptoms()):
+        name = cause_in_words("start-failed", symptom.id)
+        placeholders = {word.upper() for word in re.findall(r"\{(\w+)", symptom.title)}
+        assert not re.search(r"[{}…]|^its\b|\(\)|[:,]$| ,|\bN\b|see its log", name)
+        assert placeholders & set(re.findall(r"\w+", name)) <= set(re.findall(r"\w+", symptom.title)), name
+
+
+def test_each_written_name_is_that_of_a_symptom():
+    known = {symptom.id for symptom in (*symptoms(), *daemon_symptoms())}
+    assert parse_toml(WRITTEN_NAMES.read_text("utf-8")).keys() - known == set()
