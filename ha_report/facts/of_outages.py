@@ -171,12 +171,25 @@ def _split_at_end_of_doubt(data: ClusterData, fact: Fact, doubt_end_us: int) -> 
 
 def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
     """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
-    doubt_us = _first_doubt_us(data, name, fact) if fact.kind is FactKind.UNSEEN else None
+    doubt_us = None
+    if fact.kind is FactKind.UNSEEN:
+        doubt_us = _first_doubt_us(data, name, fact) or _down_in_earlier_bundle_us(data, fact)
     if doubt_us is None:
         yield fact
         return
     yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
     yield fact._replace(begin=at(doubt_us))
+
+
+def _down_in_earlier_bundle_us(data: ClusterData, unseen: Fact) -> int | None:
+    """Return the time of the first bundle within `unseen`, if that bundle proves the resource down since its beginning."""
+    bundle = next((each for each in data.series.earlier if order_of(unseen) < each.time_us < unseen.span[1]), None)
+    if bundle is None:
+        return None
+    for down in outages(bundle.data, FactKind.DOWN):
+        if down.lasts and down.resource == unseen.resource and order_of(down) <= order_of(unseen) + ROUNDING:
+            return _last_state_us(bundle.data)
+    return None
 
 
 def _first_doubt_us(data: ClusterData, name: str, unseen: Fact) -> int | None:
