@@ -42,5 +42,5 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     write_private(folder / "report.json", report_json.json_parts(report.events, json_fields))
     write_private(folder / "report.md", ticket.render(report, language))
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
-    as_csv = (folder / "events.csv").read_text(encoding="utf-8")
-    write_private(folder / "index.html", page.render(report, language, as_csv, json_fields, contents.logs))
+    with (folder / "events.csv").open(encoding="utf-8", newline="") as as_csv:
+        write_private(folder / "index.html", page.render(report, language, as_csv, json_fields, contents.logs))

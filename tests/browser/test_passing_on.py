@@ -140,6 +140,9 @@ def test_the_files_from_the_page_are_those_beside_it(each_browser, morning):
     Select(found(each_browser, "#zone")[0]).select_by_value("cluster")
     for kind, name in (("csv", "events.csv"), ("markdown", "report.md")):
         assert saved(each_browser, kind, name).decode() == file_next_to(morning, name)
+    given, written = saved(each_browser, "json", "report.json").decode(), file_next_to(morning, "report.json")
+    start = '\n"story": '  # the findings before it lack the lines that the page does not embed
+    assert given[given.index(start) :] == written[written.index(start) :]
 
 
 def test_the_logs_offer_only_the_nodes_of_the_cluster(browser, morning):
@@ -193,7 +196,7 @@ def test_a_failed_operation_leads_to_its_incident(each_browser, morning):
 
 
 @pytest.mark.parametrize("moment", ["04:30:44", "04:31:40"])
-def test_a_node_is_drawn_in_standby_from_the_moment_of_the_command(browser, pages, moment):
+def test_a_node_is_drawn_in_standby_from_the_moment_at_which_the_cluster_acts_on_it(browser, pages, moment):
     opened(browser, f"{pages['demo outage']}#t=2026-12-28T{moment}Z")
     assert until(browser, lambda: texts(browser, "#moment-cards .state")) == ["standby", "online"]
     assert seen(browser, "#timeline .bar.standby")

@@ -185,7 +185,9 @@ def test_a_browser_that_cannot_unpack_the_events_says_so_and_where_all_are(old_b
         "events.csv",
         "report.json",
     ]
-    assert seen(old_browser, "[data-download], .filters[data-for=events-table], .log-tools") == []
+    assert seen(old_browser, ".filters[data-for=events-table], .log-tools") == []
+    hidden = old_browser.find_elements(By.CSS_SELECTOR, "[data-download][hidden]")
+    assert [button.get_attribute("data-download") for button in hidden] == ["json", "csv"]
     old_browser.find_element(By.ID, "all-events").click()
     assert len(lines(old_browser)) == 1_000
     assert old_browser.get_log("browser") == []

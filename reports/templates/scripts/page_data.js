@@ -17,8 +17,10 @@ const haReport = (() => {
 
   const isCompressed = (block) => block.type !== "application/json";
 
-  const parsed = async (block) =>
-    JSON.parse(isCompressed(block) ? await decompressed(block.textContent) : block.textContent);
+  const textOf = async (id) => {
+    const block = document.getElementById(id);
+    return isCompressed(block) ? decompressed(block.textContent) : block.textContent;
+  };
 
   const page = document.body.dataset;
 
@@ -28,10 +30,11 @@ const haReport = (() => {
     zone: page.zone,
     // Whether this browser can decompress the data: Chrome 80, Firefox 113 and Safari 16.4 were the first.
     readable: (id) => !isCompressed(document.getElementById(id)) || "DecompressionStream" in globalThis,
+    textOf,
     // Returns a promise of a block's data, which fails in a browser that cannot decompress; the plain tables stay then.
     block(id) {
       if (!read.has(id)) {
-        read.set(id, parsed(document.getElementById(id)));
+        read.set(id, textOf(id).then(JSON.parse));
       }
       return read.get(id);
     },

@@ -24,7 +24,10 @@
     const wasExpanded = rows.isExpanded();
     showView("verdict");
     rows.expand(true);
-    return () => (rows.expand(wasExpanded), showView(address.get("view")));
+    return () => {
+      rows.expand(wasExpanded);
+      showView(address.get("view"));
+    };
   };
 
   const drawTimeline = () => {

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.views.build_report import build_report
 from reports.exports import report_json
-from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks
+from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_blocks, text_block
 from tests.reports.sample_data import NO_ROUTE, START, VERSION, cluster_data, crowded, hostile, nic_none
 
 
@@ -22,17 +22,17 @@ def data_of(report):
 
 
 def event_tuples(events):
-    """Return the timeline as download.js makes it of columns, less its times."""
-    names = ("node", "kind", "text", "resource", "operation", "file")
+    """Return the rows of the columns, less their times."""
+    names = ("node", "kind", "text", "resource", "file")
     columns = [[events[name]["values"][code] for code in events[name]["codes"]] for name in names]
-    return list(zip(*columns, events["line"], strict=True))[: events["events"]]
+    return list(zip(*columns, events["line"], strict=True))
 
 
 def test_the_columns_hold_every_event_in_report_order(report):
     embedded_data = json.loads(report_json.render(report))["timeline"]
-    names = ("node", "kind", "text", "resource", "operation")
+    names = ("node", "kind", "text", "resource")
     wanted = [(*(row[name] for name in names), row["source"]["file"], row["source"]["line"]) for row in embedded_data]
-    assert event_tuples(data_of(report)["events-data"]) == wanted
+    assert event_tuples(data_of(report)["events-data"])[: report.events.size] == wanted
 
 
 def test_times_are_distances_in_microseconds():
@@ -45,13 +45,19 @@ def test_times_are_distances_in_microseconds():
 def test_a_line_in_two_logs_is_quoted_from_one():
     embedded_data = data_of(build_report(nic_none(), [NO_ROUTE], version=VERSION))["events-data"]
     rows = event_tuples(embedded_data)
-    shown_by = {rows[int(other)][5:]: rows[lead][5:] for other, lead in embedded_data["same"].items()}
+    shown_by = {rows[int(other)][4:]: rows[lead][4:] for other, lead in embedded_data["same"].items()}
     assert shown_by["node02/ha-log", 115] == ("node02/pacemaker.log", 365)
 
 
-def test_the_rest_of_the_report_is_embedded_without_its_timeline():
+def test_report_json_is_embedded_as_it_is_written():
     report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
-    assert data_of(report)["report-data"] == json.loads(report_json.render(report)) | {"timeline": None}
+    _events, made = report_blocks(report)
+    assert gzip.decompress(base64.b64decode(made.text)).decode() == report_json.render(report)
+
+
+def test_the_parts_of_a_text_are_read_as_one():
+    parts = ['a,"b \\ ü"\n', "", "</script>\r\n"]
+    assert read(text_block("x", parts)) == "".join(parts)
 
 
 def test_a_short_block_is_readable_and_a_long_one_packed():
