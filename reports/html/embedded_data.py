@@ -6,15 +6,17 @@ megabytes, and a filter compares small numbers.
 
 import base64
 import gzip
+import io
 import json
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
 from reports.content.report_data import Report
-from reports.exports.report_json import as_json, encoded_fields, finding_entries
+from reports.exports.report_json import as_json, encoded_fields, finding_entries, json_list, json_parts
 from reports.html.findable_findings import findable_findings
 from reports.text.control_characters import encodable
 
@@ -36,34 +38,45 @@ class DataBlock(NamedTuple):
 
 def data_block(name: str, value: object) -> DataBlock:
     """Return data as an element of the page."""
-    return _json_block(name, encodable(json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False)))
+    text = encodable(json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False))
+    if len(text) > MAX_UNCOMPRESSED_LENGTH:
+        return _compressed_block(name, [text])
+    # Neither "</script" nor "<!--" may appear in a script (HTML, "Restrictions for contents of script elements").
+    return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
 
 
-def _json_block(name: str, text: str) -> DataBlock:
-    if len(text) <= MAX_UNCOMPRESSED_LENGTH:
-        # Neither "</script" nor "<!--" may appear in a script (HTML, "Restrictions for contents of script elements").
-        return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
-    compressed = base64.b64encode(gzip.compress(text.encode(), GZIP_LEVEL, mtime=0)).decode()
-    return DataBlock(name, COMPRESSED, Markup(compressed))  # noqa: S704 -- letters, digits, "+", "/" and "="
+def text_block(name: str, parts: Iterable[str]) -> DataBlock:
+    """Return the text that consists of `parts` as an element of the page, in which it is one string of JSON."""
+    without_quotes = (as_json(part)[1:-1] for part in parts)
+    return _compressed_block(name, chain('"', without_quotes, '"'))
+
+
+def _compressed_block(name: str, parts: Iterable[str]) -> DataBlock:
+    """Return the JSON that consists of `parts` as an element.  They are not joined, as a file may have a million lines."""
+    packed = io.BytesIO()
+    packer = gzip.GzipFile(fileobj=packed, mode="wb", compresslevel=GZIP_LEVEL, mtime=0)
+    with io.TextIOWrapper(packer, encoding="utf-8", newline="") as text:
+        text.writelines(parts)
+    letters = base64.b64encode(packed.getvalue()).decode()
+    return DataBlock(name, COMPRESSED, Markup(letters))  # noqa: S704 -- letters, digits, "+", "/" and "="
 
 
 def report_blocks(
     report: Report, json_fields: dict[str, str] | None = None, embedded: Mapping[str, Collection[int]] | None = None
 ) -> list[DataBlock]:
-    """Return what the scripts read: the events, and the rest of report.json without the lines that the page lacks."""
+    """Return the events for the scripts, and report.json for download, without the lines that the page lacks."""
     findings = finding_entries(findable_findings(report, embedded or {}), report.answer)
-    fields = (json_fields or encoded_fields(report)) | {"findings": encodable(as_json(findings))}
-    members = (f'"{key}":{text}' for key, text in fields.items())
+    fields = (json_fields or encoded_fields(report)) | {"findings": "".join(json_list(map(as_json, findings)))}
     return [
         data_block("events-data", event_columns(report)),
-        _json_block("report-data", "{" + ",".join(members) + "}"),
+        _compressed_block("report-data", json_parts(report.events, fields)),
     ]
 
 
 def event_columns(report: Report) -> dict[str, Any]:
     """Return the events by column, in the order of report.json, followed by the rows of quoted lines.
 
-    Further keys: `events` is the number of real events; `whole` has the full log line of each quoted event, for the
+    Further keys: `whole` has the full log line of each quoted event, for the
     search; `representatives` maps a duplicate row to the row that represents it; `graver` has the severity of such a row if a
     duplicate has a higher one; `key` lists the most important rows.
     """
@@ -76,7 +89,6 @@ def event_columns(report: Report) -> dict[str, Any]:
         events.numbers_at(quoted), key=representatives.__contains__
     )  # of two quoted duplicates, the hidden one wins
     return {
-        "events": report.events.size,
         "whole": {representatives.get(number, number): quoted[events.row(number).source] for number in quoted_numbers},
         "time": time_deltas(events.time_us),
         "node": encode_column(events.node),
@@ -84,7 +96,6 @@ def event_columns(report: Report) -> dict[str, Any]:
         "severity": severities,
         "text": encode_column(events.text),
         "resource": encode_column(events.resource),
-        "operation": encode_column(events.operation),
         "file": encode_column(events.file),
         "line": events.line,
         "same": representatives,

@@ -5,7 +5,7 @@ Content-Security-Policy allows only these, by their hash (CSP level 3, "hash-sou
 smuggled in would neither run nor load anything.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta, timezone
 from functools import partial
@@ -32,7 +32,7 @@ from reports.findings.remedy_steps import (
     numbered,
 )
 from reports.findings.step_layout import without_repeated_sentences
-from reports.html.embedded_data import data_block, report_blocks
+from reports.html.embedded_data import report_blocks, text_block
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
 from reports.html.exported_texts import exported_texts, with_marked_times
@@ -105,17 +105,17 @@ class FindingsBelow(NamedTuple):
 def render(
     report: Report,
     language: str = "en",
-    events_csv: str | None = None,
+    events_csv: Iterable[str] | None = None,
     json_fields: dict[str, str] | None = None,
     logs: PageLogs | None = None,
 ) -> str:
-    """Return the text of index.html.  It embeds `events_csv` and the fields of report.json, which are built here unless given."""
+    """Return the text of index.html.  It embeds the lines of `events_csv`, and report.json, made of `json_fields` if given."""
     texts = exported_texts(report, language_of(language))
     blocks = report_blocks(report, json_fields, logs.lines if logs else None)
     if logs:
         blocks += logs.blocks
     if events_csv:
-        blocks.append(data_block("events-csv", events_csv))
+        blocks.append(text_block("events-csv", events_csv))
     offset = report.zone.utcoffset(None) or timedelta(0)
     if not isinstance(report.zone, timezone):  # the time axis and the scripts need a single offset
         report = replace(report, zone=timezone(offset))

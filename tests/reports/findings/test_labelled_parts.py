@@ -145,7 +145,7 @@ def test_only_a_bug_with_signs_is_a_finding_and_no_bug_shows_its_internal_number
 def test_the_search_has_the_quoted_lines_that_are_no_events_and_the_downloads_do_not(report):
     columns = event_columns(report)
     assert HOSTS.text in columns["text"]["values"]
-    assert columns["events"] == report.events.size < len(columns["line"])
+    assert report.events.size < len(columns["line"])
     assert {line.text for line in FINDING.evidence} == set(columns["whole"].values())
 
 
