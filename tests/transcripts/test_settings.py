@@ -181,3 +181,39 @@ def test_a_clone_of_pacemaker_1_0_keeps_the_member_that_one_status_names(tmp_pat
     failure = "\nFailed actions:\n    db:0_monitor_10000 (node=alpha, call=17, rc=7, status=complete): not running\n"
     whole = old(2, "Online: [ alpha beta ]", "Slaves: [ beta ]")
     assert "Down now" not in screen_of(tmp_path, degraded, failure, typed("crm node online beta"), whole)
+
+
+@pytest.mark.parametrize(("flag", "is_in_maintenance"), [("", False), (" (unmanaged)", True)])
+def test_a_later_status_shows_whether_maintenance_has_ended(tmp_path, flag, is_in_maintenance):
+    shown = "node 1: alpha\nprimitive vip IPaddr2\nproperty cib-bootstrap-options: maintenance-mode=true\n"
+    banner = "    *** Resource management is DISABLED ***\n\n" if is_in_maintenance else ""
+    last = look(2, vip=f"Started alpha{flag}", below=WEB_DIED).replace("Node List:", f"{banner}Node List:")
+    session = typed("crm configure show", shown), typed("crm configure property maintenance-mode=false"), last
+    screen = screen_of(tmp_path, *session, arguments=["show", "--all"])
+    assert ("In maintenance: g_web" in screen) is is_in_maintenance
+    assert ("2 of 2 resources shown as running" in screen) is is_in_maintenance
+
+
+def test_only_a_clean_up_ends_the_standby_of_on_fail(tmp_path):
+    shown = look(1, ("Node alpha: standby (on-fail)", "Node beta: standby"), "Stopped", below=WEB_DIED)
+    screen = screen_of(tmp_path, shown)
+    assert "--cleanup --resource web --node alpha" in screen
+    assert "unstandby alpha" not in screen
+    assert "(beta in standby)" in screen_of(tmp_path, shown, typed("pcs resource cleanup web"))
+
+
+@pytest.mark.parametrize(("agent", "is_cause"), [("Filesystem", True), ("apache", False)])
+def test_an_unmount_is_the_cause_only_for_a_file_system(tmp_path, agent, is_cause):
+    screen = screen_of(tmp_path, typed("umount -l /srv"), look(1, below=WEB_DIED).replace("apache", agent))
+    assert ('after root ran "umount -l /srv"' in screen) is is_cause
+
+
+@pytest.mark.parametrize(("is_last", "is_in_standby"), [(True, True), (False, False)])
+def test_a_command_beside_a_cib_counts_if_it_follows_it(settings_after, is_last, is_in_standby):
+    cib = """<cib have-quorum="1" dc-uuid="1" admin_epoch="0" epoch="5" num_updates="1">
+<configuration><crm_config/><nodes><node id="1" uname="alpha"/></nodes><resources/><constraints/></configuration>
+<status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"/></status>
+</cib>
+"""
+    parts = [typed("cibadmin -Q", cib), typed("pcs node standby alpha")]
+    assert settings_after(*(parts if is_last else parts[::-1])).is_on(STANDBY) is is_in_standby
