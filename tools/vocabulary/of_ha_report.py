@@ -37,7 +37,7 @@ KEYS = frozenset(
 # Parts of pseudonyms, releases of distributions, and words of tables that the packages put together at run time.
 OTHER_WORDS = (
     "example invalid iqn org rsc buster bullseye bookworm trixie bionic focal jammy noble"
-    " True False None Yes No Ethernet Swap Copyright CLS NI SHR haclust Apache ed25519 ED25519"
+    " True False None Yes No Ethernet Swap Copyright CLS NI SHR DHCPACK DHCPREQUEST haclust Apache ed25519 ED25519"
 ).split()
 MONTHS = "January February March April May June July August September October November December".split()
 DAYS = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday".split()

@@ -4,6 +4,7 @@ from collectors.redaction.vocabulary.terms import UNIT
 from ha_report.common.safe_regex import lazy_compile
 
 MIN_DIGITS = 5  # a shorter number stays, unless its label shows that it is somebody's
+MIN_CARD_DIGITS = 15
 _CONTEXT = 60  # characters on each side
 _MEASURES = (
     "p?pids?|pgid|tid|[a-z]?uid|gid|process|proc|child|thread|kill|fd|inode|ino|port|spt|dpt|size|bytes?|len|length|blocks?|sectors?"

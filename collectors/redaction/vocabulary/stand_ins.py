@@ -56,11 +56,21 @@ class FoundWords:
 
 def words_found_in(finder: WordFinder, text: bytes) -> FoundWords:
     """Return what `finder` finds in `text`."""
-    found = FoundWords()
-    for _, line, finds in finder.lines_with_finds(text):
-        for begin, end, kind, _ in finds:
-            found.add(line[begin:end], kind)
+    found, lines = FoundWords(), _lines_of(text)
+    for indexes, finds in finder.alike_lines(text):
+        for find in finds:
+            words = dict.fromkeys([lines[index][find.begin : find.end] for index in indexes])
+            if find.is_plain_measure:
+                found.measures.update(words)
+                continue
+            for word in words:
+                for begin, end, kind in finder.parts_of(word, find.kind):
+                    found.add(word[begin:end], kind)
     return found
+
+
+def _lines_of(text: bytes) -> list[str]:
+    return text.decode("utf-8", "surrogateescape").split("\n")
 
 
 @dataclass(frozen=True)
@@ -74,17 +84,24 @@ class StandIns:
 
     def applied_to(self, text: bytes) -> bytes:
         """Return `text` with its stand-ins."""
-        lines = text.split(b"\n")
-        for index, line, finds in self.finder.lines_with_finds(text):
-            pieces, copied_to = [], 0
-            for begin, end, kind, _ in finds:
-                word = line[begin:end]
-                if word in self.by_word and self._is_replaced(word, kind):
-                    pieces += [line[copied_to:begin], self.by_word[word]]
-                    copied_to = end
-            if pieces:
-                lines[index] = "".join((*pieces, line[copied_to:])).encode("utf-8", "surrogateescape")
-        return b"\n".join(lines)
+        lines = _lines_of(text)
+        for indexes, finds in self.finder.alike_lines(text):
+            for begin, end, kind in (find for find in reversed(finds) if not find.is_plain_measure):
+                words = [lines[index][begin:end] for index in indexes]
+                published = {word: self._published(word, kind) for word in set(words)}
+                for index, word in zip(indexes, words, strict=True):
+                    if published[word] != word:
+                        lines[index] = lines[index][:begin] + published[word] + lines[index][end:]
+        return "\n".join(lines).encode("utf-8", "surrogateescape")
+
+    def _published(self, text: str, kind: Kind) -> str:
+        if kind is Kind.NUMBER and text not in self.by_word:  # most are
+            return text
+        for begin, end, kind_of_part in reversed(self.finder.parts_of(text, kind)):
+            word = text[begin:end]
+            if word in self.by_word and self._is_replaced(word, kind_of_part):
+                text = text[:begin] + self.by_word[word] + text[end:]
+        return text
 
     def _is_replaced(self, word: str, kind: Kind) -> bool:
         if kind is Kind.IN_PHRASE:

@@ -4,6 +4,7 @@ Most lines of a log differ only in their digits.  So each line is examined once 
 tokens whose digits matter are looked at again.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from enum import IntEnum, auto
 from functools import lru_cache
@@ -19,6 +20,7 @@ from ha_report.files.masked_values import STAND_IN
 
 _AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
 _ESCAPE_WITH_DIGITS = lazy_compile(rb"\\u|&#|#0[0-3]|#(?<!\d#)\d{3}")  # its value says whether it is a letter
+_LIKE_ESCAPE = lazy_compile(rb"\\u|&#|#000")  # the same, with zeros
 _CACHED_LINES, _CACHED_BYTES = 1 << 16, 1000
 _MIN_PERSONAL_DIGITS = 4
 _HEXADECIMAL = lazy_compile(r"(?:0x)?(?:[0-9a-f]{7,}|[0-9A-F]{7,})")
@@ -55,7 +57,11 @@ class Find(NamedTuple):
     begin: int
     end: int
     kind: Kind
-    is_measure: bool = False  # if it should prove to be hexadecimal
+
+    @property
+    def is_plain_measure(self) -> bool:
+        """Whether this is a measure, whatever its digits are."""
+        return self.kind is Kind.MEASURE and self.end - self.begin < numbers.MIN_CARD_DIGITS
 
 
 class WordFinder:
@@ -75,17 +81,19 @@ class WordFinder:
         names = {word.lower() for word in words if word in self._vocabulary.free} - self._vocabulary.own - self._names
         return WordFinder(self._vocabulary, self._pseudonyms, self._logins, self._names | names) if names else self
 
-    def lines_with_finds(self, text: bytes) -> Iterator[tuple[int, str, list[Find]]]:
-        """Yield the index, the text and the finds of each line of `text` that has any."""
-        lines, shapes = text.split(b"\n"), text.translate(_AS_ZEROS).split(b"\n")
-        has_escapes = _ESCAPE_WITH_DIGITS.search(text)
-        for index, (raw, zeroed) in enumerate(zip(lines, shapes, strict=True)):
-            shape = raw if has_escapes and _ESCAPE_WITH_DIGITS.search(raw) else zeroed
-            finds = self._cached_finds(shape) if len(shape) <= _CACHED_BYTES else self._finds_in_shape(shape)
-            if finds:
-                line = raw.decode("utf-8", "surrogateescape")
-                if confirmed := [each for find in finds for each in self._confirmed(line, find)]:
-                    yield index, line, confirmed
+    def alike_lines(self, text: bytes) -> Iterator[tuple[list[int], list[Find]]]:
+        """Yield the indexes of the lines of `text` that differ only in digits, with what may be unknown in them."""
+        indexes_by_shape = defaultdict(list)
+        for index, shape in enumerate(text.translate(_AS_ZEROS).split(b"\n")):
+            indexes_by_shape[shape].append(index)
+        if with_escapes := [shape for shape in indexes_by_shape if _LIKE_ESCAPE.search(shape)]:
+            lines = text.split(b"\n")
+            for shape, indexes in [(shape, indexes_by_shape.pop(shape)) for shape in with_escapes]:
+                for index in indexes:
+                    indexes_by_shape[lines[index] if _ESCAPE_WITH_DIGITS.search(lines[index]) else shape].append(index)
+        for shape, indexes in indexes_by_shape.items():
+            if finds := self._cached_finds(shape) if len(shape) <= _CACHED_BYTES else self._finds_in_shape(shape):
+                yield indexes, finds
 
     def _finds_in_shape(self, shape: bytes) -> list[Find]:
         line = shape.decode("utf-8", "surrogateescape")
@@ -116,26 +124,20 @@ class WordFinder:
         before, after = neighbours(line, tokens, index)
         if word.lower() not in self._names and self._vocabulary.is_in_phrase(before, word, after):
             return Find(begin, end, Kind.IN_PHRASE)
-        is_measure = _HEXADECIMAL.fullmatch(word) is not None and line.endswith(("Build: ", "build "), 0, begin)
-        return Find(begin, end, _kind_by_place(line, tokens[index]), is_measure)
+        return Find(begin, end, _kind_by_place(line, tokens[index]))
 
-    def _confirmed(self, line: str, find: Find) -> list[Find]:
-        """Return what remains of `find` with the real digits of `line`."""
-        text = line[find.begin : find.end]
-        if find.kind is Kind.MEASURE:
-            return [find._replace(kind=Kind.PERSONAL_NUMBER) if numbers.is_card(text) else find]
-        if find.kind is Kind.IN_PHRASE or text.isalpha():
-            return [find]
-        if find.kind is Kind.NUMBER:
-            return [] if numbers.is_impersonal(text) else [find]
-        if find.kind is Kind.PERSONAL_NUMBER:
-            return [find] if text.strip("0-:fF") else []
-        if find.is_measure:
-            return []
-        return [
-            Find(find.begin + begin, find.begin + end, kind or find.kind)
-            for begin, end, kind in self._unknown_parts(text)
-        ]
+    def parts_of(self, text: str, kind: Kind) -> list[Find]:
+        """Return what remains of a find of `kind`, whose `text` has its real digits; the offsets are those in `text`."""
+        whole = Find(0, len(text), kind)
+        if kind is Kind.MEASURE:
+            return [whole._replace(kind=Kind.PERSONAL_NUMBER) if numbers.is_card(text) else whole]
+        if kind is Kind.IN_PHRASE or text.isalpha():
+            return [whole]
+        if kind is Kind.NUMBER:
+            return [] if numbers.is_impersonal(text) else [whole]
+        if kind is Kind.PERSONAL_NUMBER:
+            return [whole] if text.strip("0-:fF") else []
+        return [Find(begin, end, other or kind) for begin, end, other in self._unknown_parts(text)]
 
     def _unknown_parts_of(self, word: str) -> list[tuple[int, int, Kind | None]]:
         """Return the spans of a `word` with digits that need stand-ins; a pseudonym inside it stays."""
@@ -161,8 +163,10 @@ def _kind_of_number(line: str, token: Token) -> Kind | None:
 
 
 def _is_known_by_place(line: str, token: Token) -> bool:
-    """Return whether `token` is a few options of a command, or a part of an address, which has its pseudonym."""
+    """Return whether `token` is a few options of a command, a build, or a part of an address, which has its pseudonym."""
     if _PART_OF_ADDRESS.fullmatch(token.text) and _IN_ADDRESS.match(line, token.begin):
+        return True
+    if _HEXADECIMAL.fullmatch(token.text) and line.endswith(("Build: ", "build "), 0, token.begin):
         return True
     return _OPTION.match(line, token.begin) is not None
 
