@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about
-from ha_report.cluster.time_tolerances import LOSS_REPORTED, SETTLED
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, SETTLED
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.specifics import StopCause
@@ -32,10 +32,12 @@ def split_at_loss(data: ClusterData, fact: Fact) -> Iterator[Fact]:
 
 def trouble_after_doubt(data: ClusterData, doubt: Fact) -> str | None:
     """Return the id of the trouble to which it belongs that a resource was down when it came into sight again."""
-    if not long_gaps(data, order_of(doubt), doubt.span[1]):
-        return doubt.follows
     loss = _loss_at_end(data, doubt)
-    return loss.id if loss else None
+    if long_gaps(data, order_of(doubt), doubt.span[1]):
+        return loss.id if loss else None
+    # After a failure, it may have been restarted unseen on the node that was then lost.
+    is_lost_later = loss and loss.node == doubt.node and is_later(loss.begin.earliest_us, order_of(doubt) + ROUND_TRIP)
+    return loss.id if loss and is_lost_later else doubt.follows
 
 
 def _loss_at_end(data: ClusterData, doubt: Fact) -> Fact | None:

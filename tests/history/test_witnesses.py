@@ -252,3 +252,12 @@ def test_only_the_log_of_the_dc_shows_that_the_cluster_recorded_no_failure(read,
     data = read(back(0, "blue"), controller(1, "red", state), start(2), noise(600, "red"))
     texts = [each.full_text for each in build_summary(data, findings_of(data), version="1").state_lines]
     assert any("recorded no failure" in text for text in texts) is is_said
+
+
+def test_a_resource_may_have_recovered_unseen_between_its_failure_and_the_loss_of_its_node(read):
+    failure = "Unexpected result (not running) was recorded for monitor of web on blue at May  4 10:01:40 2026"
+    token = corosync(125, "red", "[TOTEM ] A processor failed, forming new configuration: token timed out (3000ms)")
+    data = read(back(0, "blue"), start(1, "db"), token, lost(128, "blue"), scheduler(129, failure), start(150))
+    downtime = [each for each in resource_segments(data, "web") if each.served is Served.NO]
+    assert downtime
+    assert all(seconds(each.begin_us) >= 125 for each in downtime)

@@ -160,7 +160,8 @@ class Coverage:
         if is_latest and node in self._nodes_with_status:
             return END_OF_TIME
         has_manifest = log.file.path.startswith(tuple(self._data.manifests))
-        if has_manifest or self._has_status_since(log.last_us):
+        has_cut_record = recorded_period(self._data, log.file).end_us is not None
+        if has_manifest or has_cut_record or self._has_status_since(log.last_us):
             return log.last_us + LONGEST_COLLECTION
         return log.last_us
 
