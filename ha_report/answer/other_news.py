@@ -19,6 +19,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.history.model import BanCause
 from ha_report.history.service_state_model import ServiceState
+from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
@@ -183,13 +184,14 @@ def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceSta
 
 
 def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
-    """Yield the nodes that a running service cannot fail over to, because of its failures or of a manual ban."""
+    """Yield the nodes that a service in `data` cannot go to, because of its failures or of a manual ban."""
     by_service = grouped(_untold_bans(data, told), lambda ban: service_name(data, str(ban.resource)))
     down = {service_name(data, name) for name in present_state(data).impaired}
     texts = []
     listed_bans: list[Fact] = []
-    for service, bans in by_service.items():
-        if service not in down:
+    for service, all_bans in by_service.items():
+        bans = [ban for ban in all_bans if service not in down or _is_hidden_by_node(data, ban)]
+        if bans:
             nodes = sorted({str(ban.node) for ban in bans})
             texts.append(Phrase("{service} from {nodes}", service=service, nodes=list_text(nodes)))
             listed_bans += bans
@@ -210,9 +212,16 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
     bans = []
     for ban in present_state(data).facts(FactKind.BANNED):
         is_told = ban.id in told_ids or (ban.resource, ban.node) in failed
-        if not is_told and _is_left_behind(data, ban):
+        if (not is_told and _is_left_behind(data, ban)) or (ban.id not in told_ids and _is_hidden_by_node(data, ban)):
             bans.append(ban)
     return bans
+
+
+def _is_hidden_by_node(data: ClusterData, ban: Fact) -> bool:
+    """Say whether `ban` is a manual one from a node in standby: the reasons for an outage then name only that state."""
+    is_manual = (ban.constraint or "").startswith("cli-ban-")
+    is_down = not present_state(data).down.isdisjoint(lineage_of(data).primitives(str(ban.resource)))
+    return is_manual and is_down and any(node.name == ban.node and node.is_in_standby for node in data.nodes)
 
 
 def _is_left_behind(data: ClusterData, ban: Fact) -> bool:

@@ -217,3 +217,9 @@ def test_a_command_beside_a_cib_counts_if_it_follows_it(settings_after, is_last,
 """
     parts = [typed("cibadmin -Q", cib), typed("pcs node standby alpha")]
     assert settings_after(*(parts if is_last else parts[::-1])).is_on(STANDBY) is is_in_standby
+
+
+def test_a_ban_is_told_although_a_standby_hides_it(tmp_path):
+    down = look(2, ALL_IN_STANDBY, "Stopped")
+    assert "Still banned: g_web from alpha" in screen_of(tmp_path, look(0), typed("pcs resource ban g_web alpha"), down)
+    assert "Still banned" not in screen_of(tmp_path, look(0), down)
