@@ -8,7 +8,7 @@ from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.facts.model import Fact
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.operations.folded_failures import failures_of_resource
-from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.remaining_effects import is_cleaned_up, is_unattended
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Step
 
@@ -40,6 +40,6 @@ def recent_failures_on_record(data: ClusterData) -> list[Fact]:
         if is_harmless or fact.span[1] < since_us:
             continue
         is_asked_for = fact.time_us is None or data.asked.meets(*fact.span)
-        if is_asked_for and not is_cleaned_up(data, failure):
+        if is_asked_for and is_unattended(data, failure):
             facts.append(fact)
     return facts

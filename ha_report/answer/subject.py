@@ -17,7 +17,7 @@ from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import HoldCause
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.remaining_effects import is_unattended
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
@@ -362,7 +362,7 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
             return True
     for fact in incident.troubles:
         failure = failures_by_fact(data).get(fact.id)
-        if failure and not is_cleaned_up(data, failure):
+        if failure and is_unattended(data, failure):
             return True
     return False
 

@@ -27,6 +27,7 @@ from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership, NodePeriod, PeriodCause
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.history.operations.folded_failures import failures_of_resource
@@ -35,7 +36,7 @@ from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start, run_intervals_of
-from ha_report.history.settings.failures import failure_fold, key_of_failure, records_of_failure
+from ha_report.history.settings.failures import failure_fold, key_of_failure, records_of_failure, restart_records
 from ha_report.history.settings.model import Period
 from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.history.transcripts import transcripts_of
@@ -58,6 +59,21 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     if history_of(data).disabled_or_removed(failure.resource) == REMOVED:
         return True
     return _end_of_record(data, failure) is not None
+
+
+def is_unattended(data: ClusterData, failure: Failure) -> bool:
+    """Say whether `failure` is still on record, or vanished only with a node that has not come back.
+
+    Nobody has dealt with such a failure, so it is still news, although it may need no clean-up.
+    """
+    if not is_cleaned_up(data, failure):
+        return True
+    period = _end_of_record(data, failure)
+    if period is None or failure.node is None or not current_away_periods(data, failure.node):
+        return False
+    was_fenced = any(absence.fenced for absence in absences_of(data, failure.node)[-1:])
+    last_departure = restart_records(data, failure.node)[-1:]
+    return not was_fenced and any(record.position == period.ended_at for record in last_departure)
 
 
 def _end_of_record(data: ClusterData, failure: Failure) -> Period | None:
