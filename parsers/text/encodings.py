@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from ha_report.common.safe_regex import lazy_compile
+from parsers.recognise import HEAD_BYTES, is_binary
 from parsers.text.forms.model import lines_in
 
 _XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
@@ -21,14 +22,17 @@ def encoding_of(head: bytes) -> str | None:
     if head.startswith(codecs.BOM_UTF8):
         return "utf-8-sig"
     if b"\0" in head:
-        return _detect(head, _WIDE_ENCODINGS)
+        wide = _detect(head, _WIDE_ENCODINGS)
+        if wide or is_binary(head):
+            return wide
     if _XML_DECLARATION.match(head):
         return None  # see text_of_xml
     if head.isascii():
         return ISO_2022_JP if is_iso_2022_jp(head) else None
+    if len(head) >= HEAD_BYTES:  # it may end within a character
+        head = head[: head.rfind(b"\n") + 1] or head
     # chardet expects prose.  Given a whole log, it takes the few foreign words for noise.
-    whole_lines = head[: head.rfind(b"\n") + 1] or head
-    words = [word for word in dict.fromkeys(whole_lines.split()) if not word.isascii()]
+    words = [word for word in dict.fromkeys(head.replace(b"\0", b" ").split()) if not word.isascii()]
     not_utf_8 = [word for word in words if "\N{REPLACEMENT CHARACTER}" in word.decode("utf-8", "replace")]
     if len(not_utf_8) <= len(words) / 2:
         return None  # UTF-8, perhaps with some damage

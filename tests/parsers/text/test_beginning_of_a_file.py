@@ -52,6 +52,15 @@ def test_a_few_foreign_words_in_a_long_log_are_decoded(words, encoding):
     assert head.decode(encoding_of(head)) == text
 
 
+@pytest.mark.parametrize("ending", ["", "\0\n"], ids=["no newline", "NUL"])
+def test_foreign_words_in_the_last_line_count(ending):
+    assert encoding_of(f"{LOG}許可がありません{ending}".encode("cp932")) == "cp932"
+
+
+def test_a_character_that_the_head_cuts_in_two_is_no_sign_of_another_encoding():
+    assert encoding_of(f"{LOG * 200}許可がありません".encode()[:-1]) is None
+
+
 @pytest.mark.parametrize("damage", [b"\xe3\x81 ", b"\xff", b"\0" * 4096], ids=["half a character", "stray", "crash"])
 def test_damaged_utf_8_is_not_taken_for_another_encoding(damage):
     assert encoding_of(f"{LOG}許可がありません\n".encode() + damage + LOG.encode()) is None
