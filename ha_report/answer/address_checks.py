@@ -47,7 +47,7 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
 
 
 def _notes(paths: Sequence[Path]) -> str:
-    """Describe the ports that are closed or bound elsewhere, where that is no fault.  Each is named only once."""
+    """Describe the ports of `paths` that are closed or bound elsewhere without being a fault, each port once."""
     clause_by_check = {}
     for path in paths:
         for check in path.notes:
@@ -60,7 +60,7 @@ def _notes(paths: Sequence[Path]) -> str:
 
 
 def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
-    """Yield each check that an address has passed, with a count unless all have."""
+    """Yield the name of each check that any of `paths` has passed, with a count unless all have passed."""
     counts = {words: _count_passed(data, paths, question) for question, words in _PASSED.items()}
     counts[Phrase("no other machine answers ARP")] = sum(_is_alone_by_arp(data, path) for path in paths)
     counts[Phrase("another node can connect")] = sum(_accepts_peer(data, path) for path in paths)
@@ -90,7 +90,7 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
 
 
 def _count_passed(data: ClusterData, paths: Sequence[Path], question: Question) -> int:
-    """Return how many addresses passed a check."""
+    """Return how many of `paths` passed the check `question`."""
     if question is Question.ALONE and unreached_nodes(data):
         return 0  # a node that was not reached may hold any of them
     return sum(path.check(question).verdict is Verdict.HOLDS for path in paths)

@@ -13,7 +13,7 @@ _MAX_TOLD_APART = 5
 
 
 def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding]) -> Iterator[AlikeTroubles]:
-    """Yield the other troubles that repeat an earlier finding for other resources."""
+    """Yield the groups of `other_troubles` that repeat an earlier one of `findings` for other resources."""
     other_numbers = {finding.number for finding in other_troubles}
     for first, *later in by_cause(findings):
         repeats = []
@@ -37,7 +37,7 @@ def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
 
 
 def _is_comparable(finding: Finding) -> bool:
-    """Return whether a finding on a resource names a cause, or says nothing but how the operation ended."""
+    """Return whether `finding` is on a resource, and names a cause or says only how the operation ended."""
     has_only_ending = finding.basis is Basis.NONE and all(part.aspect is not Aspect.SAID for part in finding.parts)
     return bool(finding.resource and _clauses(finding)) and (finding.basis.names_cause or has_only_ending)
 

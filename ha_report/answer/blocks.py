@@ -44,7 +44,7 @@ class _DownService(NamedTuple):
 
 @dataclass(eq=False)
 class _Draft:
-    """A cause, with the services that it keeps down."""
+    """A block in the making: a cause, with the services that the cause keeps down."""
 
     headline: Headline
     incident: int | None
@@ -53,7 +53,7 @@ class _Draft:
     steps: list[Step] = field(default_factory=list)
 
     def advised_work(self) -> set[Hashable]:
-        """Return the work that the steps of its findings call for."""
+        """Return the work that the steps of this block's findings call for, as keys from `_work_in`."""
         findings = [related.finding for related in self.related_troubles]
         if self.headline.finding:
             findings.append(self.headline.finding)
@@ -65,14 +65,14 @@ class _Draft:
 
 
 def _work_in(step: Step) -> Sequence[Hashable]:
-    """Return what identifies a step's work in both a finding and the plan: its actions, or else its sentence."""
+    """Return the keys that match `step` between a finding and the plan: the actions, or else the sentence."""
     return step.actions or (step.sentence,)
 
 
 def blocks_of(
     data: ClusterData, choice: Choice, causes: Causes, state: ServiceState, plan: Steps
 ) -> tuple[tuple[Block, ...], bool]:
-    """Return the blocks, and whether they leave out a service that is down.
+    """Return the blocks of the answer on `choice`, and whether a service that is down was left out.
 
     The headline's block comes first.  The others follow in the order in which the plan restores their services.
     """
@@ -119,7 +119,7 @@ def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]
 
 
 def _key_of(cause: Finding | Subject) -> Hashable:
-    """Return the key of a cause's block: the number of its finding, or else that of its incident."""
+    """Return the key of the block for `cause`: the finding's number, or for a subject the incident's number."""
     if isinstance(cause, Finding):
         return cause.number
     return "incident", cause.incident.number if cause.incident else None
@@ -145,7 +145,7 @@ class _Division:
                 self._first_alike[other.number] = first
 
     def add(self, service: _DownService) -> None:
-        """Put a service into the block of its cause."""
+        """Add `service` to the block of the finding, or else of the incident, that explains the outage."""
         positions = [self._positions[name] for name in service.resources if name in self._positions]
         if positions:
             draft = self._draft_of_finding(self._outage_findings[min(positions)])
@@ -156,7 +156,7 @@ class _Division:
             self._by_resource |= dict.fromkeys(service.resources, draft)
 
     def _draft_of_finding(self, finding: Finding) -> _Draft | None:
-        """Return the block for a service whose outage a finding explains."""
+        """Return the block for a service whose outage `finding` explains; None if there is no room for one."""
         finding = self._first_alike.get(finding.number, finding)
         if self._follows_from_headline(finding):
             return self._leading
@@ -182,7 +182,7 @@ class _Division:
         return any(finding is related.finding for related in self._causes.related_troubles)
 
     def _draft_of_incident(self, service: _DownService) -> _Draft | None:
-        """Return the block for a service whose outage no finding explains."""
+        """Return the block for `service`, whose outage no finding explains; None if the service gets no block."""
         subject = self._subject_with_outage_of(service)
         if subject is self._choice.subject:
             return self._leading
@@ -202,13 +202,13 @@ class _Division:
         return Subject()
 
     def _existing_or_new(self, cause: Finding | Subject, new: _Draft) -> _Draft | None:
-        """Return the block of a cause, and add `new` if it has none yet; None if there is no room for another."""
+        """Return the block of `cause`, adding `new` if there is none yet; None if `MAX_BLOCKS` leaves no room."""
         if len(self._by_cause) < MAX_BLOCKS:
             self._by_cause.setdefault(_key_of(cause), new)
         return self._by_cause.get(_key_of(cause))
 
     def share_out_troubles(self) -> None:
-        """Add each trouble without a block of its own to the block of a service that it also keeps down."""
+        """Add each trouble that leads no block to the block of a service which that trouble also keeps down."""
         self._share_out_related_troubles()
         self._share_out_other_troubles()
 
@@ -223,7 +223,7 @@ class _Division:
                 drafts[0].related_troubles.append(related)
 
     def _share_out_other_troubles(self) -> None:
-        """Place the other troubles that keep a block's service down, unless they only repeat another finding."""
+        """Add each other trouble to the block of a service that the trouble keeps down, omitting repeats."""
         repeats: set[int | None] = set()
         for group in alike_troubles(self._causes.findings, self._causes.other_troubles):
             repeats.update(finding.number for finding in group.others)
@@ -234,7 +234,11 @@ class _Division:
                 drafts[0].related_troubles.append(RelatedTrouble(Phrase("Also"), finding))
 
     def share_out_steps(self) -> None:
-        """Give each block the steps that protect data, restore its services and repair its faults."""
+        """Distribute the plan's steps among the blocks.
+
+        A step that protects data goes to every block, and one that restores a service or repairs a fault to the blocks
+        concerned.  The leading block gets the rest.
+        """
         advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
         # The steps that rejoin a replica keep it stopped during the repairs, so all repairs stay in one block.
         rejoins_replica = any(step.rejoin for step in self._plan)
@@ -251,7 +255,7 @@ class _Division:
                 draft.steps.append(step)
 
     def in_order(self) -> list[_Draft]:
-        """Return the leading block, those with steps, and the rest."""
+        """Return the leading block, then the blocks in the order in which the plan restores services, then the rest."""
         drafts = [self._leading]
         for step in self._plan:
             drafts += self._drafts_of(step.restores)
@@ -264,7 +268,7 @@ class _Division:
 
 
 def _is_bare_node_trouble(finding: Finding) -> bool:
-    """Say whether a finding has no cause of its own, and is about no service."""
+    """Say whether `finding` has no evidence for a cause, and is about neither a resource nor an outage."""
     is_about_service = finding.resource or finding.claim.outages
     return finding.basis is Basis.NONE and not is_about_service
 
@@ -311,7 +315,7 @@ def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draf
 
 
 def _node_lines(data: ClusterData, causes: Causes, state: ServiceState, draft: _Draft) -> NodeLines | None:
-    """Return the lines on the nodes of a block's first service that needs them."""
+    """Return the node-by-node reasons for the first service of `draft` that needs any; None if none does."""
     names = {service.name for service in draft.services}
     for own in causes.services:
         if own.service.name in names:

@@ -47,7 +47,7 @@ def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
 
 def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
-    """Return the answer with its events and its plan.  `findings` are those of all incidents."""
+    """Return the full answer on `choice`, with events and plan.  `findings` cover all incidents."""
     from ha_report.plan.planner import plan_of  # noqa: PLC0415 - a plugin needs no planner
 
     causes, incident = causes_of(data, choice, findings, state), choice.subject.incident
@@ -90,7 +90,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
 
 def plan_request(data: ClusterData, choice: Choice, causes: Causes, findings: Sequence[Finding]) -> PlanRequest:
-    """Return what the plan for `choice` is made from.  `findings` are those of all incidents."""
+    """Return the planner's input for `choice`.  `findings` cover all incidents."""
     subject, incident = choice.subject, choice.subject.incident
     return PlanRequest(
         data=data,
@@ -127,7 +127,10 @@ def _risk_lines(data: ClusterData, choice: Choice, causes: Causes, state: Servic
 
 
 def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
-    """Say whether a running service keeps logging errors, or runs on a node where it has an error that is not over."""
+    """Say whether `finding` casts doubt on a service that is running.
+
+    The service either keeps logging errors, or runs on the node where it has an error that is not over.
+    """
     if finding is None:
         return False
     if finding.claim.at_end.is_live_warning:
@@ -161,7 +164,7 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
 def _notes(
     account: IncidentAccount, causes: Causes, warnings: Sequence[DataWarning], events: Sequence[AccountLink]
 ) -> tuple[tuple[str, str], ...]:
-    """Return what took the time, and how the replicas fared unless a warning or a finding tells that."""
+    """Return notes on what delayed the recovery and, unless a warning or finding says so, how the replicas fared."""
     course = account.course
     has_finding_on_replicas = any(finding.claim.scope.is_about_replicas for finding in causes.findings)
     if has_finding_on_replicas or data_at_risk.warns_of_lost_writes([*warnings]):

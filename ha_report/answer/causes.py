@@ -43,7 +43,7 @@ class Causes(NamedTuple):
 
     @property
     def of_outages(self) -> list[Finding]:
-        """The findings that say why a service is down, rather than why one node cannot run it."""
+        """The findings that say why a service is down, rather than why one node cannot run the service."""
         return [each for each in self.findings if each.claim.outages and each.number not in self.survived]
 
 
@@ -57,7 +57,7 @@ class _Lead(NamedTuple):
 
 
 def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Causes:
-    """Return the causes for a choice.  `findings` are those of all incidents."""
+    """Decide the headline and the other causes to show for `choice`.  `findings` cover all incidents."""
     fault = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
     services = obstacles_of_services(data, _services_of(data, choice), findings)
     related = list(related_troubles_of(data, choice.subject, fault.finding))
@@ -107,7 +107,7 @@ def _numbers_of_findings_behind(services: Sequence[ServiceObstacles]) -> set[int
 
 
 def _without_duplicates(findings: Sequence[Finding], excluded: set[int | None]) -> list[Finding]:
-    """Return each finding once, except those whose numbers are `excluded`."""
+    """Return `findings` with each number once, omitting the numbers in `excluded`."""
     by_number = {}
     for finding in findings:
         if finding.number not in excluded:
@@ -146,7 +146,7 @@ def _services_of(data: ClusterData, choice: Choice) -> list[ClientService]:
 def _lead(
     data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble], others: Sequence[Finding]
 ) -> _Lead | None:
-    """Return what keeps a service down, or else a loss of data; None if the first fault leads."""
+    """Return the headline that outranks `fault`: what keeps a service down, or else a loss of data; None if neither."""
     incident = choice.subject.incident
     if incident is None:
         return None
@@ -170,7 +170,7 @@ def _lead(
 def _later_disabling(
     data: ClusterData, choice: Choice, incident: Incident, others: Sequence[Finding]
 ) -> Finding | None:
-    """Return the finding that a service is disabled, if somebody disabled it after it recovered from the incident."""
+    """Return the finding among `others` that a service was disabled after recovering from `incident`, if any."""
     if incident.lasts or choice.is_chosen:
         return None
     disabled = set()
@@ -228,7 +228,10 @@ def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Se
 def _other_troubles(
     data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble]
 ) -> list[Finding]:
-    """Return the causes of the other troubles that go on.  If nothing is the headline, any finding may be the clue."""
+    """Return the causes of the ongoing troubles outside the subject of `choice`.
+
+    If there is no subject and the cluster is not healthy, any finding may be the clue, so all but advice are returned.
+    """
     has_no_subject = choice.subject == Subject()
     if has_no_subject and not fault.is_healthy:
         return [each for each in choice.considered if not each.claim.is_about_future]
@@ -246,7 +249,7 @@ def _other_troubles(
 
 
 def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
-    """Say whether a replica fell behind an earlier primary for the reason that the headline gives for the same node."""
+    """Say whether `finding` is on a replica's past lag, with the same symptom and node as `leading`."""
     is_past_gap = finding.claim.scope.is_about_replicas and finding.resource is None
     if leading is None or not is_past_gap:
         return False
@@ -254,7 +257,7 @@ def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
 
 
 def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
-    """Say whether a warning rests on a line that already proves the headline or what followed it."""
+    """Say whether `finding` is a mere warning that quotes one of the lines already `shown` as proof."""
     has_nothing_to_do = finding.severity == "warning" and not finding.steps
     is_mere_warning = finding.claim.at_end.is_live_warning or has_nothing_to_do
     return is_mere_warning and not shown.isdisjoint(finding.evidence)

@@ -32,7 +32,7 @@ _MAX_OMITTED_PREFIX = 24  # a quotation may lack the beginning of a message, suc
 
 
 def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
-    """Add the evidence on its trouble to each finding."""
+    """Return `findings`, each with the clues around the finding's trouble filled in as `observed`."""
     completed = list(findings)
     for index, finding in enumerate(findings):
         if finding.observed:
@@ -58,7 +58,10 @@ def _has_found_nothing(finding: Finding, evidence: TroubleEvidence) -> bool:
 
 
 def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
-    """Return the trouble of a finding, unless its own lines say it all: a lone message, a warning, a Heartbeat script."""
+    """Return the trouble whose clues are shown under `finding`, or None.
+
+    A lone message, a warning and a Heartbeat script get no clues, as the finding's own lines say it all.
+    """
     trouble = trouble_of_finding(data, finding)
     if trouble is None or trouble.kind is TroubleKind.MESSAGE:
         return None
@@ -68,7 +71,7 @@ def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
 
 
 def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: CauseObjects | None) -> TroubleEvidence:
-    """Mark the clues that a first screen leaves out."""
+    """Return `evidence` with the clues that mention none of the cause's `objects` marked as bystanders."""
     if objects is None:
         quoted = {part.speaker for part in finding.parts if part.words}  # such a program is no bystander
         unusual = []
@@ -146,7 +149,10 @@ def _worthwhile(section: str, finding: Finding, evidence: TroubleEvidence) -> li
 
 
 def _minor_clues_on_node(section: str, minor: list[Clue], finding: Finding) -> list[Clue]:
-    """Keep the minor messages: why a machine went down is often in a line that does not sound like an error."""
+    """Return the `minor` clues of `section` that are worth showing for a `finding` on a node.
+
+    Why a machine went down is often in a line that does not sound like an error.
+    """
     may_reveal_cause = section == "said" and not finding.is_cause_settled
     return minor if section == "unusual" or may_reveal_cause else []
 
@@ -154,7 +160,10 @@ def _minor_clues_on_node(section: str, minor: list[Clue], finding: Finding) -> l
 def _minor_clues_on_resource(
     section: str, minor: list[Clue], finding: Finding, evidence: TroubleEvidence
 ) -> list[Clue]:
-    """Keep what people did and, if the cause is unknown, the messages that are not errors."""
+    """Return the `minor` clues of `section` that are worth showing for a `finding` on a resource.
+
+    These are what people did and, if the cause is unknown, the messages that are not errors.
+    """
     if section == "done":
         return [clue for clue in minor if clue.is_by_person]
     if section == "differs" or finding.basis.names_cause:
@@ -186,7 +195,7 @@ def _starts_with_any(gist: str, known_gists: Collection[str]) -> bool:
 
 
 def _gist(message: str) -> str:
-    """Return the beginning of a message without its tags and numbers; empty if that is too little to compare."""
+    """Return the beginning of `message` without tags and numbers; empty if too little is left to compare."""
     gist = " ".join(without_varying_numbers(clause_of(message)).split())[:_MAX_GIST_LENGTH]
     return gist if len(gist) >= _MIN_GIST_LENGTH else ""
 
@@ -223,7 +232,7 @@ def _is_in_explanation(section: str, clue: Clue, parts: Sequence[Part]) -> bool:
 
 
 def _covers(part: Part, section: str, clue: Clue) -> bool:
-    """Say whether a part rests on the same lines as a clue, and tells as much about them."""
+    """Say whether `part` cites a line that `clue` cites, and tells as much about that line."""
     if set(part.proof).isdisjoint(clue.proof):
         return False
     setting = clue.proof[0].text.strip()
@@ -235,5 +244,5 @@ def _covers(part: Part, section: str, clue: Clue) -> bool:
 
 
 def _taken_from_files(part: Part) -> str:
-    """Return the values that a part's sentence is filled with, which do not depend on its wording."""
+    """Return the values filled into the sentence of `part`, without the template's own words."""
     return " ".join(words_in([part.sentence]))

@@ -11,12 +11,12 @@ from ha_report.results.finding import Finding
 
 
 def warnings_for(data: ClusterData, incident: Incident | None) -> list[DataWarning]:
-    """Return the warnings that bear on what people do next, and those on the losses of an incident."""
+    """Return the warnings about data that still apply, and the warnings about losses during `incident`."""
     return [warning for warning in data_warnings(data) if warning.lasts or is_part_of(incident, warning.time_us)]
 
 
 def final_loss_warnings(data: ClusterData) -> list[str]:
-    """Return the warnings on the writes lost in the period asked for, if no node is known to have them any more."""
+    """Return the warnings about writes lost in the requested period that no node is known to have any more."""
     texts: list[str] = []
     for warning in data_warnings(data):
         if warning.lasts:
@@ -27,7 +27,7 @@ def final_loss_warnings(data: ClusterData) -> list[str]:
 
 
 def text_beside(headline: Finding | None, warning: DataWarning) -> str:
-    """Return the text of a warning, or only who has the data if the headline's finding says how it was lost."""
+    """Return the text of `warning`, or only which nodes have the data if `headline` explains the loss."""
     is_recoverable_loss = warning.kind is DataRisk.LOST_WRITES and bool(warning.nodes)
     if not (is_recoverable_loss and is_about_promotion_of(warning, headline)):
         return warning.text
@@ -45,12 +45,12 @@ def is_about_promotion_of(warning: DataWarning, finding: Finding | None) -> bool
 
 
 def warns_of_lost_writes(warnings: list[DataWarning]) -> bool:
-    """Say whether a warning already says how a takeover went."""
+    """Say whether any of `warnings` is about lost writes, and so already says how a takeover went."""
     return any(warning.kind is DataRisk.LOST_WRITES for warning in warnings)
 
 
 def is_part_of(incident: Incident | None, time_us: int | None) -> bool:
-    """Say whether a loss belongs to an incident.
+    """Say whether a loss of data at `time_us` belongs to `incident`.
 
     Without an incident, every loss counts: it came with planned work, and is reported nowhere else.
     """

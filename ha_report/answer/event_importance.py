@@ -65,14 +65,14 @@ def event_columns_of(data: ClusterData) -> Any:
 
 
 def by_column(events: Sequence[Event]) -> Any:
-    """Transpose events: each field of the returned Event holds a whole column."""
+    """Transpose `events`: each field of the returned Event holds a whole column."""
     cells = tuple(chain.from_iterable(events))  # row after row
     width = len(Event._fields)
     return Event._make(cells[column::width] for column in range(width))
 
 
 def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
-    """Yield a row for each change, so that the search of the page finds it."""
+    """Yield a row for each of `changes` that has a source, so that the page's search finds the change."""
     for change in changes:
         if not change.sources:
             continue
@@ -92,7 +92,7 @@ def change_rows(changes: Iterable[Change]) -> Iterator[EventRow]:
 def quoted_rows(
     quoted: Iterable[Evidence], contexts: Mapping[Evidence, LineContext], events: EventTable
 ) -> tuple[EventRow, ...]:
-    """Return a row for each quoted line that is not an event, so that the search of the page finds it."""
+    """Return a row for each `quoted` line that is not among `events`, so that the page's search finds the line."""
     lines = {Source(line.file, line.line): line for line in quoted}
     for number in events.numbers_at(lines):
         lines.pop(events.row(number).source, None)
@@ -119,7 +119,6 @@ def quoted_rows(
 def _severity_and_weight(
     kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_failure_line: bool
 ) -> tuple[str, int]:
-    """Return severity and weight of an event."""
     severity = severity_of(kind, level, failed=is_failure_line and kind.startswith(RESULT_KINDS))
     is_probe = operation == "monitor" and interval_ms == 0
     if severity == "error":

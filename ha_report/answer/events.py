@@ -1,4 +1,4 @@
-"""Builds the event table of an answer: its incident, the recorded failures, and the obstacles on the nodes."""
+"""Builds the event table of an answer, from the incident, the recorded failures and the obstacles on the nodes."""
 
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
@@ -71,7 +71,10 @@ def events_of_answer(
     state_lines: Sequence[StateLine],
     blocks: Sequence[Block],
 ) -> Events:
-    """Return the events.  An incident that is over, and that the user has asked for, gets only its own."""
+    """Return the event table of the answer on `choice`.
+
+    If the user has asked for an incident that is over, the table has only that incident's events.
+    """
     incident = choice.subject.incident
     own = _events_of_subject(data, causes, account, state_lines)
     if _is_told_by_transcript(data, choice, own):
@@ -92,7 +95,10 @@ def events_of_answer(
 
 
 def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[AccountLink]) -> bool:
-    """Say whether the steps of a transcript are the events: the answer is about all of it, and no log has another fault."""
+    """Say whether the steps of a pasted transcript replace `own`, the subject's links, as the event table.
+
+    They do if the answer is about the whole transcript, and no log shows a fault that the transcript lacks.
+    """
     steps = session_links(data)
     is_about_part = choice.is_chosen or data.asked != ALL_TIMES
     if is_about_part or not steps:
@@ -113,7 +119,7 @@ def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[Acco
 
 
 def _events_of_transcript(data: ClusterData, own: Sequence[AccountLink]) -> Events:
-    """Return its main steps, and then the obstacles that stand at its end."""
+    """Return the transcript's main steps, followed by the obstacles among `own` that remain at the end."""
     steps = session_links(data)
     shown = main_session_links(steps, MAX_STEPS)
     obstacles = []
@@ -162,7 +168,7 @@ def _add_surroundings(
     services: Sequence[ServiceObstacles],
     failures: dict[Fact, _Need],
 ) -> None:
-    """Add the failures and the origins of the obstacles, what surrounds them, and each service's last move or stop."""
+    """Add to `table` the `failures`, the origins of the obstacles, related events, and each last move or stop."""
     troubles = [fact for fact in failures if fact.time_us is not None]
     troubles.sort(key=order_of)
     table.add_failures(troubles, failures)
@@ -179,7 +185,7 @@ def _add_surroundings(
 def _add_last_turns(
     data: ClusterData, table: "_Table", incident: Incident, services: Sequence[ServiceObstacles]
 ) -> None:
-    """Add how each service came to run where it does, and its stop if it has gone down since its last return."""
+    """Add to `table` the last start or move of each of `services`, and any later stop that still lasts."""
     main_service = incident.main_outage.service if incident.main_outage else None
     stops: list[Fact] = []
     for own in services[:MAX_ROWS]:
@@ -208,14 +214,14 @@ def _facts_in_node_lines(blocks: Sequence[Block]) -> set[str]:
 
 
 def _is_made_by(standby: AccountLink, change: AccountLink) -> bool:
-    """Say whether the first link is a standby, and the second is the configuration change that set it."""
+    """Say whether the link `standby` is a standby, and `change` is the configuration change that set the standby."""
     if (standby.kind, change.kind) != (FactKind.STANDBY, FactKind.CHANGED):
         return False
     return standby.role is change.role is LinkRole.TRIGGER and change.time.is_near(standby.time, SLOW_COMMAND)
 
 
 def _follows_fencing(data: ClusterData, absence: AccountLink, fencing: AccountLink) -> bool:
-    """Say whether the first link is a node's absence, and the second is the fencing that caused it."""
+    """Say whether the link `absence` is a node's absence, and `fencing` is the fencing that caused the absence."""
     if (absence.kind, fencing.kind) != (FactKind.ABSENT, FactKind.FENCED) or absence.node != fencing.node:
         return False
     onset = fact_with_id(data, absence.statement.facts[0]).onset
@@ -230,7 +236,7 @@ def _is_undated_failure(fact: Fact) -> bool:
 def _undated_failures(
     data: ClusterData, causes: Causes, failures: Sequence[Fact], own_links: Sequence[AccountLink]
 ) -> tuple[AccountLink, ...]:
-    """Return rows for all failures without a time, unless the findings shown above cover every one of them."""
+    """Return rows for the undated `failures`; none if the findings of `causes` already cover every failure."""
     explained: set[str] = set()
     for finding in causes.findings:
         explained.update(finding.claim.facts, finding.claim.failures)
@@ -285,7 +291,7 @@ class _Table:
             self._insert(link, need)
 
     def final_return_us(self, own: ServiceObstacles) -> int | None:
-        """Return when a service came back, if the rows on it end with that."""
+        """Return when the service of `own` came back; None unless that return is the last row on the service."""
         for link, _ in reversed(self.rows):
             if link.time.time_us is None:
                 continue
@@ -318,7 +324,10 @@ class _Table:
         self.rows = [*dated, *self._ban_rows(untold, services), *states]
 
     def join_arrivals(self) -> None:
-        """Merge the rows of resources that came up together.  Without a configuration, each is a service of its own."""
+        """Merge adjacent rows on resources that moved to one node together.
+
+        Without a configuration, each resource counts as a separate service, and so has a separate row.
+        """
         rows: list[_Row] = []
         for row in self.rows:
             joined = joined_arrival(self._data, rows[-1].link, row.link) if rows else None
@@ -329,7 +338,7 @@ class _Table:
         self.rows = rows
 
     def shortened(self) -> tuple[AccountLink, ...]:
-        """Return the links, without the least needed of those beyond `MAX_ROWS`."""
+        """Return the links of the rows, dropping the least needed down to `MAX_ROWS`.  Essential rows always stay."""
         dispensable = [position for position, row in enumerate(self.rows) if row.need is not _Need.ESSENTIAL]
         dispensable.sort(key=lambda position: self.rows[position].need)
         excess = max(0, len(self.rows) - MAX_ROWS)
@@ -347,7 +356,7 @@ class _Table:
         return rows
 
     def _shows_as_blocked(self, ban: Fact) -> bool:
-        """Say whether a row has the resource blocked on that node, which says more than its ban."""
+        """Say whether a row shows the resource of `ban` as blocked on that node, which says more than the ban."""
         if ban.ban_cause is BanCause.CONSTRAINT:
             return False
         for link, _ in self.rows:
@@ -357,7 +366,10 @@ class _Table:
         return False
 
     def _position_of_same(self, link: AccountLink) -> int | None:
-        """Return the index of the dated row on the same event.  A request may appear as a command, or as its effect."""
+        """Return the index of the dated row on the same event as `link`, or None.
+
+        A request may appear either as a command or as the command's effect.
+        """
         for position, (other, _) in enumerate(self.rows):
             if other.time.time_us is None or other.is_about_end != link.is_about_end:
                 continue
@@ -372,7 +384,7 @@ class _Table:
         self.rows[position] = row._replace(need=max(row.need, need))
 
     def _insert(self, link: AccountLink, need: _Need) -> None:
-        """Insert a link before the first later row, and drop the undated rows whose facts it covers."""
+        """Insert `link` before the first later row, and drop the undated rows whose facts `link` covers."""
         told = set(link.statement.facts)
         self.rows = [row for row in self.rows if row.link.time.time_us or not told.issuperset(row.link.statement.facts)]
         position = 0

@@ -14,7 +14,7 @@ from ha_report.results.step import Step
 
 
 def failures_with_steps(data: ClusterData, steps: Iterable[Step]) -> list[Fact]:
-    """Return the failures that some steps clean up: on each node, the latest of each operation."""
+    """Return the failures that `steps` clean up: on each node, the latest of each operation."""
     latest: dict[tuple[str, str | None, str], Fact] = {}
     for step in steps:
         for action in step.actions:

@@ -51,7 +51,7 @@ def _skipped_lines(data: ClusterData, findings: Sequence[Finding]) -> Iterator[s
 
 
 def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:
-    """Say whether the causes are certain, and a gap is in the files of a node that none of them is about."""
+    """Say whether all `causes` are certain, and `gap` is in the files of a node that no cause is about."""
     if gap.node is None or causes.fault.finding is None:
         return False
     for finding in causes.findings:
@@ -61,7 +61,7 @@ def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:
 
 
 def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Finding] = ()) -> bool:
-    """Say whether the missing lines may be from the time of some incidents or findings."""
+    """Say whether the lines that `gap` reports as missing may be from the time of `incidents` or `findings`."""
     periods = []
     for incident in incidents:
         begin_us, end_us = incident.span

@@ -13,7 +13,10 @@ from reports.summary.answer_data import StateLine
 
 
 def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[str, StateLine]:
-    """Return a line for the resource of each database with a primary, if the state of its other site is known."""
+    """Return a line, by resource, on whether each HANA database could fail over.
+
+    A database gets none if it has no primary, or if the state of its other site is unknown.
+    """
     lines = {}
     for database in hana_databases(data):
         primary, resource = active_primary(data, database), str(database.resource)

@@ -73,7 +73,10 @@ def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = No
 
 
 def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | None:
-    """Return a sentence on resources that the scheduler stopped or moved without a failure; None if it logged none."""
+    """Return a sentence that the scheduler stopped or moved resources without a failure.
+
+    Returns None unless such a logged stop, on a single node, is the fault of `account`.
+    """
     stops = [fact_with_id(data, fact_id) for fact_id in account.fault.link.statement.facts]
     is_planned = any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)
     nodes = {stop.node for stop in stops}
@@ -97,7 +100,7 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
 
 
 def _came_and_went_unexplained(account: IncidentAccount) -> bool:
-    """Say whether an outage began in a long gap of the logs and ended by itself.
+    """Say whether the outage of `account` began in a long gap of the logs, and ended without intervention.
 
     Its obstacles are then only those that precede any start, and do not explain it.
     """
@@ -107,7 +110,7 @@ def _came_and_went_unexplained(account: IncidentAccount) -> bool:
 
 
 def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[RelatedTrouble]:
-    """Yield the other troubles of an incident that are not over, first those that keep a service down."""
+    """Yield the lasting troubles of `subject` besides `fault`, beginning with any that keep a service down."""
     if subject.incident is None:
         return
     explained = set(fault.claim.outages) if fault else set()

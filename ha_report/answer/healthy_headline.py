@@ -41,7 +41,10 @@ _NO_MESSAGES = Phrase("The files contain no cluster messages.")
 def no_failure_headline(
     data: ClusterData, findings: Sequence[Finding], all_findings: Sequence[Finding], state: ServiceState
 ) -> Headline:
-    """Return the headline if there is no subject.  `findings` are those of `all_findings` that were considered."""
+    """Return the headline of an answer without a subject.
+
+    `findings` are the part of `all_findings` that was considered for the subject.
+    """
     files_read = [entry for entry in data.inputs if not entry.skipped]
     problems = signs_of_trouble(data, all_findings)
     if misses_files(data):
@@ -87,7 +90,7 @@ def no_failure_headline(
 
 
 def _no_cluster_sentence(data: ClusterData, findings: Sequence[Finding], file_count: int) -> Phrase:
-    """Return what the files show, if they have neither a cluster's messages nor its status."""
+    """Return the headline for files that have neither a cluster's messages nor a status."""
     if not findings:
         devices = devices_in_sync(data)
         if devices:
@@ -101,7 +104,7 @@ def _no_cluster_sentence(data: ClusterData, findings: Sequence[Finding], file_co
 
 
 def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str]:
-    """Return sentences on what a status shows to be wrong, although no finding is about it."""
+    """Return sentences on what a status shows to be wrong, omitting fail counts that `findings` explain."""
     explained = {(finding.resource, finding.node) for finding in findings}
     return [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]
 
@@ -202,7 +205,7 @@ def _may_include_log(data: ClusterData) -> bool:
 
 
 def _short_explanation(finding: Finding) -> str:
-    """Return the cause of a finding and the last sentence on its impact."""
+    """Return the cause of `finding`, followed by the last sentence on the impact."""
     facts_in_title = {*finding.claim.facts[:1], *finding.claim.stated}
     causes, effects = [], []
     for group in labelled_parts(finding):
@@ -239,7 +242,7 @@ def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> It
 
 
 def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
-    """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
+    """Yield a sentence on the nodes that are offline and the resources that are blocked, failed or not running."""
     states = []
     for node in data.nodes:
         if node.is_offline:
@@ -257,7 +260,7 @@ def snapshot_problem_sentences(data: ClusterData) -> Iterator[str]:
 
 
 def fail_count_sentences(data: ClusterData, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
-    """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
+    """Yield a sentence on the fail counts, omitting the (resource, node) pairs in `explained`."""
     counts = []
     for count in data.fail_counts:
         if count.value != "0" and (count.resource, count.node) not in explained:
@@ -286,7 +289,7 @@ def log_problem_sentences(severities: Counter[str]) -> Iterator[str]:
 
 
 def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]]:
-    """Return the resources that run nowhere: first those that should run, then those that are disabled."""
+    """Return two lists of stopped resources: the ones that should be running, and the disabled ones."""
     present = present_state(data)
     down, disabled = [], []
     for name in present.stopped:

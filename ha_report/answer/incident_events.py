@@ -29,7 +29,7 @@ MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only respon
 def incident_events(
     data: ClusterData, account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
 ) -> tuple[AccountLink, ...]:
-    """Return the main links, without what the state lines and the findings `shown` above them say."""
+    """Return the main links of `account`, omitting what `state_lines` and the findings `shown` already say."""
     stated: set[str] = set()
     for line in state_lines:
         if line.kind in ("bad", "doubtful"):
@@ -94,7 +94,7 @@ def _is_worded_as_finding(link: AccountLink) -> bool:
 
 
 def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Collection[int | None]) -> bool:
-    """Say whether the title of a link's finding says more than the link, and is not shown above it."""
+    """Say whether the title of `finding` adds a reason to `link`, and is not already shown above the events."""
     if finding is None or finding.number in shown_numbers:
         return False
     has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
@@ -102,7 +102,7 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
 
 
 def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return the events of a finding's outage that the cluster has not noticed, if they add to the headline."""
+    """Return the events of the outage in `finding` that the cluster has not noticed; none if nothing would be new."""
     if finding is None:
         return ()
     services = services_named_by(data, finding) if finding.claim.outages else set()

@@ -19,7 +19,10 @@ from reports.summary.answer_data import DataLoss, Headline
 def lost_writes_headline(
     data: ClusterData, incident: Incident, fault: Finding | None, findings: Sequence[Finding]
 ) -> tuple[Headline, DataLoss] | None:
-    """Return the headline on the first loss of an incident; None if something is down, or its fault is that loss."""
+    """Return the headline on the first loss of data in `incident`, with that loss.
+
+    Returns None if there is no loss, if something is still down, or if `fault` is already about the loss.
+    """
     if any(finding.claim.outages for finding in findings):
         return None
     setback = _first_setback(data, incident)

@@ -40,7 +40,7 @@ _REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health", "
 
 
 class _Reasons(NamedTuple):
-    """The nodes of a service, by what is known to keep it off them."""
+    """The nodes that could run a service, grouped by what is known to keep the service off each."""
 
     with_obstacle: list[NodeObstacle]
     by_scheduler: list[Reason]  # no fact states these, such as a rule or a ban from promotion
@@ -50,7 +50,10 @@ class _Reasons(NamedTuple):
 def node_lines_of(
     data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding], headline: Finding | None
 ) -> NodeLines | None:
-    """Return the lines on a service, given the `findings` that the answer shows; None if it needs none."""
+    """Return the lines on why each node does not run the service of `own`; None if no such lines are needed.
+
+    `findings` are the ones that the answer shows.
+    """
     present = present_state(data)
     unpromoted = [name for name in own.service.resources if name in present.unpromoted]
     down = [name for name in own.service.resources if name in present.down and present.is_down(name)]
@@ -83,7 +86,10 @@ def node_lines_of(
 
 
 def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
-    """Say whether a line is about the headline's obstacle.  A line about a setting has no finding of its own."""
+    """Say whether `line` is about the obstacle that `headline` reports.
+
+    A line about a setting has no finding, so it is matched by its facts.
+    """
     if headline is None:
         return False
     if line.finding is None:
@@ -93,7 +99,7 @@ def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
 
 
 def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: ServiceState) -> bool:
-    """Say whether the cluster would start the service on no node, or is still busy, whatever their obstacles are."""
+    """Say whether a cluster-wide cause keeps the service of `own` off every node, or the cluster is still busy."""
     present, resources = present_state(data), own.service.resources
     if present.facts(*_HOLD_EVERYWHERE) or present.facts_of_services(resources, FactKind.HELD):
         return True
@@ -111,7 +117,7 @@ def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: Servi
 
 
 def _scheduler_reasons(data: ClusterData, name: str) -> list[Reason]:
-    """Return the main reason of each node against a resource, by the newest CIB, or else by a pasted configuration."""
+    """Return each node's main reason not to run the resource `name`, by the newest CIB or a pasted configuration."""
     answers = latest_answers(data, name)
     if not answers:
         return reasons_without_cib(data, name)
@@ -170,7 +176,7 @@ def _reason_key(obstacle: NodeObstacle) -> Hashable:
 
 
 def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: Finding | None) -> NodeLine:
-    """Return the line on the nodes with one obstacle.  It has the cause, unless the headline is about that."""
+    """Return one line for the nodes that share the obstacles `alike`, with the cause unless `headline` gives that."""
     first, nodes = alike[0], [obstacle.node for obstacle in alike]
     facts = [obstacle.fact for obstacle in alike]
     if first.kind is ObstacleKind.FAILURES:

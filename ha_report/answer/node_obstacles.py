@@ -40,7 +40,7 @@ class NodeObstacle(NamedTuple):
 
 
 class ServiceObstacles(NamedTuple):
-    """A service, and what stands against it on the nodes."""
+    """A service, and the obstacles that keep it off each node."""
 
     service: ClientService
     is_down: bool  # or it may be
@@ -58,7 +58,7 @@ class ServiceObstacles(NamedTuple):
 def obstacles_of_services(
     data: ClusterData, services: Sequence[ClientService], findings: Sequence[Finding]
 ) -> tuple[ServiceObstacles, ...]:
-    """Return the obstacles of some services.  `findings` are those of all incidents, the best first."""
+    """Return the obstacles of each of `services`.  `findings` cover all incidents, the best first."""
     if not services:
         return ()
     findings_by_fact: dict[str, Finding] = {}

@@ -56,7 +56,7 @@ def _has_end_of_journal(report: Report, finding: Finding) -> bool:
 
 
 def _has_log(report: Report, finding: Finding) -> bool:
-    """Return whether a log of a finding's node covers its time."""
+    """Return whether a log from the node of `finding` covers the time of `finding`."""
     logs = [entry for entry in report.inputs if finding.node is None or entry.node in (finding.node, None)]
     periods = [(first_us, last_us) for first_us, last_us in _periods(logs) if first_us < last_us]
     if finding.time is None:
@@ -71,7 +71,7 @@ def _periods(files: Iterable[InputFile]) -> list[tuple[int, int]]:
 
 
 def time_to_look_at(report: Report) -> datetime | None:
-    """Return the time of the leading finding, if its cause is uncertain and a log covers that time."""
+    """Return the time of the main finding of `report`, if the cause is uncertain and a log covers that time."""
     finding = report.answer.main_finding
     if finding is None or finding.is_cause_settled:
         return None

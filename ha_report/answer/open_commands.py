@@ -32,7 +32,7 @@ def open_command_lines(data: ClusterData) -> Iterator[StateLine]:
 
 
 def released_lines(data: ClusterData) -> Iterator[StateLine]:
-    """Yield the line on the resources in `data` that its last commands may have let the cluster start."""
+    """Yield the line on the stopped resources that the cluster may have started after the paste's last commands."""
     released = may_have_started(data)
     lineage = lineage_of(data)
     tops = {name: lineage.levels(name)[-1] for name in sorted(released)}

@@ -120,7 +120,7 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
 
 
 def _shown_numbers(told: Told) -> set[int | None]:
-    """Return the numbers of the findings that the answer shows, and of their repeats."""
+    """Return the numbers of the findings that `told` shows, including the findings' repeats."""
     findings = list(told.causes.findings)
     for block in told.blocks:
         findings += block.causes_on_nodes
@@ -146,7 +146,7 @@ def _recent_outage_line(
 
 
 def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | None) -> Finding:
-    """Date a finding if it is on a failure of the headline's resource in an earlier incident.
+    """Return `finding`, with the time added if the resource of `leading` failed in an earlier incident.
 
     Without its time, that failure would seem to be the cause of the present one.
     """
@@ -164,7 +164,7 @@ def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | No
 
 
 def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceState) -> Incident | None:
-    """Return the last incident with an outage, if that ended in the last minutes of the files and no block has it."""
+    """Return the last incident whose outage ended in the files' last minutes; None if one of `blocks` covers that."""
     if state.time_us is None:
         return None
     since_us = state.time_us - JUST_NOW
@@ -184,7 +184,7 @@ def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceSta
 
 
 def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
-    """Yield the nodes that a service in `data` cannot go to, because of its failures or of a manual ban."""
+    """Yield the line on services that are still banned from nodes, after failures or by a manual ban."""
     by_service = grouped(_untold_bans(data, told), lambda ban: service_name(data, str(ban.resource)))
     down = {service_name(data, name) for name in present_state(data).impaired}
     texts = []

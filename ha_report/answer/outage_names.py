@@ -16,13 +16,16 @@ _MAX_SHOWN = 3  # a longer list is cut, so it begins with the services that have
 
 
 def service_name(data: ClusterData, resource: str) -> str:
-    """Return the name of the service that a primitive or a group belongs to, or else its own."""
+    """Return the name of the service that `resource`, a primitive or a group, belongs to; else `resource`."""
     service = _service(data, resource)
     return service.name if service else resource
 
 
 def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) -> dict[str, list[Outage]]:
-    """Group the outages of one kind by service.  If only a part of a service is affected, its name lists that part."""
+    """Group the `outages` of the kind `trouble` by service name.
+
+    If only a part of a service is affected, the name lists that part.
+    """
     alike = [outage for outage in outages if outage.trouble == trouble]
     if trouble in _OF_ONE_RESOURCE:
         return {outage.name: [outage] for outage in alike}
@@ -60,7 +63,7 @@ def _service(data: ClusterData, resource: str) -> ClientService | None:
 
 
 def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
-    """Return the name of a service, with its affected `parts` unless they make up all of it."""
+    """Return the service's `name`, with the affected `parts` added unless the whole service is affected."""
     service = _service(data, parts[0])
     affected = set(parts)
     for part in parts:

@@ -17,7 +17,10 @@ from reports.text.formatting import list_text
 
 
 def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
-    """Yield the past outages of the headline's incident; without one, the planned ones and those without a failure."""
+    """Yield the lines on the past outages of `headline_incident`.
+
+    Without such an incident, yield the planned outages and those that had no failure.
+    """
     if headline_incident:
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
@@ -35,7 +38,7 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
 
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:
-    """Yield a line on the services that some incidents interrupted, and that run again."""
+    """Yield a line on the services that `incidents` interrupted, and that are running again."""
     outages = ended_outages(data, incidents)
     if not outages:
         return
@@ -46,7 +49,7 @@ def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]
 
 
 def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:
-    """Return the proven outages of some incidents, except those of services that are still down."""
+    """Return the proven outages of `incidents`, omitting services that are still down."""
     outages = []
     for incident in incidents:
         for outage in incident.outages:
@@ -66,7 +69,7 @@ def _is_proven(outage: ServiceOutage) -> bool:
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
-    """Return the service that was hit hardest, with its downtime as in the list of incidents, and then the others."""
+    """Describe `outages`: the service with the longest one and that service's downtime, then the other services."""
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
     down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
@@ -92,7 +95,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
 
 
 def _including_planned_stop(length: str, outages: Sequence[ServiceOutage]) -> str:
-    """Return the words for the length of outages, with a remark if a part of it was planned."""
+    """Return the phrase `length`, with a remark if any of `outages` includes a planned stop."""
     if length and any(outage.includes_planned_stop for outage in outages):
         return Phrase("{time} (including a planned stop)", time=length)
     return length

@@ -40,7 +40,7 @@ def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountL
 
 
 def _bears_on(work: Incident, finding: Finding) -> bool:
-    """Say whether a finding refers to some planned work, or began during it."""
+    """Say whether `finding` refers to the planned `work`, or began during the work."""
     claim = finding.claim
     facts = {*claim.facts, *claim.stated, *claim.reasoning.triggers}
     if any(fact and fact.id in facts for fact in (work.request, *work.facts)):

@@ -57,7 +57,10 @@ def _pending_operation(findings: Sequence[Finding], fault: Finding | None) -> Fi
 
 
 def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> Finding | None:
-    """Return what keeps an incident's services down, if that is not its fault.  Troubles they survived do not count."""
+    """Return the finding that keeps the services of `incident` down; None if that is `fault`, or unknown.
+
+    A trouble after which the services have run again does not count.
+    """
     candidates = _possible_obstacles(data, choice, incident, fault)
     if not candidates or _follows_from_setup(candidates[0], fault):
         return None
@@ -69,7 +72,7 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
 
 
 def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> list[Finding]:
-    """Return the findings that may keep the services down, the best first; none if the fault itself blocks them."""
+    """Return the findings that may keep the services of `incident` down, best first; none if `fault` does so."""
     down = {fact.resource for fact in _outage_facts(incident)}
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
@@ -119,7 +122,10 @@ def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Se
 
 
 def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
-    """Return when a fault was over, or else when its resource ran again, though it has not been tried on every node."""
+    """Return when `fault` was over, or else when the resource ran again after the failures were dealt with.
+
+    The resource need not have been tried on every node.
+    """
     failures = explained_failures(data, fault)
     if fault.claim.over_us or not failures:
         return fault.claim.over_us
@@ -139,7 +145,7 @@ def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
 
 
 def _keeps_replica_out(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a copy of replicated data cannot start for a known cause, so that its service lacks a spare."""
+    """Say whether `finding` is on a replica that cannot start for a known cause, leaving the service no spare."""
     is_known_and_lasts = finding.basis.names_cause and finding.claim.over_us is None
     if not is_known_and_lasts or finding.resource not in replicated_resources(data):
         return False
@@ -153,7 +159,7 @@ def _is_standing_cause(finding: Finding) -> bool:
 
 
 def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool:
-    """Say whether a finding is more than a repeat of a fault that is not over, or a vaguer view of it."""
+    """Say whether `later` is a separate trouble, rather than a repeat or a vaguer view of the lasting `fault`."""
     if _is_new_attempt(data, later, fault):
         return True
     if cause_key(later) == cause_key(fault):
@@ -167,7 +173,10 @@ def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool
 
 
 def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
-    """Say whether a start failed again after the repair of a failed start, so that the old error says nothing of it."""
+    """Say whether `later` is a new failed start after the failed start in `fault` was repaired.
+
+    The old error then says nothing about the new failure.
+    """
     old_failures, new_failures = explained_failures(data, fault), explained_failures(data, later)
     if not (old_failures and new_failures):
         return False
@@ -193,7 +202,7 @@ def _had_recovered(incident: Incident) -> bool:
 
 
 def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
-    """Say whether another resource only failed a monitor, and ran again before the obstacle arose."""
+    """Say whether `finding` is only on another resource's failed monitor, recovered before `obstacle` arose."""
     failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
     is_linked = finding.resource == obstacle.resource or obstacle.claim.links.caused_by == finding.number
     may_explain_outage = is_linked or not obstacle.basis.names_cause
@@ -214,7 +223,11 @@ def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
 
 
 def is_the_news(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
-    """Say whether the first fault is certain and lasts, while the obstacle below it only describes the cluster's state."""
+    """Say whether `fault` stays the headline although `obstacle` keeps the service down.
+
+    It does if the fault is on no resource, is certain and lasts, while the obstacle is listed in `related` and only
+    describes the cluster's state.
+    """
     if fault is None or fault.resource is not None:
         return False
     is_certain_and_lasts = fault.is_cause_certain and fault.claim.over_us is None

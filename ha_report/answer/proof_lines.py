@@ -33,7 +33,7 @@ _BLOCKING_SETTING = lazy_compile(
 
 
 def proofs_of(data: ClusterData, findings: Sequence[Finding], headline: Headline) -> dict[tuple[Evidence, ...], Proof]:
-    """Return the proof of each finding and of the headline, keyed by its evidence."""
+    """Return the proof of `headline` and of each of `findings`, keyed by the tuple of evidence lines."""
     sources = {Source(line.file, line.line) for line in headline.evidence}
     for finding in findings:
         sources.update(Source(line.file, line.line) for line in finding.evidence)
@@ -71,7 +71,10 @@ def _build_proof(
     events: Mapping[Source, Event],
     results: Collection[Source],
 ) -> Proof:
-    """Return a proof led by the first of `candidates` (a line and the words to highlight), or else by its first line."""
+    """Arrange `evidence` as a proof, led by the first of `candidates` or else by the first line.
+
+    A candidate is a line with the words to highlight.
+    """
     if not evidence:
         return Proof((), (), ())
     informative = [line for line in evidence if not _USAGE_TEXT.search(line.text)] or [*evidence]
@@ -163,7 +166,7 @@ def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator
 
 
 def _symptom_candidates(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines that have the message of a symptom, with the words that it matches."""
+    """Yield the lines of `evidence` that match `symptom`, each with the matching words."""
     if not symptom:
         return
     for line in evidence:
@@ -191,7 +194,7 @@ def _exit_reason_candidates(
 
 
 def _decisive_candidates(evidence: Sequence[Evidence]) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines that say why nodes lost each other, or that they ran apart."""
+    """Yield the lines of `evidence` that say why nodes lost contact, or that there were two DCs."""
     for line in evidence:
         match = _DECISIVE_MESSAGE.search(line.text)
         if match:
@@ -199,7 +202,7 @@ def _decisive_candidates(evidence: Sequence[Evidence]) -> Iterator[tuple[Evidenc
 
 
 def _firewall_candidates(evidence: Sequence[Evidence], rulesets: Collection[str]) -> Iterator[tuple[Evidence, str]]:
-    """Yield the first line if it is from a firewall's ruleset: the rule that drops the packets is the proof."""
+    """Yield the first line of `evidence` if a firewall's ruleset is the source: the dropping rule is the proof."""
     if evidence and evidence[0].file in rulesets:
         yield evidence[0], evidence[0].text.strip()
 

@@ -39,7 +39,7 @@ NO_REPLICA = Phrase("No replica to take over")
 def remaining_risk_lines(
     data: ClusterData, state: ServiceState, headline_incident: Incident | None
 ) -> tuple[StateLine, ...]:
-    """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
+    """Return lines on which services still run despite the trouble, and which further failure would be fatal."""
     if not state.has_status or state.members.is_split:
         return ()
     lines = [*_still_running_lines(data, state, headline_incident), *_fencing_risk_lines(data, state)]
@@ -52,7 +52,10 @@ def remaining_risk_lines(
 def spare_node_lines(
     data: ClusterData, state: ServiceState, finding: Finding | None, services: Sequence[ServiceObstacles]
 ) -> Iterator[StateLine]:
-    """Yield what runs on its last node: all others have failed to start it, are offline, in standby or banned."""
+    """Yield the line on services that have no node left to fail over to.
+
+    Every other node has failed to start the service, is offline or in standby, or has a ban.
+    """
     if nodes_being_started(data) or ends_with_interruption(data):
         return
     label = Phrase("No node left to fail over to")
@@ -123,7 +126,7 @@ def _promoted_resources(data: ClusterData) -> list[str]:
 def _still_running_lines(
     data: ClusterData, state: ServiceState, headline_incident: Incident | None
 ) -> Iterator[StateLine]:
-    """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
+    """Yield the line on services that are fully running, omitting plain clones, which mostly support the others."""
     # Pacemaker's "Started" proves little if DRBD blocks the I/O below it, or if no monitors run.
     is_status_unreliable = (
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
@@ -142,7 +145,7 @@ def _still_running_lines(
 
 
 def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: set[str]) -> list[str]:
-    """Return the services that run, except those `with_outage` and those that have lost their promoted instance."""
+    """Return the running services that are not in `with_outage` and have not lost a promoted instance."""
     if last_witness_left_us(data):
         return []
     present = present_state(data)

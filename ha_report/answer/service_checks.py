@@ -18,7 +18,7 @@ from reports.text.formatting import list_text
 
 
 def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
-    """Yield the instances that run, but do not or may not do their work."""
+    """Yield lines on the instances that are running, but fail clients, may not work, or have replay paused."""
     failing, suspect = [], []
     for ailing in state.ailing:
         instance = (ailing.resource, ailing.node)

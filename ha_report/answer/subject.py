@@ -48,7 +48,7 @@ class Subject(NamedTuple):
 
     @property
     def down_resources(self) -> set[str]:
-        """The resources that are still out of service in its incident."""
+        """The resources of this subject's incident that are still out of service."""
         resources: set[str] = set()
         if self.incident is None:
             return resources
@@ -70,7 +70,7 @@ class Choice(NamedTuple):
     has_old_failures: bool = False  # the logs may not reach back to them
 
     def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
-        """Return the same choice with other versions of its findings, such as those that carry their evidence."""
+        """Return a copy of this choice with `replaced` applied to each finding, for example to add the evidence."""
 
         def updated(subject: Subject) -> Subject:
             return subject._replace(findings=tuple(map(replaced, subject.findings)))
@@ -85,7 +85,7 @@ class Choice(NamedTuple):
 def choice_of_incident(
     incident: Incident, findings: Sequence[Finding], by_number: Mapping[int | None, Sequence[Finding]]
 ) -> Choice:
-    """Return the choice of one incident, given all findings and those of each incident."""
+    """Return the choice for an `incident` that the user named.  `by_number` groups `findings` by incident."""
     subject = Subject(incident, by_number.get(incident.number, ()))
     return Choice(subject, considered=findings if incident.lasts else (), is_chosen=True)
 
@@ -211,7 +211,7 @@ class _Candidates:
                 yield self._incidents[incident.number]
 
     def harming_a_running_service(self) -> Iterator[Subject]:
-        """A running service keeps failing its monitor or logging an error, or has no usable replica."""
+        """Yield the subjects in which a running service keeps failing monitors, logs errors, or lacks a replica."""
         failing = {service.name for service in self._state.flapping}
         failing.update(service.name for service in self._state.in_doubt)
         for incident in self._latest_first:
@@ -254,7 +254,7 @@ class _Candidates:
                 yield from self._of([finding])
 
     def notices(self) -> Iterator[Subject]:
-        """The first notice, if it explains what a status shows, or if nothing else can be said."""
+        """Yield the first finding's subject, if that finding explains what a status shows or is the only news."""
         first = next(iter(self.findings), None)
         if first is None or first.claim.depth is Depth.ADVICE:
             return
@@ -303,7 +303,7 @@ class _Candidates:
                     yield subject
 
     def _latest_alike(self, incident: Incident) -> Incident:
-        """Return the latest loss of the same node if an incident's outage is unconfirmed; otherwise the incident itself."""
+        """Return `incident`, or the latest incident that lost the same node if the outage is unconfirmed."""
         nodes = _lost_nodes(incident)
         if nodes and _is_outage_unconfirmed(incident):
             for other in self._latest_first:
@@ -324,7 +324,10 @@ class _Candidates:
                 yield subject
 
     def _subject_of(self, finding: Finding) -> Subject | None:
-        """Return the finding's latest incident, or the finding itself if it has none; None if that is no candidate."""
+        """Return the subject of `finding`: the latest incident concerned, or else the lone finding.
+
+        Returns None if that subject is not a candidate.
+        """
         incidents = incidents_about(self._data, finding)
         if incidents:
             return self._incidents.get(incidents[-1].number)
@@ -368,7 +371,10 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
 
 
 def _is_current(finding: Finding, asked_us: int) -> bool:
-    """Say whether a trouble was not over.  Nothing ends a message of unknown meaning, so only its age counts."""
+    """Say whether the trouble in `finding` was still going on at `asked_us`.
+
+    Nothing marks the end of a message of unknown meaning, so only its age counts.
+    """
     if finding.claim.depth is Depth.QUOTATION and finding.time:
         return asked_us - microseconds(finding.time) <= PERIODIC_REPORT
     return not finding.claim.over_us or finding.claim.over_us >= asked_us
@@ -380,14 +386,14 @@ class _TimeOrder(NamedTuple):
 
 
 def _time_order(incident: Incident) -> _TimeOrder:
-    """Return the key that sorts incidents by their last trouble.  An incident without a time counts as the oldest."""
+    """Return the key that sorts `incident` by the time of the last trouble.  An undated incident sorts first."""
     times_us = [order_of(fact) for fact in incident.troubles if fact.time_us]
     last_trouble_us = max(times_us, default=incident.begin.time_us or 0)
     return _TimeOrder(last_trouble_us, negated_number=-(incident.number or 0))
 
 
 def _is_outage_unconfirmed(incident: Incident) -> bool:
-    """Say whether an incident lasts only because the files do not show where its resources run."""
+    """Say whether `incident` lasts only because the files do not show where the resources run."""
     for outage in incident.outages:
         for fact in outage.facts:
             if fact.lasts and fact.kind is not FactKind.UNSEEN:
@@ -437,18 +443,18 @@ def _was_disruptive(incident: Incident) -> bool:
 
 
 def _harms_service(finding: Finding) -> bool:
-    """Say whether a running service keeps logging an error, or its replica is broken."""
+    """Say whether `finding` is on a running service that keeps logging an error, or on a broken replica."""
     has_broken_replica = finding.claim.scope.is_about_replicas and finding.severity != "notice"
     return finding.claim.at_end.is_live_warning or has_broken_replica
 
 
 def _hides_locked_copy(finding: Finding) -> bool:
-    """Say whether a node is held back, and its copy of replicated data could not start even if it were not."""
+    """Say whether `finding` is on a node held back, where a lock file would also keep the replica from starting."""
     return finding.claim.topic is Topic.HELD_BACK and any(step.name[:1] == (LOCK_NOTICE,) for step in finding.steps)
 
 
 def _endangers_data(finding: Finding) -> bool:
-    """Say whether a copy has to be saved before its node rejoins, as after the promotion of an outdated one."""
+    """Say whether a step of `finding` protects data, as after the promotion of an outdated copy."""
     return any(step.purpose is Purpose.PROTECT for step in finding.steps)
 
 
@@ -457,7 +463,7 @@ def _is_understood_trouble(finding: Finding) -> bool:
 
 
 def _is_mere_lapse(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a finding is about a fence device that works again, though its failure is still on record."""
+    """Say whether `finding` is only about a fence device that works again, with the failure still on record."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
     return bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
 

@@ -29,7 +29,7 @@ _RESPONSES_ON_NODES = (FactKind.FENCED, FactKind.ABSENT)
 
 
 def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle) -> AccountLink | None:
-    """Return when a node went away, or somebody put it in standby or banned the service; None if that is not known.
+    """Return the link on how `obstacle` arose: the node left, or somebody set a standby or ban; None if unknown.
 
     Beside a running service, only the recent loss of a node is worth a row.
     """
@@ -53,7 +53,7 @@ def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle
 def links_around(
     data: ClusterData, troubles: Sequence[Fact], resources: Collection[str], subject: Incident | None
 ) -> list[AccountLink]:
-    """Return what set off some troubles of other incidents, and how the cluster brought the `resources` back."""
+    """Return what set off the `troubles` outside `subject`, and how the cluster brought `resources` back."""
     ids = {fact.id for fact in troubles if fact.resource is None or fact.resource in resources}
     links: list[AccountLink] = []
     if not ids:
@@ -68,7 +68,10 @@ def links_around(
 
 
 def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident) -> list[AccountLink]:
-    """Return how a service came to run where it does, with the request for that if it came after the `subject`."""
+    """Return the links on the last start or move of the service of `own`.
+
+    If that came after the incident `subject`, the request for it is included.
+    """
     outage = _last_outages(data).get(own.service.name)
     if outage is None or order_of(outage.facts[0]) < subject.span[0]:
         return []
@@ -102,13 +105,13 @@ def _last_return(
 
 
 def _with_pause(arrival: AccountLink, outage: ServiceOutage) -> AccountLink:
-    """Add to a start how long the service had been down, as no row tells of its stop."""
+    """Return `arrival` with the length of `outage` added to the text, as no row shows the stop."""
     text = Phrase("{what}, after being down {length}", what=arrival.statement.text, length=for_how_long(outage.length))
     return arrival._replace(statement=arrival.statement._replace(text=text))
 
 
 def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> list[Fact]:
-    """Return the stops after `after_us` that still keep a service down: the earliest, and those similar to it."""
+    """Return the earliest group of similar stops after `after_us` that still keep the service of `own` down."""
     outage = _last_outages(data).get(own.service.name)
     if outage is None:
         return []
@@ -152,7 +155,7 @@ def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -
 
 
 def is_about(data: ClusterData, link: AccountLink, resources: Collection[str]) -> bool:
-    """Say whether a link states a fact about one of some resources."""
+    """Say whether `link` states a fact about one of `resources`."""
     return any(fact_with_id(data, fact_id).resource in resources for fact_id in link.statement.facts)
 
 
@@ -162,7 +165,7 @@ def _responses(
     resources: Collection[str],
     kinds: Collection[FactKind] = (*RETURNS, *_RESPONSES_ON_NODES),
 ) -> Iterator[AccountLink]:
-    """Yield the cluster's dated responses of some `kinds` in an incident: those on nodes, and on the `resources`."""
+    """Yield the cluster's dated responses of the given `kinds` in `incident`, on nodes or on `resources`."""
     for link in consequences_of(data, incident).links:
         is_dated_response = link.role is LinkRole.RESPONSE and link.time.time_us is not None
         if link.kind not in kinds or not is_dated_response:
