@@ -1,4 +1,7 @@
-"""The absences of each node.  Each is one episode, from the last sign of life to the return, and they do not overlap."""
+"""Finds the absences of each node: the periods in which the node was not a cluster member.
+
+An absence reaches from the node's last sign of life to its return. The absences of one node do not overlap.
+"""
 
 from bisect import bisect_right
 from enum import Enum
@@ -82,7 +85,7 @@ _CRASH_ONSETS = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 
 
 class Absence(NamedTuple):
-    """A period in which a node was not a member, with everything that happened to it meanwhile."""
+    """A period in which a node was not a member, with the node's departure, fencings and boots in that period."""
 
     node: str
     onset: Onset
@@ -98,7 +101,7 @@ class Absence(NamedTuple):
 
     @property
     def noticed_us(self) -> int | None:
-        """When the cluster or a status first showed it as absent."""
+        """When the cluster or a status first showed the node as absent."""
         return self.periods[0].begin_us
 
     @property
@@ -108,7 +111,7 @@ class Absence(NamedTuple):
 
     @property
     def observers(self) -> tuple[str, ...]:
-        """The nodes that reported its loss."""
+        """The other nodes that reported the loss of the node."""
         reports = self.departure.reports if self.departure else ()
         return tuple(sorted({report.writer for report in reports if report.writer} - {self.node}))
 
@@ -146,9 +149,9 @@ def absences_of(data: ClusterData, node: str) -> list[Absence]:
 
 
 def absence_at(data: ClusterData, node: str | None, time_us: int | None) -> Absence | None:
-    """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed.
+    """Return the absence of `node` that lasted at `time_us`, even if the cluster had not noticed the absence yet.
 
-    A moment without a time belongs to the first absence, if that has no time either.
+    If `time_us` is None, return the first absence, provided that it has no time either.
     """
     if not node:
         return None
@@ -164,7 +167,10 @@ def absence_at(data: ClusterData, node: str | None, time_us: int | None) -> Abse
 
 
 def is_view_of_minority(data: ClusterData, absence: Absence) -> bool:
-    """Say whether most nodes were lost at once with no proof that they were down, so the reporters may be cut off."""
+    """Say whether the nodes that reported `absence` may have been the ones that were cut off.
+
+    That is so if most nodes were lost at once, with no proof that they were down.
+    """
     if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(data):
         return False
     nodes = [node for node in history_of(data).nodes if node not in remote_nodes(data)]
@@ -176,14 +182,17 @@ def is_view_of_minority(data: ClusterData, absence: Absence) -> bool:
 
 @per_cluster
 def _ends_us(data: ClusterData, node: str) -> list[int]:
-    """Return up to when moments belong to each absence.  One that is lost from sight does not take in the later ones."""
+    """Return the latest time that belongs to each absence of `node`.
+
+    An absence whose end was not seen does not take in the later ones.
+    """
     ends = (absence.end and absence.end.latest_us for absence in absences_of(data, node))
     limits_us = absence_end_times(list(away_periods(data, node)))
     return [end_us or limit_us for end_us, limit_us in zip(ends, limits_us, strict=False)]
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
-    """Add its fencings to an absence, ignoring those that ended before it began."""
+    """Return `absence` with the fencing `attempts` and request that belong there, ignoring any that ended earlier."""
     related = tuple(attempts)
     if absence.noticed_us is not None:
         since_us = absence.noticed_us - FENCING_PENDING
@@ -213,13 +222,13 @@ def _with_onset_and_bounds(data: ClusterData, absence: Absence, run: AwayPeriods
 
 
 def _restart_us(absence: Absence) -> int | None:
-    """Return when the machine booted, or its cluster started, for the first time in an absence."""
+    """Return the time of the first boot or cluster start during `absence`."""
     starts = (period.begin_us for period in absence.periods if period.state == Membership.STARTING)
     return first_of(*(end.boot.time_us for end in absence.boots), *starts)
 
 
 def _last_alive_us(absence: Absence) -> int | None:
-    """Return the time of the last line of a node before it went down."""
+    """Return the time of the node's last line before `absence`."""
     logged_us = absence.boots[0].boot.last_us if absence.boots else None
     return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
 
@@ -256,7 +265,10 @@ def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
 
 
 def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> bool:
-    """Say whether a node without quorum stopped its connection to a remote node, which nobody had shut down."""
+    """Say whether `absence` is of a remote node whose connection was stopped by a node without quorum.
+
+    Nobody had shut the remote node down.
+    """
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(data):
         return False
     time_us = absence.noticed_us
@@ -324,7 +336,7 @@ def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Boun
 
 
 def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod) -> int | None:
-    """Return until when a node surely was a member, if no line shows when it left."""
+    """Return until when the node surely was a member, for an `absence` whose beginning no line shows."""
     first = absence.periods[0]
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
     seen_us = _last_alive_us(absence) if is_unnoticed else online.end_us
@@ -340,7 +352,10 @@ def _last_seen_online_us(data: ClusterData, absence: Absence, online: NodePeriod
 
 
 def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None) -> int | None:
-    """Return until when a node surely was a member.  If its last line reports silence, its network may have gone first."""
+    """Return until when the node of `absence` surely was a member, given a last sign of life at `alive_us`.
+
+    If the node's last line reports a lost token or link, its network may have failed before the machine did.
+    """
     last = absence.last_sign
     if (
         last is None

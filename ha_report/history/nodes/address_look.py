@@ -1,4 +1,4 @@
-"""Reads the notes that `status` leaves on its look at the addresses.
+"""Writes and reads the notes that `ha-report status` leaves about its check of the cluster's IP addresses.
 
 The file of a node has the line "unreached", or a line "unconfirmed RESOURCE" for each address whose fault a second
 sample in a settled cluster did not show again.
@@ -15,7 +15,7 @@ UNREACHED_NOTE = f"{_TITLE}unreached\n".encode()
 
 
 def unconfirmed_note(resources: Iterable[str]) -> bytes:
-    """Return the file that withdraws the faults of these addresses."""
+    """Return the content of a note that withdraws the faults found for the address `resources`."""
     return "".join([_TITLE, *(f"unconfirmed {resource}\n" for resource in sorted(resources))]).encode()
 
 
@@ -26,7 +26,7 @@ def unconfirmed_addresses(data: ClusterData) -> frozenset[str]:
 
 
 def unreached_nodes(data: ClusterData) -> list[str]:
-    """Return the nodes that were to be looked at, and sent nothing."""
+    """Return the nodes whose addresses were to be checked, but that sent nothing."""
     return [node for node, words in _notes(data) if words == ["unreached"]]
 
 

@@ -67,7 +67,7 @@ def has_bad_try(data: ClusterData) -> bool:
 
 
 def tries_of(data: ClusterData, address: str) -> list[Try]:
-    """Return all lines on an address, including those on what could not be tried."""
+    """Return the probes and connections recorded for `address`, including any that could not be tried."""
     return _tries_by_address(data).get(str(ip_of(address)), [])
 
 

@@ -1,4 +1,4 @@
-"""Finds the parts of a node's history in which it was not a member; each becomes one absence."""
+"""Finds the parts of a node's history in which the node was not a member; each part becomes one absence."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
@@ -21,7 +21,7 @@ _LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
 
 
 class AwayPeriods(NamedTuple):
-    """Consecutive periods in which a node was not a member, with the periods before and after them."""
+    """Consecutive periods in which a node was not a member, with the preceding and the following period."""
 
     before: NodePeriod | None
     periods: tuple[NodePeriod, ...]
@@ -30,7 +30,7 @@ class AwayPeriods(NamedTuple):
 
 
 def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
-    """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
+    """Yield each run of periods in which `node` was not a member, beginning at the first that proves an absence."""
     periods = history_of(data).nodes.get(node, ())
     indexes = range(len(periods))
     joined_us = START_OF_TIME
@@ -56,7 +56,10 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
 
 
 def _follows_gap(data: ClusterData, last: NodePeriod, period: NodePeriod) -> bool:
-    """Say whether an absent node was lost or fenced after a time in which it may have rejoined unseen."""
+    """Say whether `period` is a new departure or boot after a gap in the logs since the period `last`.
+
+    The absent node may have rejoined unseen during that gap.
+    """
     if last.begin_us is None or period.begin_us is None or not period.is_exact:
         return False
     is_departure = period.state in (Membership.FENCED, Membership.LOST, Membership.SHUT_DOWN)
@@ -65,7 +68,10 @@ def _follows_gap(data: ClusterData, last: NodePeriod, period: NodePeriod) -> boo
 
 
 def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:
-    """Say whether the node itself logged a line as a period began.  The view of others can be out of date."""
+    """Say whether the node of `period` wrote a log line just as `period` began.
+
+    The view of other nodes can be out of date.
+    """
     if period.begin_us is None:
         return False
     line = last_event_logged_by(data, period.node, period.begin_us)
@@ -81,7 +87,10 @@ def _is_member(data: ClusterData, period: NodePeriod) -> bool:
 
 
 def _absent_nodes(partition: Partition) -> tuple[str, ...]:
-    """Return the nodes that were cut off.  A log without host names shows no sides, only the one node that it lost."""
+    """Return the nodes that `partition` cut off.
+
+    A log without host names shows no sides, only the one node that was lost.
+    """
     lost = {departure.node for departure in partition.departures}
     return tuple(lost) if len(lost) == 1 and not partition.sides else partition.cut_off
 
@@ -111,7 +120,7 @@ def is_only_in_fencing_history(data: ClusterData, run: AwayPeriods) -> bool:
 
 
 def _is_merely_unseen(period: NodePeriod) -> bool:
-    """Say whether a period shows only that another node, which had just started, had not seen this one yet."""
+    """Say whether `period` shows only that another node, which had just started, had not seen this one yet."""
     return period.state == Membership.UNKNOWN or (period.state == Membership.UNCLEAN and not period.is_exact)
 
 
@@ -136,7 +145,7 @@ def _cluster_layer_starts(data: ClusterData) -> set[Source]:
 
 
 def absence_end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
-    """Yield when each absence ended; these times divide the node's events among its absences."""
+    """Yield when each of `runs` ended.  The end times divide a node's events among the absences."""
     for run in runs:
         end_us = run.after.begin_us if run.after else None
         yield end_us or END_OF_TIME
@@ -156,7 +165,10 @@ def just_before_rejoin_us(run: AwayPeriods) -> int | None:
 
 
 def prompt_return_us(data: ClusterData, last: NodePeriod, after: NodePeriod) -> int | None:
-    """Return when a node joined right after the result of its fencing, if it then stayed until a status shows it."""
+    """Return when a node rejoined, if that was right after the fencing that began the period `last`.
+
+    The node must have stayed a member until the period `after`, in which a status shows it.
+    """
     if last.state != Membership.FENCED or last.begin_us is None or after.begin_us is None:
         return None
     states = logged_about(data, last.node, last.begin_us + 1, after.begin_us, "node-state")

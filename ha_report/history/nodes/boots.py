@@ -1,4 +1,4 @@
-"""When each machine was booted, and the last lines that it wrote before.
+"""Finds when each machine booted, and the last lines logged before each boot.
 
 The kernel logs its version first.  A container has no kernel log: there the journal's list of boots counts, or that the
 journal starts again after a shutdown.
@@ -65,7 +65,7 @@ def next_boot(data: ClusterData, node: str, time_us: int) -> Boot | None:
 
 @per_cluster
 def without_pacemaker_since(data: ClusterData, node: str) -> float:
-    """Return when a machine last booted, if its log shows that only corosync has started since; else infinity."""
+    """Return when `node` last booted, if only corosync has started there since; else infinity."""
     if not (boots := boots_by_node(data).get(node)):
         return inf
     boot_us = boots[-1].time_us - ROUNDING
@@ -139,14 +139,14 @@ def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot])
 
 @per_cluster
 def _logged_since_us(data: ClusterData) -> int | None:
-    """Return when the logs of a bundle begin.  Its scheduler inputs and the logs of its services can be much older."""
+    """Return when the logs of a bundle begin, ignoring scheduler inputs and service logs, which can be much older."""
     logs = (file for file in data.inputs if file.is_log and not file.path.endswith("service_logs.txt"))
     times = (file.first_time_us - ROUNDING for file in logs if file.path in data.collected and file.first_time_us)
     return last_of(min(times, default=None), data.collected_since_us)
 
 
 def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:
-    """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
+    """Say whether the clock was behind at `boot_event`: earlier lines of the same log have later times."""
     events = written_by(data, boot_event.writer)
     index = bisect_left(events, boot_event.time_us + ROUNDING, key=time_or_end)
     return any(
@@ -163,7 +163,7 @@ def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
 
 
 def _with_tail(data: ClusterData, boot: Boot) -> Boot:
-    """Add to a boot the lines of its machine that precede it in the log."""
+    """Return `boot` with `tail` set to the last lines that the machine logged before the boot."""
     near = _with_tail_within(data, boot, _TAIL_LINES)
     if near.tail:
         return near
@@ -202,7 +202,7 @@ def _date_text(line: Evidence) -> str:
 
 @per_cluster
 def _last_seen_up_us(data: ClusterData, node: str) -> int:
-    """Return until when the machine is known to be up: to the end, if a collector found its cluster stopped."""
+    """Return until when `node` is known to be up: to the end, if a collector found the cluster stopped there."""
     node_files = [file for file in data.inputs if file.node == node]
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME

@@ -37,9 +37,9 @@ _TERMINATION_SIGNALS = ("15", "2", "1")  # signals that ask a process to end
 
 @per_cluster
 def daemon_deaths(data: ClusterData) -> list[Event]:
-    """Return each unexpected death of a daemon once, except those during or just after a partition.
+    """Return each unexpected death of a daemon once, except during or just after a partition.
 
-    If the death itself is not logged, the line about the daemon's restart is used.
+    If no line reports the death, the line about the daemon's restart is used.
     """
     deaths = distinct_events(events_of(data, "daemon-died"))
     respawned = distinct_events(events_of(data, "daemon-respawned"))
@@ -72,7 +72,7 @@ def corosync_deaths(data: ClusterData) -> Iterator[TimedEvent]:
 
 
 def fatal_signal_report(data: ClusterData, loss: Event) -> Event | None:
-    """Return systemd's report that a signal ended corosync when Pacemaker lost its connection."""
+    """Return systemd's report that a signal ended corosync, near Pacemaker's lost connection `loss`."""
     if not has_time(loss):
         return None
     ends = logged_by(data, loss.writer, loss.time_us - DEATH_NOTICED, loss.time_us + ROUNDING, "unit-failed")
@@ -120,7 +120,7 @@ def is_stop_of_corosync_alone(data: ClusterData, shutdown: NodePeriod) -> bool:
 
 
 def _is_death_logged(event: Event, deaths: list[Event]) -> bool:
-    """Say whether the node logged a death around the time that it restarted a daemon."""
+    """Say whether the node that logged the daemon's restart `event` logged one of `deaths` at about that time."""
     if (time_us := event.time_us) is None:
         return False
     return any(
@@ -139,12 +139,15 @@ def _partition_index(data: ClusterData) -> TimeIndex[Departure]:
 
 
 def outage_of_daemon(death: TimedEvent) -> tuple[int, int]:
-    """Return the time in which a daemon that died may have been out of service: it can hang before it is killed."""
+    """Return the period around `death` in which the daemon may have been out of service.
+
+    A daemon can hang before it is killed.
+    """
     return death.time_us - DAEMONS_RECONNECT, death.time_us + DAEMONS_RECONNECT
 
 
 def causing_death(data: ClusterData, departure: Departure) -> Event | None:
-    """Return the death of a daemon that caused the other nodes to lose its node."""
+    """Return the daemon's death that caused `departure`, if there is one."""
     return next(_deaths_causing(data, daemon_deaths(data), departure), None)
 
 
@@ -154,7 +157,10 @@ def departures_caused_by(data: ClusterData, deaths: list[Event]) -> Iterator[Dep
 
 
 def _deaths_causing(data: ClusterData, deaths: list[Event], departure: Departure) -> Iterator[Event]:
-    """Yield the deaths on a node just before it was lost.  With a long token, it was silent long before that."""
+    """Yield the `deaths` on the node of `departure` just before the loss.
+
+    With a long token timeout, the node was silent long before the others lost it.
+    """
     if not deaths or departure.kind not in ("lost", "fenced"):
         return iter(())
     noticed = _loss_noticed_us(departure)
@@ -163,7 +169,7 @@ def _deaths_causing(data: ClusterData, deaths: list[Event], departure: Departure
 
 
 def _loss_noticed_us(departure: Departure) -> int:
-    """Return when the other nodes lost a node or requested its fencing."""
+    """Return when the other nodes lost the node of `departure`, or requested the fencing."""
     if departure.kind != "fenced":
         return departure.time_us
     return min((event.time_us or departure.time_us for event in departure.proof), default=departure.time_us)

@@ -15,20 +15,20 @@ _NUMBER = lazy_compile(r"[0-9]{1,20}")
 
 
 class Sample(NamedTuple):
-    """One look at a server."""
+    """The answers of a database server to one round of queries."""
 
     lines: dict[str, list[Evidence]]  # by their first word
 
     def values(self, name: str) -> dict[str, Evidence]:
-        """Return the lines with a name, by what follows it."""
+        """Return the lines whose first word is `name`, keyed by the rest of the line."""
         return {line.text.partition(" ")[2].strip(): line for line in self.lines.get(name, ())}
 
     def text(self, name: str) -> str:
-        """Return a value; empty if there is none."""
+        """Return the first value of `name`; empty if there is none."""
         return next(iter(self.values(name)), "")
 
     def number(self, name: str) -> int:
-        """Return a number; 0 if there is none."""
+        """Return the first value of `name` as a number; 0 if there is none."""
         return int(self.text(name)) if _NUMBER.fullmatch(self.text(name)) else 0
 
     def proof(self, *names: str) -> tuple[Evidence, ...]:
@@ -48,17 +48,20 @@ class DatabaseLook(NamedTuple):
         return self.last.text("result") == "answered"
 
     def lasting(self, name: str) -> dict[str, Evidence]:
-        """Return the values with a name that two samples have in common."""
+        """Return the values of `name` that the first and the last sample share; none if there is only one sample."""
         before = {} if self.first is self.last else self.first.values(name)
         return {value: line for value, line in self.last.values(name).items() if value in before}
 
     def growth(self, name: str) -> int:
-        """Return by how much a number grew between the samples."""
+        """Return by how much the number `name` grew between the samples."""
         return self.last.number(name) - self.first.number(name)
 
 
 def database_instances(data: ClusterData) -> list[tuple[str, str]]:
-    """Return the resource and the node of each server that can be asked.  Galera's runs only while it is promoted."""
+    """Return the resource and the node of each database server that can be queried.
+
+    A Galera server runs only while its resource is promoted.
+    """
     instances = []
     for row in data.resources:
         kind = agent_type(agent_of(data, row.id, row.agent))
@@ -70,7 +73,7 @@ def database_instances(data: ClusterData) -> list[tuple[str, str]]:
 
 @per_cluster
 def database_looks(data: ClusterData) -> dict[tuple[str, str], DatabaseLook]:
-    """Return the looks at the instances that run at the end, by resource and node."""
+    """Return the samples of the database instances that run at the end, by resource and node."""
     looks = {}
     for resource, node in database_instances(data):
         if samples := _samples_on(data, node, DATABASES_FILE).get(resource):
@@ -79,7 +82,7 @@ def database_looks(data: ClusterData) -> dict[tuple[str, str], DatabaseLook]:
 
 
 def first_sample(data: ClusterData, resource: str, node: str, file: str) -> Sample:
-    """Return the first look at an instance, which need not be running; empty if there was none."""
+    """Return the first sample in `file` of `resource` on `node`, which need not be running; empty if there is none."""
     return next(iter(_samples_on(data, node, file).get(resource, ())), Sample({}))
 
 

@@ -17,7 +17,7 @@ from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, Span
 
 
 def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
-    """Return when a node was the DC, from its log, or without one from the logs of other nodes."""
+    """Return when `node` was the DC, by the node's own log, or else by the logs of other nodes."""
     events = events_of(data, "dc-takeover", "dc-set", "dc-unset")
     relevant = [event for event in events if event.writer == node] or [
         event for event in events if event.kind == "dc-set"

@@ -77,7 +77,10 @@ def _group_reports(data: ClusterData, node: str, states: list[TimedEvent]) -> It
 
 
 def _has_rejoined(data: ClusterData, reports: list[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
+    """Say whether `event` shows that the node rejoined after the loss in `reports`.
+
+    A node that restarted before it was missed leaves and joins at once.
+    """
     time_us = event.time_us
     has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
     min_delay_us = ROUNDING if has_peer_cache else ROUNDING + 1
@@ -105,7 +108,10 @@ def _node_state_events(data: ClusterData) -> list[Event]:
 
 
 def _is_single_daemon_restart(data: ClusterData, report: TimedEvent, states: list[TimedEvent]) -> bool:
-    """Say whether only one daemon of a node restarted: its counterparts on other nodes then report the node lost."""
+    """Say whether `report` of a lost node only means that one daemon restarted there.
+
+    The same daemon on the other nodes then reports the node as lost.
+    """
     if report.program not in _DAEMONS_WITH_PEER_CACHE:
         return False
     time_us = report.time_us
@@ -144,7 +150,10 @@ def confirmed_start(data: ClusterData, node: str, reports: Sequence[TimedEvent],
 
 
 def peer_losses(data: ClusterData, node: str, others: set[str | None], time_us: int, end_us: int) -> list[TimedEvent]:
-    """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
+    """Return the lines in which `node` reports the loss of one of `others`, around `time_us` and up to `end_us`.
+
+    A loss is dropped if `node` saw one of `others` again, or restarted, before `time_us`.
+    """
     kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
     names = node_names(data)
     losses: list[TimedEvent] = []

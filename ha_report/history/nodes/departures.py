@@ -118,7 +118,10 @@ def _classify_departure(
 
 
 def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int) -> int | None:
-    """Return the latest time at which a node can have gone down, if it restarted before the others noticed."""
+    """Return the latest time at which `node` can have gone down, if the others noticed only after a restart.
+
+    `since_us` is when the node last joined, and `time_us` when its loss was reported.
+    """
     begin_us = max(since_us, time_us - longest_detection_us(data))
     boot = next_boot(data, node, begin_us)
     if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
@@ -150,7 +153,7 @@ def _corosync_reports_leave(data: ClusterData, events: list[TimedEvent]) -> bool
 
 
 def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines that prove a shutdown of the node since it last started.
+    """Return the lines that prove that `departure` was a shutdown, looking back to the node's last start.
 
     A node that restarts at once can log its start, in whole seconds, before the others log that it left.
     """
@@ -176,7 +179,7 @@ def _shutdown_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]
 
 
 def _handover_before_silence(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines in which Heartbeat took over from a node, and only afterwards found it dead and idle.
+    """Return the lines in which Heartbeat took over from the node of `departure` before finding that node dead.
 
     Before a node is dead, nothing but its shutdown notice makes the other one take over (heartbeat/hb_resource.c).
     """
@@ -197,7 +200,10 @@ def _announced_stops(data: ClusterData, node: str, begin_us: int, end_us: int) -
 
 
 def _was_fenced_meanwhile(data: ClusterData, departure: Departure, begin_us: int) -> bool:
-    """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
+    """Say whether the node of `departure` was fenced during, or just before, the shutdown that began at `begin_us`.
+
+    That happens after a failed stop, for example.
+    """
     since_us, until_us = (
         max(begin_us - LOSS_REPORTED, departure.since_us),
         departure.time_us + longest_detection_us(data),
@@ -211,7 +217,7 @@ def _was_fenced_meanwhile(data: ClusterData, departure: Departure, begin_us: int
 
 
 def _is_clean_remote_stop(data: ClusterData, events: list[TimedEvent]) -> bool:
-    """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
+    """Say whether `events` are about a Pacemaker Remote node whose connection was stopped, and not lost."""
     is_remote = any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events)
     if not (is_remote or events[0].node in remote_nodes(data)) or has_lost_connection(events):
         return False
@@ -221,7 +227,10 @@ def _is_clean_remote_stop(data: ClusterData, events: list[TimedEvent]) -> bool:
 
 
 def _still_running_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines that prove that the node kept running: it lost its peers, too, or rejoined without a restart."""
+    """Return the lines that prove that the node of `departure` kept running.
+
+    They show that it lost its peers too, or rejoined without a restart.
+    """
     node, time_us = departure.node, departure.time_us
     end = (departure.back_us or time_us) + LOSS_REPORTED
     starts = logged_by(data, node, time_us + 1, end, "stack-started", "booted")
@@ -244,7 +253,7 @@ def _still_running_proof(data: ClusterData, departure: Departure) -> list[TimedE
 
 
 def _successful_fencings(data: ClusterData, departure: Departure) -> list[Fencing]:
-    """Return the successful fencings of a node since it had last joined, up to its return."""
+    """Return the successful fencings of the node of `departure`, between the previous join and the return."""
     since_us = max(departure.since_us + ROUNDING, departure.time_us - longest_detection_us(data))
     attempts = fencings_while_away(data, since_us, departure.back_us)
     return [
@@ -257,7 +266,7 @@ def _successful_fencings(data: ClusterData, departure: Departure) -> list[Fencin
 def _memberships_of_other_side(
     data: ClusterData, node: str, time_us: int, reports: list[TimedEvent]
 ) -> list[TimedEvent]:
-    """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
+    """Return the memberships that other nodes formed at `time_us` with `node`, but with no writer of `reports`."""
     names, reporters = node_names(data), {None, *(event.writer for event in reports)}
     return [
         event
@@ -269,7 +278,7 @@ def _memberships_of_other_side(
 
 
 def _fenced_while_member_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines that prove that the node was still a member when its fencing was decided or done."""
+    """Return the lines that prove that the node of `departure` was still a member when fencing was decided or done."""
     node, since_us = departure.node, max(departure.time_us - LOSS_REPORTED, departure.since_us)
     if logged_about(data, node, since_us, departure.time_us, "remote-node-lost"):
         return []

@@ -1,4 +1,4 @@
-"""When the units of resources ended."""
+"""Finds when the systemd units of resources exited."""
 
 from collections.abc import Iterable, Iterator
 
@@ -19,7 +19,7 @@ from ha_report.common.times import MILLISECOND
 
 
 def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
-    """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
+    """Yield (monitor result, systemd's line, time of the exit) for each of `results` that found a unit stopped.
 
     A unit can end just before its start is reported as a success; it then counts as down from that result on.
     """
@@ -67,7 +67,10 @@ def exit_since_last_monitor(data: ClusterData, resource: str, node: str | None, 
 
 
 def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
-    """Return the exit of a unit that a monitor found as soon as it was resumed, as it is after maintenance mode."""
+    """Return the exit of the unit of `resource`, if the monitor that failed at `failed_us` had only just resumed.
+
+    Monitors resume when maintenance mode ends, for example.
+    """
     unit = unit_name(agent_of(data, resource))
     if not (unit and node):
         return None
@@ -84,7 +87,7 @@ def unmonitored_exit(data: ClusterData, resource: str, node: str | None, failed_
 
 
 def has_exited_in_start(data: ClusterData, resource: str, node: str, failed_us: int) -> bool:
-    """Say whether systemd logged the end of a resource's unit during the start that failed at a time."""
+    """Say whether systemd logged the end of the unit of `resource` during the start that failed at `failed_us`."""
     unit = unit_name(agent_of(data, resource))
     if unit is None:
         return False
@@ -111,7 +114,7 @@ def kill_of_unit(data: ClusterData, resource: str, node: str, begin_us: int, end
 
 
 def failed_unit_events(data: ClusterData) -> Iterator[Event]:
-    """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
+    """Yield an event for each unit that a collected status shows as failed, worded as systemd would have logged."""
     empty_event = Event._make([None] * len(Event._fields))
     for node, facts in machine_facts(data):
         for unit, code, status, (file, line) in facts.ended_units:

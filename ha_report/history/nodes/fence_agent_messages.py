@@ -59,7 +59,7 @@ def _without_python_warnings(events: Iterable[Event]) -> Iterator[Event]:
 def fence_agent_messages_during(
     data: ClusterData, begin_us: int, end_us: int, answers: Iterable[Event] = ()
 ) -> list[Event]:
-    """Return what fence agents reported in a period, and their lines without a time.
+    """Return what fence agents reported between `begin_us` and `end_us`, followed by all messages without a time.
 
     An agent that logged in the period, or ended with one of the fencer's `answers`, counts from its first line on.
     """
@@ -82,14 +82,14 @@ def _messages_by_process(data: ClusterData) -> dict[AgentProcess | None, list[Ev
 
 
 def fence_agent_messages_before(data: ClusterData, result: Event) -> list[Event]:
-    """Return what fence agents reported during the run that a result ended, and their lines without a time."""
+    """Return what fence agents reported in the run that ended with `result`, and all messages without a time."""
     if result.time_us is None:
         return fence_agent_messages(data)
     return fence_agent_messages_during(data, result.time_us - fence_agent_run_us(data), result.time_us)
 
 
 def results_after(data: ClusterData, message: Event) -> list[Event]:
-    """Return the results that may belong to the run in which a fence agent logged `message`, or to its retry."""
+    """Return the results that may belong to the run in which a fence agent logged `message`, or to a retry."""
     results = events_of(data, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
     if message.time_us is None:
         return []
@@ -97,7 +97,7 @@ def results_after(data: ClusterData, message: Event) -> list[Event]:
 
 
 def fence_agent_text(event: Event) -> str:
-    """Return what a fence agent reports in a line, without what the log and the agent put around it."""
+    """Return the fence agent's own words in `event`, without the framing that the log and the agent add."""
     if event.kind != "fencing-plugin-failed":
         return agent_message(event)
     return join_escaped_lines(event.text)

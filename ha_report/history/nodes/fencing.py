@@ -56,7 +56,7 @@ _FENCERS = ("stonith-ng", "pacemaker-fenced")  # named as the client of a reques
 
 
 class FenceRequest(NamedTuple):
-    """A request to fence a node, with its repeats until the node was fenced or came back."""
+    """A request to fence a node, including the repeats until the node was fenced or came back."""
 
     node: str
     time_us: int
@@ -88,7 +88,7 @@ class Fencing(NamedTuple):
 
     @property
     def is_from_status_only(self) -> bool:
-        """Whether it is known from snapshots only."""
+        """Whether the fencing is known only from status outputs, and not from a log."""
         return self.results[0].program == STATUS_ONLY_PROGRAM
 
 
@@ -130,7 +130,7 @@ def _fencings_of(data: ClusterData, node: str, results: list[TimedEvent]) -> Ite
 
 
 def is_unfencing(event: Event) -> bool:
-    """Say whether a line is about giving a node access to its storage, as with fence_scsi."""
+    """Say whether `event` is about unfencing: giving a node access to storage, as with fence_scsi."""
     return event.operation == _UNFENCING
 
 
@@ -145,7 +145,10 @@ def listed_unfencing_failures(data: ClusterData) -> list[Event]:
 
 @per_cluster
 def _result_events(data: ClusterData) -> list[Event]:
-    """Return the results of fencing, not unfencing.  A result without an action takes it from a neighbouring line."""
+    """Return the results of fencing, without the results of unfencing.
+
+    A result that names no action takes the action from a neighbouring line.
+    """
     results = [
         event._replace(status="OK", value=_MANUAL_CONFIRMER) if event.kind == "fencing-by-hand" else event
         for event in events_of(data, "fencing-result", "fencing-by-hand")
@@ -214,7 +217,7 @@ def _fencing_index(data: ClusterData) -> TimeIndex[Fencing]:
 
 
 def _results_from_devices(data: ClusterData) -> dict[str, list[TimedEvent]]:
-    """Treat a device's last answer for each node as a result, if it reports a successful reboot or power-off."""
+    """Treat a device's last answer for each node as a result, if the answer is a successful reboot or power-off."""
     last = {event.node: event for event in events_of(data, "fencing-device-result") if has_time(event)}
     return {
         node: [event._replace(status="OK", value=None)]
@@ -224,7 +227,7 @@ def _results_from_devices(data: ClusterData) -> dict[str, list[TimedEvent]]:
 
 
 def _events_by_target(events: Iterable[Event]) -> dict[str, list[TimedEvent]]:
-    """Return the events that have a time by their target, each once and in order."""
+    """Group the timed `events` by the node to be fenced, in order and without duplicates."""
     by_target: dict[str, list[TimedEvent]] = {}
     for event in filter(has_time_and_node, distinct_events(events)):
         by_target.setdefault(event.node, []).append(event)
@@ -249,7 +252,7 @@ def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], even
 
 
 def _ends_in_success(run: list[TimedEvent]) -> bool:
-    """Say whether the attempts ended in a success; another request can report its failure in the same moment."""
+    """Say whether the results in `run` end in a success, even if another request failed in the same moment."""
     end_us = run[-1].time_us
     return any(map(fencing_succeeded, between(run, end_us - ONE_MOMENT, end_us)))
 
@@ -297,7 +300,10 @@ def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request:
 
 
 def _reset_us(data: ClusterData, node: str, devices: list[TimedEvent], since_us: int, result_us: int) -> int | None:
-    """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
+    """Return when one of `devices` reset `node`, if the fencer's result at `result_us` came late; else None.
+
+    A result is late if it came after the node's boot, or had to wait for a new membership.
+    """
     resets = [answer.time_us for answer in devices if device_worked(answer) and answer.time_us < result_us]
     boot = next_boot(data, node, max(result_us - one_fencing_us(data), since_us))
     if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
@@ -307,12 +313,18 @@ def _reset_us(data: ClusterData, node: str, devices: list[TimedEvent], since_us:
 
 
 def follows_new_membership(data: ClusterData, time_us: int) -> bool:
-    """Say whether a line came with a new membership.  corosync delivers no message while it forms one."""
+    """Say whether corosync formed a new membership just before `time_us`.
+
+    corosync delivers no message while it forms one.
+    """
     return bool(between(events_of(data, "membership"), time_us - CLOCK_SKEW, time_us))
 
 
 def _request_of(data: ClusterData, node: str, result_us: int) -> FenceRequest | None:
-    """Return the last request before a result; None if its last repeat is older than a pause or a timeout."""
+    """Return the last request to fence `node` before `result_us`; None if that request is too old to be the cause.
+
+    It is too old if its last repeat lies further back than both the pause between retries and an agent's run.
+    """
     requests = fence_requests(data).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
     index = bisect_right(requests, until_us, key=lambda request: request.time_us)
@@ -322,7 +334,10 @@ def _request_of(data: ClusterData, node: str, result_us: int) -> FenceRequest | 
 
 
 def _rejoined_us(data: ClusterData, node: str, result_us: int) -> int | None:
-    """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
+    """Return when `node` rejoined after a fencing that failed at `result_us`, but no time earlier than that.
+
+    The node may have joined after the last request, and before the failure was reported.
+    """
     request_times = _request_times(data, node)
     index = bisect_right(request_times, result_us - ROUNDING)
     is_recent = index and result_us - request_times[index - 1] <= one_fencing_us(data)

@@ -1,4 +1,4 @@
-"""Dates the end of the services on a node that froze, and was fenced for it."""
+"""Finds when the services stopped on a node that froze and was then fenced."""
 
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import logged_by
@@ -12,7 +12,7 @@ from ha_report.logs.reader.merged_logs import log_reader
 
 
 def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bounds:
-    """Return when a node froze, if it woke up only to be fenced; else `halt`, the time at which it went down.
+    """Return when `node` froze, if the node woke up only to be fenced; else `halt`, the time of going down.
 
     If anything on the node logged during the pause, only corosync stood still, and the services ran on.  Without a witness,
     the services may have ended with the pause or with the machine.
@@ -32,13 +32,16 @@ def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bo
 
 
 def _missed_us(data: ClusterData, node: str, paused_us: int, woke_us: int) -> int | None:
-    """Return since when a node was silent that was lost during a pause, but rejoined before it was fenced."""
+    """Return since when `node` was silent, if the others lost the node between `paused_us` and `woke_us`.
+
+    This is for a node that rejoined before it was fenced.
+    """
     losses = (loss for loss in departures(data) if loss.node == node and paused_us <= loss.time_us < woke_us)
     return next((silent_since(data, loss) for loss in losses), None)
 
 
 def _is_unwitnessed_freeze(data: ClusterData, node: str, paused_us: int, woke_us: int) -> bool:
-    """Say whether a machine stood still while no other node's log would show that it was lost."""
+    """Say whether `node` stood still for more than a blip, and no other node has a log that would show the loss."""
     coverage = coverage_of(data)
     has_witness = any(other != node and coverage.is_logged(other, woke_us) for other in coverage.nodes)
     return not has_witness and woke_us - paused_us > LONGEST_BLIP

@@ -11,7 +11,7 @@ _LOCAL_TYPES = frozenset("ext2 ext3 ext4 xfs btrfs zfs reiserfs jfs f2fs tmpfs o
 
 @per_cluster
 def full_file_systems(data: ClusterData) -> dict[str, dict[str, FileSystem]]:
-    """Return them by node and mount point."""
+    """Return the full file systems by node and mount point."""
     full: dict[str, dict[str, FileSystem]] = {}
     for node, facts in machine_facts(data):
         for disk in facts.file_systems:
@@ -23,7 +23,7 @@ def full_file_systems(data: ClusterData) -> dict[str, dict[str, FileSystem]]:
 
 @per_cluster
 def writable_devices(data: ClusterData, node: str) -> dict[str, str]:
-    """Return the device of each local, writable mount point.  One without a device stands for itself."""
+    """Return the device of each local, writable mount point of `node`; the mount point if there is no device."""
     visible = {mount.directory: mount for mount in system_of(data, node).mounts}
     return {
         directory: mount.device if mount.device.startswith("/") else directory

@@ -7,7 +7,7 @@ from ha_report.history.nodes.node_views import View, last_views
 
 
 def is_idle_outsider(data: ClusterData, node: str) -> bool:
-    """Say whether a node is up, apart from those that miss it, and runs no service.
+    """Say whether `node` is up, is outside the membership of the other nodes, and runs no service.
 
     Only a member knows what it runs.  For a node whose cluster is stopped or starting, the others' word counts.
     """

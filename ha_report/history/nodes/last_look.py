@@ -1,4 +1,4 @@
-"""What a node itself showed when it was last collected from: its files of the moment, and its processes."""
+"""Reads what a node showed at the latest collection: the collector's files, and the list of processes."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -35,7 +35,7 @@ class ListedProcess(NamedTuple):
 
     @property
     def program(self) -> str:
-        """Its name, without a path or a title."""
+        """The program's name, without a path or a process title."""
         return self.command.split()[0].rpartition("/")[2].rstrip(":")
 
 
@@ -53,7 +53,7 @@ def _status_times(data: ClusterData) -> dict[str, int]:
 
 
 def latest_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
-    """Return the lines of a node's file with that name, if it is whole and still speaks for the present."""
+    """Return the lines of the file `name` of `node`; none if the file is incomplete or from an earlier collection."""
     named = (entry for entry in data.inputs if entry.path.endswith(f"/{name}") and entry.is_whole)
     own = [entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}")]
     file = max(own, key=lambda path: _status_times(data).get(path.rpartition("/")[0], 0), default=None)
@@ -62,7 +62,7 @@ def latest_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
 
 @per_cluster
 def latest_sections(data: ClusterData, node: str, name: str) -> list[tuple[list[str], list[Evidence]]]:
-    """Return the words of each heading in such a file, with the lines below it."""
+    """Return the sections of the latest file `name` of `node`, each as the heading's words and the lines below."""
     sections: list[tuple[list[str], list[Evidence]]] = []
     for line in latest_lines(data, node, name):
         if line.text.startswith("==> ") and (heading := line.text.split()[1:]):
@@ -74,7 +74,7 @@ def latest_sections(data: ClusterData, node: str, name: str) -> list[tuple[list[
 
 @per_cluster
 def process_lines(data: ClusterData, node: str) -> list[Evidence]:
-    """Return a node's list of processes, by crm report or by our collector, with its header first."""
+    """Return the process list of `node`, header first, as saved by crm report or by our collector."""
     lines = latest_lines(data, node, "sysstats.txt")
     return next((lines[number:] for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), [])
 
@@ -95,7 +95,7 @@ def _processes(data: ClusterData, node: str) -> dict[int, ListedProcess]:
 
 
 def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[ListedProcess]:
-    """Return the listed processes with these IDs, and then all that they have started."""
+    """Return the processes `pids` on `node`, followed by all descendants."""
     family = [process for pid in sorted(pids) if (process := _processes(data, node).get(pid))]
     seen = {process.pid for process in family}
     for process in family:
@@ -106,7 +106,7 @@ def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[
 
 
 def common_ancestor(data: ClusterData, node: str, pids: Iterable[int]) -> ListedProcess | None:
-    """Return the nearest process, other than init, that is or has started each of these."""
+    """Return the nearest process on `node`, other than init, that is or is an ancestor of each of `pids`."""
     first, *others = [_lineage(data, node, pid) for pid in set(pids)] or [{}]
     return next((process for pid, process in first.items() if all(pid in other for other in others)), None)
 
@@ -126,7 +126,7 @@ def processes_of(data: ClusterData, resource: str, node: str) -> list[ListedProc
 
 
 def running_programs(data: ClusterData, node: str) -> list[str]:
-    """Return the names of a node's programs; none if its list of processes has an unknown format."""
+    """Return the names of the programs that run on `node`; none if the process list has an unknown format."""
     if processes := _processes(data, node):
         return [process.program for process in processes.values()]
     lines = process_lines(data, node)
@@ -138,6 +138,6 @@ def running_programs(data: ClusterData, node: str) -> list[str]:
 
 @per_cluster
 def suspended_twice(data: ClusterData, node: str) -> set[int]:
-    """Return the IDs of the processes that ps shows as suspended, and top after it."""
+    """Return the IDs of the processes on `node` that both ps and the later top show as suspended."""
     in_top = {int(row["pid"]) for line in process_lines(data, node) if (row := _SUSPENDED_IN_TOP.match(line.text))}
     return in_top & {pid for pid, process in _processes(data, node).items() if process.state.startswith("T")}

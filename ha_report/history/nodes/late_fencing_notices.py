@@ -1,4 +1,4 @@
-"""Recognises a node that boots before its fencing is confirmed, hears of it, and stops Pacemaker."""
+"""Recognises a node that boots before the fencer reports success, is then told that it was fenced, and stops Pacemaker."""
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_detection_us
@@ -18,7 +18,10 @@ def exited_on_late_fencing_notice(
     request: FenceRequest | None,
     fenced: Fencing | None,
 ) -> bool:
-    """Say whether an absence began with that exit.  One that begins with a boot or a start is the reset before it."""
+    """Say whether the absence `run` began when Pacemaker exited on a late notice of the node's own fencing.
+
+    An absence that begins with a boot or a cluster start is the earlier reset, not that exit.
+    """
     first = run.periods[0]
     node, time_us = first.node, first.begin_us
     if time_us is None or run.before is None or first.state in (Membership.BOOTED, Membership.STARTING):

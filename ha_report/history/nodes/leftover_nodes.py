@@ -1,4 +1,4 @@
-"""Finds stale node entries: a name that is listed twice because its id changed, or that corosync.conf lacks.
+"""Finds stale node entries: a name that is listed twice after a change of id, or that corosync.conf lacks.
 
 Source: `pe_create_node()` of Pacemaker's scheduler.  corosync makes an id of the node's address if corosync.conf has no nodeid.
 """
@@ -84,7 +84,7 @@ def _leftovers_in_status(data: ClusterData, snapshots: Iterable[Snapshot]) -> It
 
 
 def _leftovers_in_crm_node(data: ClusterData) -> Iterator[LeftoverNode]:
-    """Yield the entries that `crm_node -l` lists as lost while it lists a member of the same name."""
+    """Yield the entries that `crm_node -l` lists as lost, beside a member of the same name."""
     for file in data.facts:
         facts = file.facts
         if isinstance(facts, StackFacts):

@@ -1,4 +1,4 @@
-"""Recognises the lines about a knet link that went down only because corosync had been stopped at its other end."""
+"""Recognises the lines about a knet link that went down only because corosync had been stopped on the peer."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import loss_detection_us

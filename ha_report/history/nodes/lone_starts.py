@@ -1,4 +1,4 @@
-"""Finds when a node had started its cluster again, but was alone: without quorum, and unseen by those that had lost it."""
+"""Finds when a lost node had started the cluster again but was alone: without quorum, and unseen by the other nodes."""
 
 from itertools import pairwise
 from typing import NamedTuple
@@ -19,7 +19,10 @@ class _LoneStart(NamedTuple):
 
 
 def is_alone(data: ClusterData, coverage: Coverage, node: str, time_us: int) -> bool:
-    """Say whether a node was alone at a time, by its own log and that of a node that would have seen it join."""
+    """Say whether `node` had restarted the cluster but was still alone at `time_us`.
+
+    This takes the node's own log, and the log of a node that would have seen it join.
+    """
     starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
     # The logs of one collection end a little apart.
@@ -40,7 +43,10 @@ def _lone_starts(data: ClusterData) -> TimeIndex[_LoneStart]:
 
 
 def _lone_start(data: ClusterData, departure: Departure, following: Departure | None) -> _LoneStart | None:
-    """Return the time from a node's next start until it was seen or had quorum, if it logged that it had none."""
+    """Return the period after `departure` from the node's next cluster start until the node was seen or had quorum.
+
+    Return None unless the node logged in that period that it had no quorum.
+    """
     until_us = departure.back_us or (following.time_us if following else END_OF_TIME)
     events = logged_by(
         data, departure.node, departure.time_us, until_us - 1, "stack-started", "quorum", "quorum-waiting"

@@ -77,7 +77,10 @@ class _NodeRecorder:
         self._last_seen[sighting.node] = sighting.time_us
 
     def _is_fenced_anew(self, last: NodePeriod, sighting: Sighting) -> bool:
-        """Say whether a fenced node is fenced again after a gap in the logs, in which it has probably been back."""
+        """Say whether `sighting` is a new fencing, parted by a gap in the logs from the fenced period `last`.
+
+        The node has probably been back during the gap.
+        """
         is_repeat = last.state is sighting.state is Membership.FENCED
         return is_repeat and self._coverage.has_long_gap(begin_order(last), sighting.order_us)
 
@@ -97,7 +100,7 @@ class _NodeRecorder:
         )
 
     def _end_of_state(self, state: Membership, sighting: Sighting, *, is_exact: bool) -> int | None:
-        """Return until when a node was in the state that a sighting ends."""
+        """Return until when a node was in `state`, which `sighting` ends."""
         seen_us = self._last_seen[sighting.node]
         if sighting.boot and state not in AWAY_STATES:  # no other node reported the loss
             if not sighting.boot.last_us:
@@ -108,7 +111,10 @@ class _NodeRecorder:
         return seen_us if is_unseen else sighting.time_us
 
     def _mark_unobserved_unknown(self, start: Sighting) -> None:
-        """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
+        """Set the state of the nodes without a log to unknown when another node starts again, as `start` shows.
+
+        Nothing changes if the log of an online node shows what they did meanwhile.
+        """
         non_members = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
         logged = {node for node in non_members if self._coverage.is_logged(node, start.order_us)}
         if start.time_us is not None and all(non_members[node].state != Membership.ONLINE for node in logged):
@@ -119,7 +125,10 @@ class _NodeRecorder:
 
 
 def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
-    """Return the state after a sighting; a node that was lost is online again only if it is seen to be back."""
+    """Return the state that follows the period `before`, given `sighting`.
+
+    A lost node is online again only if the sighting shows its return.
+    """
     if before.state is sighting.state:
         return sighting.state
     old, new = before.state, sighting.state

@@ -97,7 +97,7 @@ def node_sightings(data: ClusterData, coverage: Coverage) -> list[Sighting]:
 
 
 def _without_corosync_only_members(data: ClusterData, sightings: list[Sighting], nodes: set[str]) -> list[Sighting]:
-    """Return the sightings of `nodes`, except those that show a node as present while it ran only corosync.
+    """Return the `sightings` of `nodes`, except any that show a node as present while only corosync ran there.
 
     The others call a node a member as soon as its corosync has joined.
     """
@@ -118,7 +118,7 @@ def _from_boots(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _is_unseen_by_others(data: ClusterData, coverage: Coverage, sighting: Sighting) -> bool:
-    """Say whether a node is online only in its own view.  It has not rejoined until the others see it."""
+    """Say whether `sighting` shows a node as online that the others have not seen yet, and so has not rejoined."""
     return sighting.state is Membership.ONLINE and is_alone(data, coverage, sighting.node, sighting.order_us)
 
 
@@ -175,7 +175,7 @@ def _is_probe_after_start(data: ClusterData, event: Event) -> bool:
 
 
 def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
-    """Yield a node as offline when its corosync died, if no other node reports the loss."""
+    """Yield an offline sighting for each death of corosync that no other node reports as a loss."""
     for death in corosync_deaths(data):
         time_us = death.time_us
         states = logged_about(
@@ -211,7 +211,7 @@ def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
-    """Return a later successful operation on a node that left, if no line reports its return.
+    """Return a successful operation on the node of `departure` after the loss, if no line reports the node's return.
 
     One side of a split can lose a remote node while the other keeps it.
     """
@@ -227,7 +227,7 @@ def _result_after_loss(data: ClusterData, departure: Departure) -> Event | None:
 
 
 def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
-    """Yield the nodes that the scheduler declared unclean, and those that were fenced."""
+    """Yield a sighting for each time that the scheduler declared a node unclean, and for each successful fencing."""
     for event in timed_events_of(data, "node-unclean"):
         if not event.node or _is_from_former_dc(data, event):
             continue
@@ -248,13 +248,16 @@ def _from_fencing(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
 
 
 def _writer_lacks_quorum(data: ClusterData, event: TimedEvent) -> bool:
-    """Say whether the node that wrote a line reported at the same moment that it has no quorum."""
+    """Say whether the node that wrote `event` reported a lack of quorum at the same moment."""
     reports = between(events_of(data, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
     return any(report.writer == event.writer for report in reports)
 
 
 def _from_fencers(data: ClusterData) -> Iterator[Sighting]:
-    """Yield a fenced node as online once it fences another.  The fencing history does not list its return."""
+    """Yield an online sighting for a fenced node that later fences another node.
+
+    The fencing history in a status does not list a node's return.
+    """
     fenced_us: dict[str | None, int] = {}
     for fencing in (each for each in fencings(data) if each.succeeded and each.is_from_status_only):
         fenced_us[fencing.node] = fencing.end_us
@@ -264,7 +267,10 @@ def _from_fencers(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _is_from_former_dc(data: ClusterData, event: TimedEvent) -> bool:
-    """Say whether a scheduler finished its run after its node had accepted another DC.  Nobody acts on that result."""
+    """Say whether the scheduler logged `event` on a node that had just accepted another DC.
+
+    Nobody acts on the result of such a run.
+    """
     since_us = event.time_us - NEW_MEMBERSHIP
     changes = logged_by(data, event.writer, since_us, event.time_us, "dc-set", "dc-unset", "dc-takeover")
     if not changes or changes[-1].kind != "dc-set":
@@ -276,7 +282,7 @@ def _is_from_former_dc(data: ClusterData, event: TimedEvent) -> bool:
 
 
 def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
-    """Say whether the writer of a line has not seen the node that it names since it started."""
+    """Say whether the writer of `event` has not seen `event.node` since the writer's cluster started."""
     writer_events = written_by(data, event.writer, ("node-state", "stack-started"))
     end = bisect_right(writer_events, event.time_us, key=time_or_end)
     for index in reversed(range(end)):
@@ -289,13 +295,13 @@ def _has_not_seen_peer(data: ClusterData, event: TimedEvent) -> bool:
 
 
 def _was_just_seen_online(data: ClusterData, node: str, time_us: int) -> bool:
-    """Say whether a node showed itself as a member with quorum, in a status of the same collection."""
+    """Say whether the own status of `node`, collected at about `time_us` or later, shows a member with quorum."""
     views = (view for view in last_views(data) if view.node == node and view.snapshot.cluster.quorum)
     return any(view.shows_itself_as_member and view.is_after(time_us - ONE_COLLECTION) for view in views)
 
 
 def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:
-    """Say whether a node had already started again, and itself logged the result of its fencing."""
+    """Say whether the target of `fencing` had already started again, and logged the result of that very fencing."""
     node, end_us = fencing.node, fencing.end_us
     is_logged = any(result.writer == node and result.time_us == end_us for result in fencing.results)
     return is_logged and bool(logged_by(data, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
@@ -322,12 +328,12 @@ def _from_statuses(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
 
 
 def _is_connecting(status: ClusterStatus, node: str) -> bool:
-    """Say whether a status has a remote node as online only because the cluster tries to reach it."""
+    """Say whether `status` shows the remote `node` as online although the connection resource has not started yet."""
     return any(row.id == node and row.role in ("Starting", "Stopped") for row in status.snapshot.resources)
 
 
 def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[str]:
-    """Return those members of a status that are cut off at its time, if it shows nobody of the other side."""
+    """Return the `members` of a status that are cut off at `time_us`, if all are on one side of the partition."""
     for partition in reversed(partitions(data)):
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
@@ -342,7 +348,7 @@ def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[st
 
 
 def _membership_of(text: str) -> Membership | None:
-    """Return the state for what a status prints, in lower case."""
+    """Return the membership state for `text`, a node's state from a status, in lower case."""
     if text.startswith(ACTIVE_NODE_STATES):
         return Membership.ONLINE
     for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING):
@@ -352,7 +358,7 @@ def _membership_of(text: str) -> Membership | None:
 
 
 def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
-    """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
+    """Yield an online sighting for each node not in `seen` whose daemons logged anything, or that ran an operation."""
     for event in data.event_rows:
         if event.writer in seen and event.node in seen:
             continue
@@ -368,7 +374,7 @@ def _from_any_line(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
 
 
 def _from_larger_sides(data: ClusterData, seen: set[str]) -> Iterator[Sighting]:
-    """Yield otherwise unknown nodes as online if they stayed in the cluster when another was cut off."""
+    """Yield an online sighting for each node not in `seen` that stayed in the cluster when another was cut off."""
     for departure in departures(data):
         if departure.node not in seen and is_reported_only_by_cut_off_nodes(data, departure):
             yield _sighting_from(departure.reports[0], departure.node, Membership.ONLINE, WRITES_LOG, None)

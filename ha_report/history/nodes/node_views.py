@@ -1,4 +1,4 @@
-"""The cluster as each node sees it: its last status output, and the members that corosync and Pacemaker list there.
+"""Each node's view of the cluster: the node's last status, and the members that corosync and Pacemaker list there.
 
 During a partition each view is that of one side.  A node's view of itself counts more than the views of others.
 """
@@ -28,26 +28,26 @@ class View(NamedTuple):
     overlooked_by: frozenset[str] = frozenset()  # the nodes that took it for offline while it printed this
 
     def state_of(self, node: str) -> str | None:
-        """Return the state in which this view shows `node`, in lower case; None if it does not list the node."""
+        """Return the state of `node` in this view, in lower case; None if the node is not listed."""
         return next((node_state.lowercase_state for node_state in self.snapshot.nodes if node_state.name == node), None)
 
     @property
     def shows_itself_as_member(self) -> bool:
-        """Whether the node shows itself as an active member."""
+        """Whether the view's own node is listed as an active member."""
         state = self.state_of(self.node)
         return state is not None and state.startswith(ACTIVE_NODE_STATES)
 
     @property
     def members(self) -> tuple[str, ...]:
-        """The nodes that it shows as active members."""
+        """The nodes that this view lists as active members."""
         return tuple(node.name for node in self.snapshot.nodes if node.is_active)
 
     def is_after(self, time_us: int | None) -> bool:
-        """Return whether it is known to have been made after a time."""
+        """Say whether this view is known to date from after `time_us`."""
         return time_us is not None and is_after(self.snapshot, time_us)
 
     def contradicts(self, other: "View") -> bool:
-        """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
+        """Say whether this view shows the node of `other` as offline, while `other` shows that node as a member.
 
         A node that has never met the other one does not list it, and lacks quorum.  One that the other has been
         ignoring may still list it as it last was.
@@ -84,7 +84,7 @@ def last_views(data: ClusterData) -> tuple[View, ...]:
 
 
 def _overlooks(data: ClusterData, later: View, view: View) -> bool:
-    """Say whether a `later` view shows a node offline, although no log has it leave after its own `view`."""
+    """Say whether `later` shows the node of `view` as offline, although the logs show no departure in between."""
     begin_us, end_us = view.snapshot.time_us, later.snapshot.time_us
     if not (begin_us and end_us and 0 < end_us - begin_us <= ONE_COLLECTION and later.contradicts(view)):
         return False
@@ -97,13 +97,13 @@ def _overlooks(data: ClusterData, later: View, view: View) -> bool:
 
 @per_cluster
 def joining_nodes(data: ClusterData) -> frozenset[str]:
-    """Return the nodes that had only just started when they printed their last status, and had done nothing alone."""
+    """Return the nodes whose last status was printed just after the cluster started there, with nothing running yet."""
     return frozenset(view.node for view in last_views(data) if _is_joining(data, view))
 
 
 @per_cluster
 def unjoined_nodes(data: ClusterData) -> frozenset[str]:
-    """Return the nodes that have just started and see only themselves, while another node's status shows them offline."""
+    """Return the nodes that have just started and see no peer, while another node's status shows the node offline."""
     starting = (view for view in last_views(data) if view.node in joining_nodes(data))
     return frozenset(
         view.node
@@ -114,7 +114,7 @@ def unjoined_nodes(data: ClusterData) -> frozenset[str]:
 
 
 def _has_joined(data: ClusterData, view: View) -> bool:
-    """Say whether another node logged a node as a member after its last status."""
+    """Say whether another node logged the node of `view` as a member after `view` was printed."""
     states = logged_about(data, view.node, view.snapshot.time_us or END_OF_TIME, END_OF_TIME - 1, "node-state")
     return any(event.value == "member" and event.writer != view.node for event in states)
 
@@ -125,7 +125,10 @@ def settled_views(data: ClusterData) -> list[View]:
 
 
 def _is_joining(data: ClusterData, view: View) -> bool:
-    """A node is alone until corosync has formed a new membership, which takes as long as it does after a loss."""
+    """Say whether the node of `view` has just started, is still alone, and runs nothing.
+
+    A node is alone until corosync has formed a new membership, which takes as long as it does after a loss.
+    """
     time_us = view.snapshot.time_us
     has_acted = any(state.runs and state.node == view.node for state in view.snapshot.resources)
     if time_us is None or has_acted or len(view.members) > 1:
@@ -182,7 +185,7 @@ def separate_memberships(data: ClusterData) -> tuple[MembershipView, MembershipV
 
 
 def _last_memberships(data: ClusterData, status_names: list[str]) -> tuple[MembershipView, ...]:
-    """Return the last output of each node whose name is known, unless it is still joining."""
+    """Return the last member list of each node whose name is known, leaving out nodes that are still joining."""
     names = list(dict.fromkeys([*status_names, *known_nodes(data)]))
     views: dict[str, MembershipView] = {}
     for file in data.facts:
@@ -206,11 +209,11 @@ def configured_non_members(data: ClusterData) -> list[str]:
 
 
 def may_be_same_node(data: ClusterData, host: str | None, node: str | None) -> bool:
-    """Say whether `host` can be `node`; it can if either is unknown."""
+    """Say whether `host` can be `node`; true if either is unknown."""
     return host is None or node is None or _node_name_for_host(host, [*known_nodes(data), node]) == node
 
 
 def _node_name_for_host(host: str, names: list[str]) -> str:
-    """Return the name that the cluster has for a host, which a prompt shows without its domain."""
+    """Return the node among `names` that `host` stands for, or else `host`.  A prompt shows no domain."""
     matches = [name for name in names if name.partition(".")[0] == host.partition(".")[0]]
     return host if host in names or len(matches) != 1 else matches[0]

@@ -1,4 +1,4 @@
-"""Tells the cluster's lack of quorum from that of a node outside it: one that is cut off, or has yet to join."""
+"""Distinguishes a cluster without quorum from a node that lacks quorum because it is cut off or has yet to join."""
 
 from bisect import bisect_right
 from operator import attrgetter
@@ -15,7 +15,7 @@ _SIGNS_OF_WORK = ("controller-state", "node-state", "operation-result", "fencing
 
 
 def is_outside_view(data: ClusterData, node: str | None, time_us: int | None) -> bool:
-    """Say whether the cluster went on elsewhere at a time at which a node had no quorum."""
+    """Say whether the cluster went on elsewhere at `time_us`, when `node` had no quorum."""
     if node is None or time_us is None:
         return False
     if _is_cut_off_from_quorum(data, node, time_us):
@@ -25,7 +25,7 @@ def is_outside_view(data: ClusterData, node: str | None, time_us: int | None) ->
 
 
 def is_of_outdated_view(data: ClusterData, event: Event) -> bool:
-    """Say whether a line is from a run of the scheduler without quorum, which its node has regained for good.
+    """Say whether `event` is from a scheduler run without quorum, on a node that has since regained quorum for good.
 
     Such a run can end a moment after the return of quorum.
     """
@@ -55,7 +55,7 @@ def _working_nodes(data: ClusterData) -> set[str]:
 
 
 def _has_not_met(data: ClusterData, node: str, peer: str, time_us: int) -> bool:
-    """Say whether a node has started its cluster, and has not seen a peer since."""
+    """Say whether, at `time_us`, `node` had not seen `peer` since last starting the cluster."""
     last, _ = _around(_starts_and_sightings(data, node, peer), time_us)
     return last is not None and last.kind == "stack-started"
 
@@ -67,7 +67,7 @@ def _starts_and_sightings(data: ClusterData, node: str, peer: str) -> list[Event
 
 
 def _keeps_quorum(data: ClusterData, node: str, time_us: int) -> bool:
-    """Say whether a node's own log shows it at work after a time, with no loss of quorum or restart up to then."""
+    """Say whether the log of `node` shows cluster activity after `time_us`, with no loss of quorum or restart before."""
     last, following = _around(written_by(data, node, _QUORUM_CHANGES), time_us + ROUNDING)
     _, work = _around(written_by(data, node, _SIGNS_OF_WORK), time_us)
     if work is None or (following and time_or_end(following) <= time_or_end(work) and following.kind != "quorum"):
@@ -78,6 +78,6 @@ def _keeps_quorum(data: ClusterData, node: str, time_us: int) -> bool:
 
 
 def _around(events: list[Event], time_us: int) -> tuple[Event | None, Event | None]:
-    """Return the last event up to a time, and the first one after it."""
+    """Return the last of `events` up to `time_us`, and the first one after that time."""
     index = bisect_right(events, time_us, key=time_or_end)
     return events[index - 1] if index else None, events[index] if index < len(events) else None

@@ -1,4 +1,4 @@
-"""Tells the statuses that show the cluster from those that show only what one node believes.
+"""Distinguishes the statuses that show the cluster from statuses that show only what one node believes.
 
 A node that has just started lists all nodes as offline and all resources as stopped, whatever the others do.  One that is
 cut off has no quorum, while the others may have it.
@@ -14,7 +14,7 @@ from ha_report.cluster.time_tolerances import FIRST_ELECTION, ONE_COLLECTION
 
 
 def has_not_joined(snapshot: Snapshot) -> bool:
-    """Say whether a status is from a node that is no member yet: it has no DC, and lists even itself as absent."""
+    """Say whether `snapshot` is from a node that is no member yet: there is no DC, and no node is listed as online."""
     is_whole_list = len(snapshot.nodes) > 1 and all(node.state for node in snapshot.nodes)
     has_member = any(node.is_active or "(online)" in node.lowercase_state for node in snapshot.nodes)
     knows_activity = any(resource.runs for resource in snapshot.resources)
@@ -40,7 +40,10 @@ def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
 
 
 def without_lone_inputs(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
-    """Drop the scheduler inputs that a node without quorum saved during the collection: they would outdate the status."""
+    """Return `snapshots` without the scheduler inputs that a node without quorum saved during the collection.
+
+    Being newer, those inputs would supersede the status.
+    """
     quorate = _last_quorate(snapshots)
     if quorate is None:
         return list(snapshots)
@@ -58,7 +61,7 @@ def has_unjoined_view(data: ClusterData) -> bool:
 
 
 def awaits_first_election(data: ClusterData) -> bool:
-    """Say whether the node that has not joined had only just added the nodes to its CIB, and could not have a DC yet."""
+    """Say whether the last status is from a node that has only just added the nodes to the CIB, too early for a DC."""
     view = _unjoined_view(data)
     if view is None or view.time_us is None or view.own_change_us is None:
         return False
@@ -79,7 +82,7 @@ def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
 
 
 def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
-    """Say whether a status is from another node, which has not joined or is in a partition without quorum."""
+    """Say whether `snapshot` is from a node outside the `quorate` partition: not joined yet, or without quorum."""
     is_in_same_folder = snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0]
     is_of_other_host = bool(snapshot.host and quorate.host) and snapshot.host != quorate.host
     may_be_from_same_node = is_in_same_folder and not is_of_other_host

@@ -1,4 +1,4 @@
-"""Finds the periods in which the cluster was partitioned, and whether it lacks quorum at the end of the files."""
+"""Finds the periods in which the cluster was partitioned, and whether quorum is lacking at the end of the files."""
 
 from bisect import bisect_left, bisect_right
 from operator import attrgetter
@@ -63,12 +63,12 @@ class Partition(NamedTuple):
 
 
 def is_reported_only_by_cut_off_nodes(data: ClusterData, departure: Departure) -> bool:
-    """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
+    """Say whether every node that reports `departure` was cut off, so that the loss is only that side's view."""
     return bool(_partitions_of_reporters(data, departure))
 
 
 def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Partition]:
-    """Return the partitions around a loss in which all nodes that report it were cut off."""
+    """Return the partitions around the time of `departure` in which all reporting nodes were cut off."""
     writers = {event.writer for event in departure.reports}
     all_partitions, begin = partitions(data), attrgetter("begin_us")
     first = bisect_left(all_partitions, departure.time_us - LOSS_REPORTED, key=begin)
@@ -77,7 +77,7 @@ def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Pa
 
 
 def departures_from_cluster(data: ClusterData) -> list[Departure]:
-    """Return the nodes that left; where the cluster split, only those of the smaller or the fenced part."""
+    """Return the departures; for a partition, only the departures from the smaller or the fenced side."""
     stayed: set[int] = set()
     for partition in partitions(data):
         losing_side = partition.cut_off or _fenced_side(data, partition)
@@ -100,7 +100,10 @@ def departures_of_absent(data: ClusterData) -> list[Departure]:
 
 
 def _is_lost_by_cut_off(data: ClusterData, departure: Departure) -> bool:
-    """Say whether only cut-off nodes lost a node, and either it was seen again or the other side's log lacks its loss."""
+    """Say whether `departure` is a loss only in the eyes of nodes that were cut off.
+
+    The lost node must also have been seen again, or the other side must have reported the cut-off nodes as gone.
+    """
     if departure.kind != "lost":
         return False
     for partition in _partitions_of_reporters(data, departure):
@@ -206,7 +209,7 @@ def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tu
 
 
 def stops_without_quorum(data: ClusterData) -> bool:
-    """Say whether a partition without quorum stops managing its resources normally: any no-quorum-policy but "ignore"."""
+    """Say whether a partition without quorum stops managing resources normally: any no-quorum-policy but "ignore"."""
     return properties_of(data).get("no-quorum-policy", "stop") != "ignore"
 
 
@@ -221,7 +224,7 @@ def links_lost(data: ClusterData, time_us: int) -> list[Event]:
 
 
 def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
-    """Say whether the last state is a partition that starts nothing, because it has no quorum."""
+    """Say whether the files end with a partition that starts nothing for lack of quorum."""
     if _has_quorum(data) is not False or ignores_quorum(data):
         return False
     inquorate = [status for status in statuses(data) if status.snapshot.cluster.quorum is False]
@@ -230,7 +233,7 @@ def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
 
 
 def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
-    """Return when a member of a status without quorum regained it.
+    """Return when a member of the inquorate `status` regained quorum; None if none is known to have.
 
     That node must not have lost quorum again.  If other members have, its log must go on beyond their loss.
     """
@@ -268,7 +271,10 @@ def _has_quorum(data: ClusterData) -> bool | None:
 
 
 def _has_started_without_quorum(data: ClusterData) -> bool:
-    """Say whether the only node with a log is still blocked.  One that starts without quorum logs no loss of it."""
+    """Say whether the only node with a log is still blocked for lack of quorum.
+
+    A node that starts without quorum logs no loss of quorum.
+    """
     blocked = [event for event in timed_events_of(data, "no-quorum") if "disabled" in event.value_text]
     if not blocked or coverage_of(data).nodes != [blocked[-1].writer]:
         return False
@@ -278,7 +284,7 @@ def _has_started_without_quorum(data: ClusterData) -> bool:
 
 
 def _is_pasted_below_logs(data: ClusterData) -> bool:
-    """Say whether a paste has corosync's status below its last log line on quorum, and no other status shows quorum."""
+    """Say whether a paste has corosync's status below the last log line on quorum, and no other status shows quorum."""
     reports = events_of(data, "quorum")
     if not reports or any(snapshot.cluster.quorum is not None for snapshot in data.snapshots):
         return False

@@ -26,7 +26,7 @@ _MAPPER_PATH = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:
 
 
 def path_users(data: ClusterData, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
-    """Return for each process that uses `path`, or a path below it, a file that it has open; none if no output shows it.
+    """Return one open file for each process on `node` that uses `path` or a path below; none if no output shows any.
 
     Returns nothing if the resource still runs on the node, as its clients then use the path legitimately.
     """
@@ -50,7 +50,7 @@ def path_users(data: ClusterData, resource: str | None, node: str | None, path: 
 
 
 def signalled_processes(data: ClusterData, errors: Sequence[Event]) -> list[OpenFile]:
-    """Return the processes that an agent named when it sent them a signal, in the run that logged `errors`."""
+    """Return the processes that an agent reported signalling, in the run that logged `errors`."""
     if not errors or not errors[0].base_resource:
         return []
     first, last = errors[0], errors[-1]
@@ -69,7 +69,7 @@ def signalled_processes(data: ClusterData, errors: Sequence[Event]) -> list[Open
 
 
 def signalled_program(signal: Event) -> str | None:
-    """Return the program to which an agent sent a signal, if its line names that."""
+    """Return the program that received an agent's signal, if the line `signal` names the program."""
     row = _SIGNALLED.search(signal.text)
     return posixpath.basename(row["program"]).rstrip(":") if row else None
 
@@ -94,7 +94,7 @@ def _is_at_or_below(open_path: str, path: str) -> bool:
 
 
 def _normalised(path: str) -> str:
-    """Return a path without its trailing slash; /dev/mapper/VG-LV becomes /dev/VG/LV."""
+    """Return `path` without a trailing slash; /dev/mapper/VG-LV becomes /dev/VG/LV."""
     mapped = _MAPPER_PATH.fullmatch(path)
     if mapped is None:
         return path.rstrip("/")

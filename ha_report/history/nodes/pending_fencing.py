@@ -8,7 +8,7 @@ from ha_report.history.nodes.fencing import fencings
 
 
 def fencing_under_way(data: ClusterData, node: str) -> Source | None:
-    """Return the line of the latest status that lists the fencing of a node as pending, if it can be expected to succeed.
+    """Return the line of the latest status that lists the fencing of `node` as pending, if success is to be expected.
 
     The cluster repeats a failed fencing, so the status then lists one as pending, too.
     """

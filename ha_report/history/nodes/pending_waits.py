@@ -38,7 +38,7 @@ class PendingWait(NamedTuple):
 
 
 def wait_of(data: ClusterData, resource: str, node: str, operation: str) -> PendingWait | None:
-    """Return what a pending operation waits for, if the node has shown it."""
+    """Return what the pending `operation` of `resource` waits for, if the files of `node` show that."""
     for line in _section(data, node, "waits", resource, operation):
         if (lock := _LOCK.fullmatch(line.text)) and (holders := _holders(data, node, "holders", lock["file"])):
             return PendingWait("lock", (holders[0].line, line), holders)

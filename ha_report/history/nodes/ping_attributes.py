@@ -1,4 +1,4 @@
-"""The node attributes that ocf:pacemaker:ping sets, and the nodes that do not reach their targets."""
+"""The node attributes that ocf:pacemaker:ping sets, and the nodes that cannot reach the pinged hosts."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,7 @@ _AGENTS = ("ping", "pingd")
 
 
 def ping_attributes(data: ClusterData) -> dict[str, str | None]:
-    """Return the attributes that ping resources set, with the hosts that they ping, if known."""
+    """Return the attributes that ping resources set, each with the resource's `host_list` if known."""
     configured: dict[str, str | None] = {}
     for resource in configured_resources(data):
         if agent_type(resource.agent) in _AGENTS:

@@ -94,7 +94,7 @@ class ShutdownKind(Enum):
 
 
 class ShutdownRequest(NamedTuple):
-    """A shutdown of a machine, or only of its cluster."""
+    """A shutdown of a machine, or only of the cluster services there."""
 
     time_us: int
     is_reboot: bool
@@ -127,7 +127,7 @@ class BootEnd(NamedTuple):
 
 @per_cluster
 def boot_ends(data: ClusterData) -> dict[Boot, BootEnd]:
-    """Return for each boot how the one before it ended."""
+    """Return for each boot how the machine had gone down before."""
     if not boots_by_node(data):
         return {}
     departure_by_boot = {boot: departure for departure in departures(data) if (boot := boot_after(data, departure))}
@@ -139,7 +139,7 @@ def boot_ends(data: ClusterData) -> dict[Boot, BootEnd]:
 
 
 def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
-    """Return the first boot of a node that left, if its cluster has not started in between."""
+    """Return the first boot after `departure`, unless the node started the cluster in between."""
     starts = written_by(data, departure.node, ("stack-started",))
     running = written_by(data, departure.node, ("stack-started", "controller-state"))  # a log can begin after the start
     joined = timed_between(running, departure.time_us - longest_detection_us(data), departure.time_us - NEW_MEMBERSHIP)
@@ -155,7 +155,7 @@ def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
 
 
 def boot_end_of(data: ClusterData, departure: Departure) -> BootEnd | None:
-    """Return how the machine of a node that left went down, if it has booted since."""
+    """Return how the machine went down at `departure`; None if no boot follows."""
     boot = boot_after(data, departure)
     return boot_ends(data)[boot] if boot else None
 
@@ -204,7 +204,7 @@ def _is_end_logged(data: ClusterData, boot: Boot) -> bool:
 
 
 def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic | None:
-    """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
+    """Return the kernel panic that `node` saved between about `alive_us` and shortly after `down_us`."""
     later = next_boot(data, node, down_us + longest_detection_us(data))
     since_us, until_us = alive_us - SHUTDOWN_DELAY, down_us + 2 * LONGEST_BOOT  # kdump boots a kernel of its own
     if later and later.last_us:
@@ -214,7 +214,7 @@ def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic
 
 
 def _fencing_while_running(data: ClusterData, boot: Boot, departure: Departure | None) -> Fencing | None:
-    """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
+    """Return the fencing that led to `boot`, if the machine still ran when the others lost or decided to fence the node."""
     if departure is None:  # it had not joined, and was fenced as unseen
         if not boot.last_us:
             return None
@@ -247,7 +247,7 @@ def _sbd_events(data: ClusterData, node: str) -> list[Event]:
 
 
 def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
-    """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
+    """Return sbd's first line about each problem in the last minute of the machine's uptime before `boot`."""
     events = timed_between(_sbd_events(data, boot.node), boot.previous_us or START_OF_TIME, boot.time_us - 1)
     recent = timed_between(
         events, (boot.last_us or boot.time_us - longest_detection_us(data)) - SHUTDOWN_DELAY, boot.time_us
@@ -265,7 +265,7 @@ def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
 
 
 def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, Event]) -> tuple[str, ...]:
-    """Return what made sbd stop feeding the watchdog; nothing if it had no reason to."""
+    """Return why sbd stopped feeding the watchdog before `boot`; nothing if `sbd_reports` give no reason."""
     cluster_reasons = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in sbd_reports)[:1]
     if "disk" in sbd_reports:
         survives = sbd_reports.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
@@ -301,7 +301,7 @@ def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:
 
 
 def shutdown_between(data: ClusterData, node: str, begin_us: int, end_us: int) -> ShutdownRequest | None:
-    """Return the last shutdown of a machine that began in a period, with who asked for it."""
+    """Return the last shutdown of `node` that began between `begin_us` and `end_us`, with the requester."""
     stops = timed_between(written_by(data, node, ("machine-stopping",)), begin_us, end_us)
     if not stops:
         return None
@@ -310,7 +310,7 @@ def shutdown_between(data: ClusterData, node: str, begin_us: int, end_us: int) -
 
 
 def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> ShutdownRequest:
-    """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
+    """Return `request`, a shutdown of `node` or of the cluster there, with the user or job that asked."""
     boots = boots_by_node(data).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=START_OF_TIME)
     messages = _messages_before(data, node, request, booted_us)
@@ -328,7 +328,7 @@ def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> Sh
 
 
 def _with_likely_requester(request: ShutdownRequest, messages: list[LogMessage]) -> ShutdownRequest:
-    """Return a shutdown with the program that announced it; else with the job that was running."""
+    """Return `request` with the program that announced a reboot in `messages`, or else with the job that was running."""
     finished = set()
     for message in reversed(messages):
         program, is_near = message.program or "systemd", message.time_us >= request.time_us - QUICK_COMMAND
@@ -349,7 +349,7 @@ def _with_likely_requester(request: ShutdownRequest, messages: list[LogMessage])
 
 
 def _started_job(message: LogMessage) -> str | None:
-    """Return the unit that a message starts, unless it belongs to the system or the cluster."""
+    """Return the unit that `message` reports as starting, except a unit of the system or the cluster."""
     job = unit_job_in(message)
     if job is None or job.verb != "Starting" or job.unit.startswith(_SYSTEM_UNITS):
         return None

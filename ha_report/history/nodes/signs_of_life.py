@@ -1,4 +1,4 @@
-"""Finds a lost node's last sign of life, and when the other nodes first noticed its silence.
+"""Finds a lost node's last sign of life, and when the other nodes first noticed the silence.
 
 Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warning()` of exec/totemsrp.c in corosync.
 """
@@ -31,7 +31,10 @@ _TOKEN_WAIT = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed o
 
 
 def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | None:
-    """Return the last line up to a time that shows a node alive: its own, or the DC's about an operation there."""
+    """Return the last line up to `until_us` that shows `node` alive.
+
+    That is a line of the node's own log, or the DC's line about an operation there.
+    """
     candidates = (
         _last_event_until(events, until_us)
         for events in (
@@ -43,7 +46,7 @@ def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | No
 
 
 def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
-    """Return until when its last sign of life shows a lost node as a member."""
+    """Return until when the last sign of life shows that the node of `departure` was still a member."""
     silent_us = silent_since(data, departure)
     seen = last_sign_of_life(data, departure.node, silent_us)
     if leave_message(data, departure):  # it has only just sent that
@@ -74,13 +77,16 @@ def _confirmed_actions_by_node(data: ClusterData) -> dict[str | None, list[Event
 
 
 def silent_since(data: ClusterData, departure: Departure) -> int:
-    """Return when another node first noticed that a lost one did not answer: its last link went down, or the token stopped."""
+    """Return when another node first noticed that the node of `departure` did not answer.
+
+    The signs are that the last link to the node went down, or that the token stopped.
+    """
     signs = (*_lost_links(data, departure), *_missing_tokens(data, departure))
     return min([departure.time_us, *(sign.time_us for sign in signs)])
 
 
 def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
-    """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it.
+    """Return a time at which the node of `departure` still passed the token on, if a peer logged the length of the wait.
 
     A warning shows that much even if no timeout follows, as when another node was the first to give the token up.
     """
@@ -94,7 +100,7 @@ def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
 
 
 def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return each observer's line about losing its last link to the node, unless a link came up again."""
+    """Return each observer's line about losing the last link to the node of `departure`, unless a link came up again."""
     ids = {node_id for node_id, name in node_names(data).items() if name == departure.node}
     lost: dict[str | None, TimedEvent] = {}
     just_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
@@ -149,7 +155,7 @@ def _observer_events_before_loss(data: ClusterData, departure: Departure, *kinds
 
 
 def pause_ms(report: Event) -> float:
-    """Return the length of the pause that a line reports; 0 if it cannot be read.  The kernel gives seconds."""
+    """Return the length of the pause in `report`; 0 if unreadable.  The kernel gives seconds."""
     try:
         length_ms = float(report.value_text)
     except ValueError:

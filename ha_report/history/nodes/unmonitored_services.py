@@ -1,4 +1,4 @@
-"""Finds when services stopped while the cluster did not watch them, by their units, their logs and their processes.
+"""Finds when services stopped while the cluster did not monitor them, from systemd units, logs and process lists.
 
 Sources: heartbeat/* of resource-agents for the programs that agents start; postmaster.c of PostgreSQL, mysqld.cc of
 MariaDB and server.c of Redis for their first and last words.
@@ -57,7 +57,7 @@ class Sighting(NamedTuple):
 
 
 class UnwatchedStop(NamedTuple):
-    """A time in which a service did not run, while the cluster took it for started."""
+    """A period in which a service did not run, while the cluster considered the resource started."""
 
     resource: str
     node: str
@@ -70,17 +70,17 @@ class UnwatchedStop(NamedTuple):
 
     @property
     def lasts(self) -> bool:
-        """Whether it is still stopped when the files end."""
+        """Whether the service is still stopped when the files end."""
         return self.start is None and self.until_us is None
 
     @property
     def failed_us(self) -> int | None:
-        """When a monitor found it stopped."""
+        """When a monitor found the service stopped."""
         return None if self.seen_us else self.until_us
 
     @property
     def span(self) -> tuple[int, int]:
-        """The time in which the cluster was wrong about it."""
+        """The period in which the cluster wrongly considered the service running."""
         end_us = self.start.time_us if self.start else self.until_us
         return self.stop.time_us or START_OF_TIME, end_us or END_OF_TIME
 
@@ -94,7 +94,7 @@ class UnwatchedStop(NamedTuple):
         return begin_us - (ROUNDING if self.stop.is_exact else ONE_COLLECTION) <= time_us < end_us
 
     def observations(self) -> Iterator[Observation]:
-        """Yield what the history has to know."""
+        """Yield the stop, and any later start by hand, as observations for the resource's history."""
         state = State.PROMOTED if self.role == "Promoted" else State.RUNNING
         running = Observation(None, self.resource, self.node, state, self.stop.source, role=self.role)
         stopped = running._replace(time_us=self.stop.time_us, state=State.STOPPED, role=None)
@@ -113,7 +113,7 @@ class UnwatchedStop(NamedTuple):
 
 
 def find_unwatched_stops(data: ClusterData, results: Sequence[Observation]) -> Iterator[UnwatchedStop]:
-    """Yield the stops that none of the cluster's `results` noticed when they happened, also those that earlier bundles saw."""
+    """Yield the stops that none of the cluster's `results` noticed at the time, including stops in earlier bundles."""
     status_us, rows = _shown_as_running(data)
     unmanaged_then = _bundles_with_unmanaged_resources(data)
     if not (has_unwatched_periods(data) or unmanaged_then or any(row.managed is False for row in rows.values())):
@@ -126,21 +126,21 @@ def find_unwatched_stops(data: ClusterData, results: Sequence[Observation]) -> I
 
 
 def _shown_as_running(data: ClusterData) -> tuple[int | None, dict[tuple[str, str], ResourceState]]:
-    """Return the time of the last status, and its running instances by resource and node."""
+    """Return the time of the last status, and the instances shown there as running, by resource and node."""
     status = max(reversed(statuses(data)), key=lambda each: not each.is_cib, default=None)
     shown = (row for row in (status.snapshot.resources if status else ()) if row.runs and not row.failed)
     return status.time_us if status else None, {(base_name(row.id), row.node): row for row in shown if row.node}
 
 
 def _bundles_with_unmanaged_resources(data: ClusterData) -> list[int]:
-    """Return their positions in the series."""
+    """Return the positions in the series of the earlier bundles whose status has an unmanaged resource."""
     saved = (each for each in data.snapshots if each.file in data.series.outdated and not each.input_name)
     unmanaged = (each for each in saved if any(row.managed is False for row in each.resources))
     return sorted({data.series.positions[snapshot.file] for snapshot in unmanaged})
 
 
 def _stops_in_earlier_bundles(data: ClusterData, positions: Sequence[int]) -> Iterator[UnwatchedStop]:
-    """Yield the stops that lasted when these bundles were collected."""
+    """Yield the stops that still lasted when the earlier bundles at `positions` were collected."""
     for bundle in (data.series.earlier[position] for position in positions):
         seen_us = _shown_as_running(bundle.data)[0] or bundle.time_us
         stops = find_unwatched_stops(bundle.data, result_observations(bundle.data, coverage_of(bundle.data)))
@@ -148,7 +148,7 @@ def _stops_in_earlier_bundles(data: ClusterData, positions: Sequence[int]) -> It
 
 
 class _Instance:
-    """A resource on one node, with its results in order of time, and its row if the last status shows it running."""
+    """A resource on one node, with the operation results in order of time, and the last status's row if running."""
 
     def __init__(
         self, data: ClusterData, resource: str, node: str, results: Sequence[Observation], row: ResourceState | None
@@ -174,7 +174,10 @@ class _Instance:
     def _with_earlier_stop(
         self, stops: Sequence[UnwatchedStop], seen: UnwatchedStop, status_us: int | None
     ) -> list[UnwatchedStop]:
-        """Add a stop whose end no log has.  It reaches to the next result, or to a later look that finds it stopped, too."""
+        """Return `stops` with `seen`, a stop from an earlier bundle whose end no log has.
+
+        That stop lasts until the next operation result, or merges with a later stop that only a collection found.
+        """
         seen_us = seen.seen_us or START_OF_TIME
         result = self._result_after(max(seen.span[0], seen_us))  # a later monitor is also dated back to a unit's exit
         until_us = time_or_end(result) if result else END_OF_TIME
@@ -219,7 +222,7 @@ class _Instance:
                 yield UnwatchedStop(self._resource, self._node, role, stop, until_us=result.time_us)
 
     def _role_at(self, time_us: int) -> str | None:
-        """Return the role that the cluster assumed; None if it did not take the resource for running here."""
+        """Return the role that the cluster assumed at `time_us`; None if the resource did not count as running here."""
         index = bisect_left(self._results, time_us, key=time_or_end)
         if self._row and index == len(self._results):
             return self._row.role
@@ -248,7 +251,10 @@ class _Instance:
         return sorted([*jobs, *stops], key=lambda each: (time_or_end(each), each.source.line))
 
     def _of_server(self, period: Window) -> list[Sighting]:
-        """Read a database's own log.  Those of several servers of one kind cannot be told apart."""
+        """Return the starts and stops during `period` in the database server's own log.
+
+        Return nothing if there are several servers of one kind, whose logs cannot be told apart.
+        """
         pattern = _STOP_OR_START.get(self._program or "")
         if pattern is None:
             return []
@@ -264,7 +270,7 @@ class _Instance:
         ]
 
     def _look(self, time_us: int | None, role: str) -> Sighting | None:
-        """Return whether its unit or program ran when the files were collected; None if they do not tell."""
+        """Return a sighting of whether the unit or program ran when the files were collected; None if unknown."""
         active = unit_on(self._data, self._node, self._unit).get_property("ActiveState") if self._unit else None
         if active and is_current(self._data, active.source.file):
             return Sighting(time_us, active.value not in ("inactive", "failed"), active.source, is_exact=False)

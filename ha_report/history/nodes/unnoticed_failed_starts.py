@@ -22,7 +22,7 @@ _MAX_COMPARED_STARTS = 40
 
 
 class UnnoticedFailedStart(NamedTuple):
-    """A resource that the cluster shows as started on a node, though its unit failed to start there."""
+    """A resource that the cluster shows as started on a node, though the systemd unit failed to start there."""
 
     resource: str
     node: str
@@ -41,7 +41,7 @@ class UnnoticedFailedStart(NamedTuple):
 
 @per_cluster
 def unnoticed_failed_starts(data: ClusterData) -> dict[tuple[str, str], UnnoticedFailedStart]:
-    """Return such starts by resource and node, for the resources that the last status shows as running."""
+    """Return the unnoticed failed starts by resource and node, for the resources that the last status shows as running."""
     states = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     starts = (
         _failed_start(data, base_name(state.id), state.node, unit_on(data, state.node, unit))
@@ -75,7 +75,10 @@ def _failed_start(data: ClusterData, resource: str, node: str, unit: Unit) -> Un
 
 
 def _successful_starts(data: ClusterData, resource: str, node: str) -> list[Event]:
-    """Return the starts that the cluster logged as successful, the latest first; each log has its own copy."""
+    """Return the starts of `resource` on `node` that were logged as successful, the latest first.
+
+    A start that is in several logs is returned once for each.
+    """
     starts = (
         event
         for event in results_of(data, resource)
