@@ -194,7 +194,7 @@ class _Candidates:
         self._unresolved = [finding for finding in self.findings if finding.claim.over_us is None]
 
     def lasting(self) -> Iterator[Subject]:
-        """A service is down or may be down, or a node is lost.  A leftover ban does not count."""
+        """Yield the subjects in which a service is or may be down, or a node is lost; leftover bans do not count."""
         lasting = [incident for incident in self._latest_first if incident.lasts]
         lasting.sort(key=_is_outage_unconfirmed)  # the confirmed ones first
         explained: set[str] = set()

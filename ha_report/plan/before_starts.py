@@ -1,6 +1,7 @@
 """Removes what would fail the start of a stopped database, before the first step that lets the cluster start it.
 
-The scheduler knows none of these obstacles: the cause of its last failure, a full disk, a setting that it has rejected.
+The scheduler knows none of these obstacles: the cause of the last failure, a full disk, or a setting that the server
+has rejected.  A "copy" is the replicated data of one resource on one node.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -32,7 +33,7 @@ _MAX_LINES = 3  # of a node
 
 
 def with_faults_repaired(data: ClusterData, steps: Steps, findings: Sequence[Finding]) -> Steps:
-    """Repair the known causes that still hold on a node, and make room on its full disks."""
+    """Return `steps` with repairs before each start of a stopped database: of known causes, and of full disks."""
     for resource, node in _stopped_copies(data):
         if first_start(data, steps, resource, node) is not None:
             steps = before_first_start(data, steps, resource, node, repairs_of_copy(data, resource, node, findings))
@@ -42,14 +43,14 @@ def with_faults_repaired(data: ClusterData, steps: Steps, findings: Sequence[Fin
 
 
 def with_settings_corrected(data: ClusterData, steps: Steps) -> Steps:
-    """Correct the lines of its configuration that a server has already rejected."""
+    """Return `steps` with a correction, before each database's start, of the settings that the server rejected."""
     for resource, node in _stopped_copies(data):
         steps = before_first_start(data, steps, resource, node, _corrections(data, resource, node))
     return steps
 
 
 def first_start(data: ClusterData, steps: Steps, resource: str, node: str) -> int | None:
-    """Return the index of the first step that can start a resource on a node."""
+    """Return the index of the first of `steps` that can start `resource` on `node`, or None."""
     for index, step in enumerate(steps):
         if any(lets_rejoin(data, command, resource, node) for command in step.commands):
             return index
@@ -57,7 +58,10 @@ def first_start(data: ClusterData, steps: Steps, resource: str, node: str) -> in
 
 
 def before_first_start(data: ClusterData, steps: Steps, resource: str, node: str, needed: Iterable[Step]) -> Steps:
-    """Put steps before that start.  Those that the plan has earlier stay there, and those that it has later move up."""
+    """Return `steps` with the `needed` steps before the first step that can start `resource` on `node`.
+
+    A needed step that the plan already has earlier stays there; one that it has later moves up.
+    """
     index = first_start(data, steps, resource, node)
     if index is None:
         return steps
@@ -73,7 +77,10 @@ def before_first_start(data: ClusterData, steps: Steps, resource: str, node: str
 
 
 def repairs_of_copy(data: ClusterData, resource: str, node: str, findings: Sequence[Finding]) -> Iterator[Step]:
-    """Yield the work on a node against the known cause of a copy's last failure, which may be of an earlier incident."""
+    """Yield the repairs on `node` for the known cause of the last failure of `resource` there.
+
+    That failure may belong to an earlier incident.
+    """
     last = set(failure_ids(data, failures_at(data, resource, node)[-1:]))
     for finding in findings:
         if finding.claim.over_us is None and finding.basis.names_cause and last & set(finding.claim.failures):

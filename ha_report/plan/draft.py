@@ -52,7 +52,7 @@ _MAX_FINDINGS_TO_REPAIR = 6  # an incident can have hundreds
 
 
 class Draft(NamedTuple):
-    """A plan before its passes."""
+    """A plan before the passes of `passes.py` rewrite it."""
 
     steps: Steps
     preventions: Steps  # they are to follow all other steps
@@ -72,7 +72,7 @@ def draft_of(request: PlanRequest) -> Draft:
 def _services_concerned(
     data: ClusterData, account: IncidentAccount | None, own: Sequence[Finding], only: Collection[str] | None
 ) -> list[ClientService]:
-    """Return the services whose spare nodes the plan repairs: those that are down, and those of the incident."""
+    """Return the services whose spare nodes the plan repairs: the down ones, and the ones in the incident."""
     names: list[str | None] = []
     for down in down_services(data):
         names += down.resources
@@ -128,7 +128,7 @@ class _Planner:
         self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
 
     def restoring(self) -> list[Step]:
-        """Return a way for each service that is down."""
+        """Return the steps that restore each service that is down."""
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
         steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings)]
@@ -143,7 +143,7 @@ class _Planner:
         return not self._down or bool(self._ways.restored)
 
     def rejoining(self, services: Sequence[ClientService]) -> Steps:
-        """Return the steps that bring back the nodes that no service is waiting for."""
+        """Return the steps that bring back the absent nodes which the restoring steps have not dealt with."""
         findings = self._absences(services)
         self._repaired |= {each.number: each for each in findings}
         steps = steps_to_bring_back(self._data, findings, self._shown)
@@ -156,7 +156,10 @@ class _Planner:
         return for_spares(steps, Purpose.REJOIN, sorted({*nodes, *fenced}))
 
     def _absences(self, services: Sequence[ClientService]) -> list[Finding]:
-        """Return the findings on the nodes that are still to rejoin.  An earlier loss has cost the `services` a spare."""
+        """Return the findings on the nodes that still have to rejoin.
+
+        If there are `services` that could use a spare, the losses of earlier incidents count too.
+        """
         candidates = self._shown
         if services:
             losses = [each for each in self._findings if each.severity == "error" and is_given_up(self._data, each)]
@@ -175,7 +178,7 @@ class _Planner:
         return absences
 
     def _remaining_bans(self, services: Sequence[ClientService]) -> list[FailureBan]:
-        """Return the bans after failures that the plan does not lift, for the services that run once it is done."""
+        """Return the bans after failures that the plan leaves, for the `services` that will be running by then."""
         still_down: set[str] = set()
         for service in self._down:
             still_down.update(service.resources)
@@ -187,7 +190,7 @@ class _Planner:
         return [ban for ban in failure_bans(self._data, running) if not lifts(self._data, done, ban)]
 
     def spares(self, services: Sequence[ClientService]) -> Steps:
-        """Return a repair and a clean-up for each node that failures would still keep closed to one of the services."""
+        """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`."""
         bans = self._remaining_bans(services)
         steps: list[Step] = []
         for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
@@ -213,7 +216,7 @@ class _Planner:
         return tuple(steps)
 
     def repairs(self) -> Steps:
-        """Return the steps against what is still broken: first what is not over, and what has a known cause."""
+        """Return the steps that repair what is still broken, with lasting faults and known causes first."""
         broken = [*self._own, *filter(self._is_bypassed, self._others)]
         if self._down:  # a fault that has passed, and left no failure, can wait
             broken = [each for each in broken if each.claim.over_us is None or each.claim.failures] or broken
@@ -232,13 +235,13 @@ class _Planner:
         return for_purpose(Purpose.REPAIR, steps)
 
     def _is_bypassed(self, finding: Finding) -> bool:
-        """Say whether a service is back on another node than the one with this known fault."""
+        """Say whether `finding` is a known, unrepaired fault whose resource the plan restores on another node."""
         is_left = finding.claim.over_us is None and finding.number not in self._repaired
         is_known_fault = finding.basis.names_cause and bool(finding.claim.failures)
         return is_left and is_known_fault and finding.resource in self._ways.restored
 
     def _is_out_of_the_way(self, finding: Finding) -> bool:
-        """Say whether the earlier steps deal with what a finding is about: its node, its outage or its failures."""
+        """Say whether earlier steps already deal with the node, the outage or the failures of `finding`."""
         claim, ways = finding.claim, self._ways
         if finding.number in self._repaired or finding.number in self._reopened:
             return True

@@ -25,7 +25,7 @@ def with_check(plan: Steps, findings: Sequence[Finding]) -> Steps:
 
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:
-    """Return the check of the first known fault that the plan repairs, unless a status would show the same."""
+    """Return the check of the first known fault that `plan` repairs, unless a status would show the same."""
     tasks = _tasks_in(plan)
     known = (finding for finding in findings if finding.basis.names_cause)
     repaired = next((each for each in known if tasks & _tasks_in(each.steps)), None)

@@ -13,12 +13,15 @@ from ha_report.results.step import Step, Steps, without_void
 
 
 def ban_removal(resource: str | None, node: str | None) -> Action:
-    """Return the action that removes a ban by the name that crm_resource gives it."""
+    """Return the action that removes the constraint which `crm_resource --ban` creates for `resource` on `node`."""
     return Action(Verb.REMOVE_CONSTRAINT, name=f"cli-ban-{resource}-on-{node}")
 
 
 def sparing_hold(data: ClusterData, steps: Iterable[Step], hold: Action) -> Steps:
-    """Narrow or drop each command that would end a hold.  Even a moment without it can start the copy."""
+    """Return `steps` with each command that would end `hold` narrowed or dropped.
+
+    Even a moment without the hold can start the replica.
+    """
 
     def spared(step: Step) -> Step:
         commands = tuple(each for command in step.commands for each in _narrowed(data, command, hold))
@@ -38,7 +41,10 @@ def _narrowed(data: ClusterData, command: Command, hold: Action) -> Iterator[Com
 
 
 def _clearing_of_others(data: ClusterData, resource: str, held_node: str | None) -> Iterator[Command]:
-    """Yield the commands for the other constraints that moves and bans have left; if none is known, for all nodes."""
+    """Yield the commands that clear the moves and bans of `resource`, except the ban from `held_node`.
+
+    If no location constraint is known, every other node is cleared.
+    """
     known = {each.id for each in constraints(data, "location") if resource in each.resources}
     for node in cluster_nodes(data):
         may_be_banned = not known or ban_removal(resource, node).name in known

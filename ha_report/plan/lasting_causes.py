@@ -31,14 +31,14 @@ _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents
 
 
 def resources_held_by(data: ClusterData, finding: Finding) -> set[str]:
-    """Return the resources whose return needs the steps of a finding."""
+    """Return the resources that cannot come back without the steps of `finding`."""
     if is_obstacle(finding):
         return {*finding.claim.outages, *affected_resources(data, finding)}
     return set(finding.claim.outages) if finding.basis.names_cause else set()
 
 
 def is_obstacle(finding: Finding) -> bool:
-    """Say whether a finding lasts, and its steps bring something back.  A mere notice of a setting is no obstacle."""
+    """Say whether `finding` lasts and has steps that restore a service.  A mere notice of a setting does not count."""
     claim = finding.claim
     is_notice = claim.topic is Topic.HELD_BACK and finding.severity != "error"
     if claim.over_us is not None or (is_notice and not claim.outages):
@@ -47,14 +47,14 @@ def is_obstacle(finding: Finding) -> bool:
 
 
 def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) -> list[Finding]:
-    """Add the other lasting troubles that end with a clean-up of these causes: their repairs must precede it."""
+    """Return `causes` and the lasting `findings` that share a clean-up with one, and so need repair first."""
     clean_ups = {action for finding in causes for action in clean_ups_of(finding)}
     lasting = (each for each in findings if each.claim.over_us is None)
     return distinct([*causes, *(each for each in lasting if not clean_ups.isdisjoint(clean_ups_of(each)))])
 
 
 def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Yield the findings, without the steps of an unexplained one that another finding makes needless.
+    """Yield `findings`, dropping from an unexplained one the steps that another finding makes needless.
 
     That other finding explains a failure of the same resource or, after a failed monitor, what now keeps it down.
     """
@@ -78,13 +78,13 @@ def _is_failed_monitor(data: ClusterData, finding: Finding) -> bool:
 
 
 def _needs_only_clean_up(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a finding's steps by hand can be dropped: they neither prepare a command nor protect a copy of data."""
+    """Say whether the manual steps of `finding` can go: no repair command follows, and no replica is at stake."""
     only_resumes = all(resumes(step) for step in repairs_of(finding) if step.actions)
     return only_resumes and finding.resource not in replicated_resources(data)
 
 
 def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
-    """Say whether a finding's failures have left a resource stopped, and free to start on this node."""
+    """Say whether the failures of `finding` have left the resource stopped, but free to start on `node`."""
     failures = explained_failures(data, finding)
     if not failures or node in finding.claim.repair.faulty_nodes:
         return False
@@ -104,7 +104,7 @@ def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
 
 
 def nodes_banned_by_failures(data: ClusterData, resource: str) -> list[str]:
-    """Return the nodes that are up, and on which a resource may not run until its failures are cleared."""
+    """Return the nodes not known to be down on which `resource` may not run until the failures are cleared."""
     nodes = set()
     for ban in present_state(data).facts_of_resource(resource, FactKind.BANNED):
         if ban.node and ban.ban_cause is not BanCause.CONSTRAINT and is_node_up(data, ban.node) is not False:
@@ -113,7 +113,7 @@ def nodes_banned_by_failures(data: ClusterData, resource: str) -> list[str]:
 
 
 def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a resource has only failed while it ran, and nothing is known that would fail its next start."""
+    """Say whether `finding` is only on failed monitors, with nothing known that would fail the next start."""
     failures = explained_failures(data, finding)
     if not failures or finding.resource in replicated_resources(data):
         return False
@@ -123,7 +123,7 @@ def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
 
 
 def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
-    """Say whether the cluster has restarted a resource in place after each of its failures, which ban it from nowhere."""
+    """Say whether the cluster restarted the resource on the same node after each failure in `finding`, with no ban."""
     if not needs_no_repair(data, finding):
         return False
     for failure in explained_failures(data, finding):
@@ -136,7 +136,10 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
 
 
 def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> bool:
-    """Say whether a finding's failures only keep a resource off other nodes, unlike a failed stop or a fatal error."""
+    """Say whether the failures of `finding` ban the resource only from nodes other than `node`.
+
+    That is not so after a failed stop or a fatal error.
+    """
     failures = explained_failures(data, finding)
     if not failures or node in finding.claim.repair.faulty_nodes:
         return False
@@ -158,7 +161,7 @@ def lost_nodes_of(finding: Finding) -> list[str]:
 
 
 def is_given_up(data: ClusterData, finding: Finding) -> bool:
-    """Say whether the cluster carries on without the nodes of a loss: it waits neither for their votes nor for a fencing."""
+    """Say whether the cluster carries on without the lost nodes of `finding`, awaiting neither votes nor fencing."""
     claim = finding.claim
     if not is_lasting_loss(finding) or claim.failures or claim.scope.includes_quorum or data.cluster.quorum is False:
         return False
@@ -168,7 +171,7 @@ def is_given_up(data: ClusterData, finding: Finding) -> bool:
 
 
 def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[Step]:
-    """Yield a reminder for a failed stop that was only cleaned up: its own steps are gone, but its cause may not be."""
+    """Yield a reminder if `finding` is on a failed stop that was only cleaned up, as the cause may remain."""
     if finding.claim.over_us is None or any(step.purpose is Purpose.PREVENT for step in finding.steps):
         return
     failures = explained_failures(data, finding)
@@ -187,7 +190,10 @@ def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[S
 
 
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:
-    """Return a warning for each failed resource that may hold data, since damage follows it to another node."""
+    """Return a warning for each stopped resource of the `bypassed` findings that may hold data.
+
+    Damaged data would follow the resource to another node.
+    """
     warnings: list[str] = []
     for finding in bypassed:
         if was_restarted_in_place(data, finding):

@@ -16,7 +16,7 @@ from ha_report.results.step import Purpose, Step
 
 
 def with_preferences_removed(data: ClusterData, steps: Sequence[Step], services: Sequence[ClientService]) -> list[Step]:
-    """Return a plan in which no leftover preference pulls one of the services to a node that has just been repaired."""
+    """Return `steps`, amended so that no leftover preference pulls one of `services` to a node just repaired."""
     plan = list(steps)
     for service in services:
         for preference in _preferences_of(data, service):
@@ -41,7 +41,10 @@ def _preferences_of(data: ClusterData, service: ClientService) -> list[Constrain
 
 
 def _first_opening(data: ClusterData, steps: Sequence[Step], service: ClientService, node: str) -> int | None:
-    """Return where a plan begins to bring a node back, or lifts its ban.  A machine may rejoin as soon as it boots."""
+    """Return the index of the first of `steps` that helps `node` rejoin, or lifts a ban of `service` there.
+
+    The first step counts because a machine may rejoin as soon as it boots.
+    """
     bans = [ban for ban in failure_bans(data, [service]) if ban.node == node]
     for index, step in enumerate(steps):
         if step.purpose is Purpose.REJOIN and node in step.spares:
@@ -57,7 +60,10 @@ def _is_removed(preference: Constraint, done: set[Action]) -> bool:
 
 
 def _removal(data: ClusterData, preference: Constraint, done: set[Action]) -> Step:
-    """Return the step that removes a preference.  `crm_resource --clear` lifts all bans, so it is used only if none is left."""
+    """Return the step that removes the location constraint `preference`, after the actions in `done`.
+
+    `crm_resource --clear` also lifts all bans, so it is used only if none is left.
+    """
     resource = preference.resources[0]
     commands = [advice.clear_bans(data, resource)]
     for other in constraints(data, "location"):

@@ -14,7 +14,7 @@ from ha_report.results.step import Step, Steps
 
 
 def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
-    """Unlock the last primary before the first step that would start it, unless a standby is to replace it."""
+    """Return `steps` with the last primary unlocked before the first start there, unless a standby takes over."""
     for resource, node in locked_copies(data):
         if node == latest_primary(data, resource) and not any(unlocks(data, step, resource, node) for step in steps):
             told = {step.key for step in steps}
@@ -24,9 +24,10 @@ def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
 
 
 def steps_to_end_locked_standbys(data: ClusterData, steps: Iterable[Step]) -> Iterator[Step]:
-    """Yield the end of each such standby that a plan leaves, which makes it add the recipe for that copy.
+    """Yield a step to end the standby of each node with a locked copy, unless `steps` already do so.
 
-    Whoever ended the standby by themselves would otherwise learn of the lock from a failed start.
+    A later pass then adds the recipe for that copy.  Otherwise, whoever ended the standby would learn of the lock only
+    from a failed start.
     """
     actions = {action for step in steps for action in step.actions}
     for node in locked_standby_nodes(data):
@@ -37,7 +38,7 @@ def steps_to_end_locked_standbys(data: ClusterData, steps: Iterable[Step]) -> It
 
 
 def with_locks_kept(data: ClusterData, steps: Steps) -> Steps:
-    """Take back the unlocking of a last primary if, in the rehearsal, the plan promotes another copy."""
+    """Return `steps` with a caution instead of unlocking the last primary, if the rehearsal promotes another node."""
     transitions = (each for step in steps if step.outcome for each in step.outcome.transitions)
     promoted = {each.resource: each.nodes[0] for each in transitions if each.kind == "promote"}
     cautions: dict[Hashable, Step] = {
@@ -49,7 +50,7 @@ def with_locks_kept(data: ClusterData, steps: Steps) -> Steps:
 
 
 def without_locked_starts(data: ClusterData, steps: Iterable[Step]) -> Iterator[Step]:
-    """Drop each prediction that includes a start on a node that is still locked."""
+    """Yield `steps`, without any predicted outcome that includes a start on a node that is still locked."""
     locked = locked_copies(data)
     for step in steps:
         locked = [copy for copy in locked if not unlocks(data, step, *copy)]

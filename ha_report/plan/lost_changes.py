@@ -8,7 +8,7 @@ from ha_report.results.step import Purpose, Step
 
 
 def steps_after_losses(warnings: Iterable[DataWarning]) -> Iterator[Step]:
-    """Yield a step for each such loss."""
+    """Yield a step for each of `warnings` that is about lost writes which no node has any more."""
     for warning in warnings:
         if warning.kind is DataRisk.LOST_WRITES and not warning.nodes:
             sentence = Phrase(

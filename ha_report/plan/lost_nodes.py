@@ -28,7 +28,10 @@ def is_down_unfenced(data: ClusterData, finding: Finding) -> bool:
 
 
 def steps_to_bring_back(data: ClusterData, absences: Sequence[Finding], findings: Sequence[Finding]) -> Steps:
-    """Return the steps that let nodes rejoin.  Why one was lost is found out first, as services may move back to it."""
+    """Return the steps that let the nodes of `absences` rejoin.
+
+    The search for why a node was lost comes first, as services may move back to the node.
+    """
     searches, starts = [], []
     for finding in absences:
         if finding.claim.topic is Topic.LOST_NODE:
@@ -45,7 +48,7 @@ def _start_step(data: ClusterData, node: str) -> Step:
 
 
 def with_unfenced_nodes_checked(data: ClusterData, restoring: Sequence[Step], findings: Sequence[Finding]) -> Steps:
-    """Before a service starts elsewhere, have the reader make sure that the lost node which ran it does so no longer."""
+    """Return `restoring` with a check, before a service starts elsewhere, that an unfenced lost node is off."""
     steps = list(restoring)
     if any(action.settles_fencing for step in steps for action in step.actions):
         return tuple(steps)
@@ -72,7 +75,7 @@ def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
 
 
 def _may_still_run_on(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether a node may be running a resource that has not run anywhere else since."""
+    """Say whether `node` may still be running `resource`, which has not run anywhere else since."""
     present = present_state(data)
     outages = present.facts_of_resource(resource, FactKind.DOWN, FactKind.UNSEEN)
     went_with_node = any((each.node, each.stop_cause) == (node, StopCause.LOST_NODE) for each in outages)

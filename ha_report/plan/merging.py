@@ -35,7 +35,7 @@ def each_once(data: ClusterData, steps: Iterable[Step]) -> Steps:
 
 
 def is_repeat(step: Step, steps: Iterable[Step]) -> bool:
-    """Say whether other steps already run all commands of a step, on all its nodes."""
+    """Say whether `steps` already run every command of `step`, on all the same nodes."""
     done = {work for other in steps for work in _work_in(other)}
     return set(_work_in(step)) - {step.key} <= done
 
@@ -83,7 +83,7 @@ def _ended_stops(step: Step) -> set[Action]:
 
 
 def _switch_of(action: Action) -> Action | None:
-    """Return what an action has in common with its opposite."""
+    """Return the key that `action` shares with the opposite action, such as start with stop; None if there is none."""
     if action.verb in (Verb.START_NODE, Verb.STOP_NODE):
         return action._replace(verb=Verb.STOP_NODE)
     return action._replace(value=None) if action.name in _SWITCHES else None
@@ -101,7 +101,7 @@ def _work_in(step: Step) -> Iterator[Hashable]:
 
 
 def _identifies_work(action: Action) -> bool:
-    """Say whether two commands with this action do the same, however they are spelt."""
+    """Say whether any two commands with `action` do the same work, whatever the tool or spelling."""
     is_vague = action.only_reads or action.verb in (Verb.CHANGE_CLUSTER, Verb.SITE_COMMAND)
     return affects_placement(action) and not is_vague
 
@@ -115,7 +115,10 @@ def _one_clean_up(data: ClusterData, steps: Sequence[Step]) -> Step:
 
 
 def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Command]:
-    """Clear a resource on all nodes at once if all are meant: between two commands, it could start on the wrong one."""
+    """Return the fewest clean-up commands that do the work of `commands`.
+
+    A resource is cleared on all nodes at once if all are meant: between two commands, it could start on the wrong one.
+    """
     state = starting_state(data)
     asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]
     recorded = _recorded_failures(data)
@@ -143,7 +146,7 @@ def _recorded_failures(data: ClusterData) -> set[_Failure]:
 
 
 def _by_group(state: SettledCluster | None, failures: list[_Failure]) -> Iterator[_Failure]:
-    """Name a group instead of its members, if they have failed on different nodes."""
+    """Yield `failures`, naming the group instead of the members where several failed on different nodes."""
 
     def outermost(failure: _Failure) -> str | None:
         resource = resource_named(state.cluster, failure[0]) if state and failure[0] else None

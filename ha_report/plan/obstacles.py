@@ -63,7 +63,10 @@ class Removal(NamedTuple):
 
 
 def obstacles_on(state: SettledCluster, resources: Iterable[str], node: str) -> list[Reason]:
-    """Return what keeps resources from serving on a node; last what keeps their dependencies off other nodes."""
+    """Return the scheduler's reasons why `resources` do not serve on `node` in `state`.
+
+    The reasons that keep a dependency off another node come last.
+    """
     from ha_report.placement.reasons.explain import Explainer, units_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
     explainer, host = Explainer(state.result), state.cluster.node(node)
@@ -96,7 +99,7 @@ class Removals:
         return {(fact.resource, fact.node): finding for fact, finding in failures}
 
     def of(self, state: SettledCluster, reason: Reason) -> Iterator[Removal]:
-        """Yield what may remove an obstacle, to be tried in turn."""
+        """Yield the removals that may clear the obstacle `reason` in `state`, to be tried in turn."""
         if is_after_failure(reason):
             yield self._of_failures(state, reason)
         elif reason.kind == "node-offline":
@@ -115,9 +118,9 @@ class Removals:
             yield setting
 
     def of_records(self, reasons: Iterable[Reason]) -> list[Removal] | None:
-        """Return the removals of a node's obstacles where no rehearsal can check them; None if one would be a guess.
+        """Return the removals for `reasons` when no rehearsal can check the result; None if one would be a guess.
 
-        Failures are cleared by the repair of their cause.
+        Failures are skipped, as the repair of their cause clears them.
         """
         removals = []
         for reason in (each for each in reasons if not is_after_failure(each)):
@@ -128,7 +131,7 @@ class Removals:
         return removals
 
     def of_causes(self, causes: Sequence[Finding]) -> Removal:
-        """Return the repair of what the diagnosis has found."""
+        """Return one removal that repairs all the findings in `causes`."""
         faults = [each for each in causes if each.claim.topic is not Topic.HELD_BACK]
         repair = procedure_for(with_shared_causes(self._data, causes), self._findings)
         preparing = with_undoing(self._undoing if faults else (), causes, repair.preparing)
@@ -143,7 +146,7 @@ class Removals:
         return Removal(Procedure(resuming=steps), doubt) if steps else None
 
     def _heeds_agent(self, reason: Reason) -> bool:
-        """Say whether a constraint only acts on what an agent reports, such as ping.  It is then doing its job."""
+        """Say whether the constraint in `reason` tests an attribute set by an agent such as ping, and so is right."""
         setters = attribute_setters(self._data)
         return any(cause.kind == "node-attribute" and cause.name in setters for cause in reason.because)
 
@@ -167,7 +170,10 @@ class Removals:
         return bool(tasks) and not any(affects_placement(action) for step in tasks for action in step.actions)
 
     def of_faults(self, resource: str, node: str, repaired: Sequence[Finding]) -> Iterator[Removal]:
-        """Yield the repairs without which a start would fail, although the cluster does not know that yet."""
+        """Yield the repairs without which `resource` would fail to start on `node`, beyond the `repaired` findings.
+
+        The cluster does not know of these faults yet.
+        """
         known = []
         for finding in self._findings:
             is_lasting = finding.resource == resource and finding.claim.over_us is None
@@ -193,7 +199,11 @@ class Removals:
             yield Removal(Procedure(steps), Doubt.COMMANDS if is_runnable else Doubt.UNKNOWN_CAUSE)
 
     def _is_outdated(self, finding: Finding, node: str) -> bool:
-        """Say whether the resource has since run where it failed, or an unexplained failure was followed by another."""
+        """Say whether `finding` is outdated on `node`.
+
+        It is if the resource has since run there or where it failed, or if an unexplained failure was followed by
+        another.
+        """
         latest = self._by_failure.get((finding.resource, node), finding)
         if latest is not finding and not finding.basis.names_cause:
             return True
@@ -208,7 +218,7 @@ class Removals:
         return tuple(step for step in steps if step.purpose is not Purpose.PROTECT)
 
     def _of_failures(self, state: SettledCluster, reason: Reason) -> Removal:
-        """Repair the cause of failures, and clear them, together with all others that have the same cause."""
+        """Return the removal that repairs and clears the failures behind `reason`, and all with the same cause."""
         recorded = dict.fromkeys(recorded_failures(state.cluster))
         resource = reason.resource and reason.resource.partition(":")[0]
         own = [(name, node) for name, node in recorded if resource in (None, name) and reason.node in (None, node)]
@@ -244,7 +254,7 @@ class Removals:
         return any(finding.claim.over_us is None and not finding.basis.names_cause for finding in own)
 
     def _awaiting_clean_up(self, failures: Sequence[tuple[str, str]]) -> Iterator[Finding]:
-        """Yield the lasting troubles, such as an unregistered replica, whose repair must precede a clean-up."""
+        """Yield the lasting troubles, such as an unregistered replica, to repair before `failures` are cleaned up."""
         for finding in self._findings:
             claim = finding.claim
             is_further_fault = claim.over_us is None and not claim.failures and claim.topic is not Topic.HELD_BACK

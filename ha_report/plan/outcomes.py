@@ -33,7 +33,7 @@ _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
 
 
 def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
-    """Yield the `steps` that change something, each with what the cluster does after it, or may do.
+    """Yield the `steps` that change something, each with what the cluster then does or may do.
 
     While the cluster is in motion, nothing is promised: the steps only warn of what they may interrupt.  Without a
     current CIB, and from a step on that cannot be rehearsed, any command that changes the placement may interrupt.
@@ -101,7 +101,7 @@ def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledC
 
 
 def _resources_at_risk(data: ClusterData, before: SettledCluster, after: SettledCluster) -> list[str]:
-    """Return the running resources that the rehearsal leaves alone, although the cluster may stop them."""
+    """Return the running resources that the cluster may stop between `before` and `after`, beyond the rehearsal."""
     stops = (each for each in possible_stops(before, after) if _interrupts(before, after, each))
     names = dict.fromkeys(each.resource for each in stops)
     services = _running_among(data, [name for name in names if service_of(data, name)], before)
@@ -119,7 +119,7 @@ def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
 
 
 def _running_among(data: ClusterData, names: Sequence[str], state: SettledCluster) -> list[str]:
-    """Leave out the resources that are down now, and that none of the steps that led to a state has started."""
+    """Return `names` without the resources that are down now, and that no step leading to `state` has started."""
     operations = operations_between(starting_state(data) or state, state)
     started = {each.resource for each in operations if each.task == "start"}
     return [name for name in names if name in started or not present_state(data).is_down(name)]
@@ -131,7 +131,7 @@ def operations_between(before: SettledCluster, after: SettledCluster) -> Sequenc
 
 
 def interrupted_resources(data: ClusterData, before: SettledCluster, after: SettledCluster) -> list[str]:
-    """Return the resources that served clients, and are stopped or demoted on the way."""
+    """Return the resources that serve clients in `before`, and are stopped or demoted on the way to `after`."""
     return [
         name
         for name, operations in _operations_by_resource(data, before, after).items()
@@ -186,7 +186,10 @@ def _as_interrupting(step: Step, interruption: Interruption) -> Step:
 
 
 def _is_whole_story(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> bool:
-    """Say whether other services run, and nothing can follow that was not rehearsed, such as an agent's new score."""
+    """Say whether `step` can promise that no running service is interrupted.
+
+    Other services must be running, and nothing may follow that was not rehearsed, such as an agent's new score.
+    """
     setters = {resource.id for resource in attribute_setters(data).values()}
     for operation in operations_between(before, after):
         resource = resource_named(after.cluster, operation.resource)
@@ -198,7 +201,7 @@ def _is_whole_story(data: ClusterData, step: Step, before: SettledCluster, after
 
 
 def _transitions(data: ClusterData, before: SettledCluster, after: SettledCluster) -> Iterator[Transition]:
-    """Yield what becomes of the resources; a group stands for its members if they all fare the same."""
+    """Yield what happens to each resource between `before` and `after`, naming a group if all members fare alike."""
     singles = [
         Transition(kind, name, tuple(sorted(nodes)))
         for name, operations in _operations_by_resource(data, before, after).items()

@@ -32,7 +32,7 @@ def _mark_spares(request: PlanRequest, draft: Draft, steps: Steps) -> Iterable[S
 
 
 def _remove_leftovers_of_moves(request: PlanRequest, draft: Draft, steps: Steps) -> Iterable[Step]:
-    """Remove a preference before its node opens, and any other at the end."""
+    """Remove each preference left by a move: before the preferred node reopens, or else at the end of the plan."""
     plan = with_preferences_removed(request.data, steps, draft.services)
     if request.account:
         tidying = steps_after_moves(request.data, request.account, request.findings, draft.services)
@@ -67,7 +67,7 @@ def _drop_repeats(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable
 
 
 def _prepare_stopped_copies(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
-    """Repair and unlock a database before the first step that starts it."""
+    """Add the repair and the unlocking of each stopped database before the step that would start the database."""
     return with_primaries_unlocked(request.data, with_faults_repaired(request.data, steps, request.findings))
 
 
@@ -92,7 +92,7 @@ def _join_nodes(_request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[
 
 
 def _rehearse(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
-    """Say what the cluster does after each step, and allow for the lock files that its scheduler does not know."""
+    """Add to `steps` what the cluster does after each, allowing for lock files, which the scheduler cannot see."""
     rehearsed = tuple(with_outcomes(request.data, steps))
     return without_locked_starts(request.data, with_locks_kept(request.data, rehearsed))
 

@@ -13,7 +13,7 @@ def plan_of(request: PlanRequest) -> Steps:
 
 
 def plan_stages(request: PlanRequest) -> list[tuple[str, Steps]]:
-    """Return the draft for `request` and its state after each pass, each with its name."""
+    """Return the name and the steps of each stage of the plan for `request`: the draft, and then each pass."""
     draft = draft_of(request)
     steps = draft.steps
     stages = [("draft", steps)]

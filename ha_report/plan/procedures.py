@@ -28,12 +28,12 @@ class Procedure(NamedTuple):
 
 
 def distinct(findings: Iterable[Finding]) -> list[Finding]:
-    """Return each finding once, as its last copy."""
+    """Return `findings` with each number once, keeping the last version."""
     return [*{each.number: each for each in findings}.values()]
 
 
 def joined(procedures: Iterable[Procedure]) -> Procedure:
-    """Return one procedure that does the work of several."""
+    """Return one procedure that does the work of all `procedures`."""
     parts = [*procedures]
     preparing = dict.fromkeys(procedure.preparing for procedure in parts)
     resuming = (procedure.resuming for procedure in parts)
@@ -41,7 +41,11 @@ def joined(procedures: Iterable[Procedure]) -> Procedure:
 
 
 def _in_lockstep(sequences: Iterable[Steps]) -> Iterator[Step]:
-    """Chain sequences of steps.  A site's remedy for several resources goes step by step, with its shared commands once."""
+    """Yield the steps of `sequences`, one sequence after another.
+
+    Adjacent sequences that share a site's own command are interleaved step by step, so that the shared commands run
+    once.
+    """
     runs: list[list[Steps]] = []
     for steps in sequences:
         if runs and _share_site_command(runs[-1][0], steps):
@@ -77,7 +81,7 @@ def clean_ups_of(finding: Finding) -> set[Action]:
 
 
 def divided(steps: Sequence[Step]) -> Procedure:
-    """Return steps as a procedure, in their order.  Its resuming part has the steps at the end that only resume."""
+    """Split `steps` into a procedure, whose resuming part is the trailing steps that only let the cluster carry on."""
     boundary = len(steps)
     while boundary > 0 and resumes(steps[boundary - 1]):
         boundary -= 1
@@ -85,7 +89,7 @@ def divided(steps: Sequence[Step]) -> Procedure:
 
 
 def repairs_of(finding: Finding) -> Steps:
-    """Return the steps of a finding against its trouble itself."""
+    """Return the steps of `finding` that address the trouble: no workarounds, data protection or prevention."""
     return tuple(
         step
         for step in finding.steps
@@ -94,7 +98,7 @@ def repairs_of(finding: Finding) -> Steps:
 
 
 def procedure_of(finding: Finding) -> Procedure:
-    """Return the steps of a finding up to the last that brings something back; all if none does."""
+    """Return the repairs of `finding` up to the last step that brings something back; all if none does."""
     steps = repairs_of(finding)
     if finding.claim.at_end.is_pending:  # it only has to get what it waits for
         steps = tuple(step for step in finding.steps if step.kind is StepKind.WORKAROUND) or steps
@@ -107,7 +111,7 @@ def procedure_of(finding: Finding) -> Procedure:
 
 
 def follow_up_of(finding: Finding) -> Steps:
-    """Return the steps of a finding that are still worth doing once it is no longer in the way."""
+    """Return the steps of `finding` that are still worth doing once the trouble no longer blocks a service."""
     if finding.claim.topic is Topic.HELD_BACK:
         return tuple(filter(_is_repair_of_machine, repairs_of(finding)))
     urgent = procedure_of(finding).preparing
@@ -126,7 +130,7 @@ def _is_repair_of_machine(step: Step) -> bool:
 
 
 def cause_key(finding: Finding) -> Hashable:
-    """Return what the findings on failures with one cause have in common."""
+    """Return a key that is equal for `finding` and every other finding on failures with the same cause."""
     claim = finding.claim
     if not claim.failures:
         return finding.number
@@ -155,7 +159,7 @@ def _work_of(procedure: Procedure) -> list[Hashable]:
 
 
 def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
-    """Return the findings on the known causes that would defeat the steps of a finding, and then that finding."""
+    """Return the known causes among `findings` that would defeat the steps of `finding`, followed by `finding`."""
     starts = started_nodes(finding.steps)
 
     def is_in_the_way(other: Finding) -> bool:
@@ -171,7 +175,10 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
 
 
 def procedure_for(chosen: Iterable[Finding], findings: Sequence[Finding]) -> Procedure:
-    """Return one procedure for findings and their causes.  A cause that is known needs no search."""
+    """Return one procedure for the `chosen` findings, preceded by any causes among `findings`.
+
+    The search for a cause is dropped if that cause is known.
+    """
     needed: list[Finding] = []
     for finding in chosen:
         *causes, _ = with_causes(finding, findings)
@@ -184,5 +191,5 @@ def procedure_for(chosen: Iterable[Finding], findings: Sequence[Finding]) -> Pro
 
 
 def without_searches(finding: Finding) -> Finding:
-    """Return a finding without the steps that only look for its cause."""
+    """Return `finding` without the steps that only search for the cause."""
     return finding._replace(steps=tuple(step for step in finding.steps if step.kind is not StepKind.SEARCH))

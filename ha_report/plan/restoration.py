@@ -1,4 +1,7 @@
-"""Chooses a way for each service that is down.  Each way begins where those before it end."""
+"""Chooses a way (a node, and the steps that open it) for each service that is down.
+
+Each way is rehearsed from the state that the ways before it have left.
+"""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
@@ -33,7 +36,7 @@ class Restoration:
     """The steps that bring services back, and what they achieve."""
 
     def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
-        """`findings` are those of the answer."""
+        """Prepare to restore services with `removals`.  `findings` are the ones that the answer shows."""
         self._data, self._removals, self._findings = data, removals, findings
         self._numbers_by_resource: dict[str, set[int | None]] = defaultdict(set)  # of the findings that keep it down
         for finding in findings:
@@ -45,7 +48,7 @@ class Restoration:
         self.repaired: dict[int | None, Finding] = {}
 
     def restore(self, services: Sequence[ClientService]) -> None:
-        """Take the ways that a rehearsal proves, and then the best that there are for the other services."""
+        """Add the steps that restore `services`: by ways that a rehearsal proves, or else by the best unproven ways."""
         self._state = certain_state(self._data) if services else None
         self._take_proven_ways(services)
         waiting = [each for each in services if not self.restored.issuperset(each.resources)]
@@ -74,7 +77,7 @@ class Restoration:
                 self._take(way, stranded)
 
     def _take_proven_ways(self, services: Sequence[ClientService]) -> None:
-        """Take a rehearsed way for one service after another.  A way may also bring others up, or push them out."""
+        """Take a rehearsed way for each of `services` in turn.  One way may also start or displace other services."""
         if (state := self._state) is None:
             return
         waiting = [service for service in services if not _is_up(state, service)]
@@ -119,7 +122,7 @@ class Restoration:
         return [each for each in self._findings if is_obstacle(each) and each.number not in numbers]
 
     def _by_shared_causes(self, services: Iterable[ClientService]) -> list[list[ClientService]]:
-        """Group the services that share a cause or a spare node, and leave out those without a known cause."""
+        """Group the `services` that share a cause or a spare node, omitting any that no finding keeps down."""
         cause_by_number = {each.number: cause_key(each) for each in self._findings}
         groups: list[_ServiceGroup] = []
         for position, service in enumerate(services):
@@ -137,7 +140,10 @@ class Restoration:
         return [group.services for group in groups]
 
     def _openings_for(self, service: ClientService) -> list[Action]:
-        """Return the actions of a way around the causes.  A rehearsal would itself show what else they bring back."""
+        """Return the actions that open a node to `service` without repairing the causes.
+
+        Returns none if ways are rehearsed, as the rehearsal shows which other services come back.
+        """
         if self._state:
             return []
         way = self._finder([service]).best_unproven()

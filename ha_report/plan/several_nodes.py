@@ -1,4 +1,4 @@
-"""Makes one step of those that ask for the same on different nodes."""
+"""Merges the steps that ask for the same work on different nodes."""
 
 from dataclasses import replace
 
@@ -41,7 +41,7 @@ def _earlier_twin(plan: list[Step], step: Step) -> int | None:
 
 
 def _can_be_joined(step: Step) -> bool:
-    """Say whether `step` may be done on all its nodes at once, unlike a restart or a part of a recipe."""
+    """Say whether `step` may be done on several nodes at once, unlike a restart or a part of a recipe."""
     for choice in (step, *step.alternatives):
         template = choice.sentence.template if isinstance(choice.sentence, Phrase) else None
         if choice.rejoin or choice.has_site_command or _NODE_AS_SUBJECT.search(template or ""):
@@ -58,7 +58,7 @@ def _work_of(step: Step) -> object:
 
 
 def _nodes_of(step: Step) -> list[str]:
-    """Return the nodes on which the commands of `step` run, or else the one that its sentence names."""
+    """Return the nodes on which the commands of `step` run, or else the node that the sentence names."""
     if step.stands_for:
         return [node for original in step.stands_for for node in _nodes_of(original)]
     if nodes := dict.fromkeys(node for command in step.all_commands for node in command.nodes):

@@ -10,7 +10,7 @@ _KNET_LINK = lazy_compile(r"host: (\d+) link: (\d+) is ")
 
 
 def may_be_isolated(data: ClusterData, members: int) -> bool:
-    """Say whether other nodes may be running beyond a partition of so many members."""
+    """Say whether other nodes may be running outside a partition that has `members` nodes."""
     return (
         _has_dead_card(data) or _hears_outsider(data, members) or _was_reset_by_peer(data) or _lacks_device_vote(data)
     )
@@ -22,7 +22,7 @@ def _has_dead_card(data: ClusterData) -> bool:
 
 
 def _hears_outsider(data: ClusterData, members: int) -> bool:
-    """Say whether a node has working links to more hosts than its partition has."""
+    """Say whether a node has working knet links to more hosts than a partition of `members` nodes accounts for."""
     links: dict[str | None, dict[tuple[str, str], str | None]] = {}
     for event in events_of(data, "link-state", "stack-started"):
         if link := _KNET_LINK.search(event.text):
@@ -34,7 +34,10 @@ def _hears_outsider(data: ClusterData, members: int) -> bool:
 
 
 def _was_reset_by_peer(data: ClusterData) -> bool:
-    """Say whether a node was fenced through SBD, and none has logged quorum since: the sender went on without it."""
+    """Say whether a node was fenced through SBD, and no node has logged quorum since.
+
+    The sender of the message has then carried on in another partition.
+    """
     for event in reversed(events_of(data, "fencing-sbd-message", "quorum")):
         if event.kind == "quorum" and event.value not in NO_QUORUM_VALUES:
             return False
@@ -44,5 +47,5 @@ def _was_reset_by_peer(data: ClusterData) -> bool:
 
 
 def _lacks_device_vote(data: ClusterData) -> bool:
-    """A quorum device may have given its vote to the other side."""
+    """Say whether a partition without quorum lacks the quorum device's vote, which the other side may have."""
     return any(stack.quorate is False and stack.device_votes == 0 for stack in stack_facts(data))

@@ -31,7 +31,10 @@ class FailureBan(NamedTuple):
 
 
 def failure_bans(data: ClusterData, services: Iterable[ClientService]) -> list[FailureBan]:
-    """Return the bans that still hold for services.  A clone has no spare: it is meant to run on each node."""
+    """Return the bans after failures that still hold for `services`.
+
+    Clones are left out: they are meant to run on each node, and so have no spare.
+    """
     bans = []
     for service in services:
         for name in service.resources:
@@ -50,7 +53,7 @@ def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool
 
 
 def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: Iterable[Finding]) -> list[Finding]:
-    """Return the lasting troubles that have led to bans, or whose repair must precede the same clean-up."""
+    """Return the lasting `findings` that led to `bans`, or whose repair must precede the same clean-up."""
     if not bans:
         return []
     behind = []
@@ -67,7 +70,10 @@ def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: I
 def steps_to_reopen(
     data: ClusterData, bans: Sequence[FailureBan], causes: Sequence[Finding], findings: Sequence[Finding]
 ) -> Steps:
-    """Return the repairs of one node and its clean-up.  They include what else would fail a start there."""
+    """Return the steps that lift `bans`, which are all on one node: the repair of `causes`, and a clean-up.
+
+    Any other fault that would fail a start on that node is repaired too.
+    """
     node = bans[0].node
     procedure = procedure_for(with_shared_causes(data, causes), findings)
     steps = [step for step in procedure.preparing if not step.is_clean_up]
@@ -88,20 +94,20 @@ def steps_to_reopen(
 
 
 def for_spares(steps: Iterable[Step], purpose: Purpose, nodes: Iterable[str]) -> Steps:
-    """Mark steps as those that get some nodes back."""
+    """Return `steps`, marked with `purpose` and as getting `nodes` back as spares."""
     spares = tuple(nodes)
     return tuple(replace(step, purpose=purpose, spares=spares) for step in steps)
 
 
 def for_service(steps: Iterable[Step], service: ClientService) -> Steps:
-    """Mark steps as those that restore a service."""
+    """Return `steps`, marked as restoring `service`."""
     return tuple(
         replace(step, purpose=Purpose.RESTORE, subject=service.name, restores=service.resources) for step in steps
     )
 
 
 def search_for_obstacle(data: ClusterData, service: ClientService) -> Step:
-    """Return the step for a service that is down although nothing is known to keep it off its last node."""
+    """Return the step that searches for what keeps `service` down, when no obstacle is known."""
     sentence = Phrase("Look for a standby, a ban or a target-role that keeps {service} stopped:", service=service.name)
     step = Step.search(sentence, advice.watch(data), advice.constraints_of(data, service.resources[0]))
     return for_service([step], service)[0]
@@ -115,7 +121,7 @@ def step_for_other_bans(bans: Sequence[FailureBan]) -> Step:
 
 
 def with_reopening_marked(data: ClusterData, steps: Sequence[Step], services: Sequence[ClientService]) -> list[Step]:
-    """Mark the clean-ups among the other repairs that give a running service a spare back."""
+    """Return `steps`, with each clean-up that gives one of the running `services` a spare back marked as such."""
     present = present_state(data)
     running = [service for service in services if present.unintended_outages.isdisjoint(service.resources)]
     bans = failure_bans(data, running)[:_MAX_MARKED_BANS]

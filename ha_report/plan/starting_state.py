@@ -22,7 +22,7 @@ from ha_report.placement.settings import resource_named
 
 @per_cluster
 def starting_state(data: ClusterData) -> SettledCluster | None:
-    """Return the newest CIB, settled; None without one, or if the other files show that it is outdated."""
+    """Return the newest CIB after the scheduler has settled; None if there is no CIB, or later records disagree."""
     evaluation = latest_evaluation(data)
     if evaluation is None or next(_contradictions(data, evaluation), None):
         return None
@@ -62,14 +62,17 @@ def _contradictions(data: ClusterData, cib: EvaluatedCib) -> Iterator[SettingKey
 
 
 def _was_cleared_after(failure: Setting, cib: EvaluatedCib) -> bool:
-    """Say whether `failure` was cleared later.  If a collected `cib` still lists it, only a typed command counts."""
+    """Say whether `failure` was cleared after `cib`.  Against a CIB with a known time, only a typed command counts."""
     if failure.value is not False or failure.last is None:
         return False
     return _is_later(failure.last, cib) and (cib.time_us is not None or failure.last.command is not None)
 
 
 def _is_later(record: SettingRecord, cib: EvaluatedCib) -> bool:
-    """Say whether `record`, which decides a setting, follows `cib`.  A collected CIB is itself among the records."""
+    """Say whether `record`, which decides a setting, is later than `cib`.
+
+    A collected CIB is one of the records too, and does not count as later than itself.
+    """
     if record.command is None and (record.source is None or record.source.file == cib.file):
         return False
     return cib.time_us is None or record.position.time_us > cib.time_us
@@ -93,7 +96,7 @@ def _value_in(cluster: ClusterModel, key: SettingKey) -> bool | None:
 
 
 def certain_state(data: ClusterData) -> SettledCluster | None:
-    """Return the starting state if it can be told what the cluster will do, unlike while it waits for a fencing."""
+    """Return the starting state; None if the cluster's next actions are unpredictable, as during a fencing."""
     state = starting_state(data)
     return state if state and state.is_certain else None
 
@@ -111,7 +114,7 @@ def is_in_motion(data: ClusterData) -> bool:
 
 @per_cluster
 def down_services(data: ClusterData) -> list[ClientService]:
-    """Return the services that are down, each with those of its resources that should run and do not."""
+    """Return the services that are down, each limited to the resources that should be running but are not."""
     services = []
     for service in services_of(data):
         if down := tuple(name for name in service.resources if name in present_state(data).unintended_outages):
@@ -122,6 +125,6 @@ def down_services(data: ClusterData) -> list[ClientService]:
 
 
 def is_stopped_by_scheduler(data: ClusterData, service: ClientService) -> bool:
-    """Say whether a service is down because the scheduler chose to stop it, although it had not failed."""
+    """Say whether the scheduler chose to stop `service` without any failure."""
     stops = present_state(data).facts_of_services(service.resources, FactKind.DOWN)
     return any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)

@@ -31,7 +31,7 @@ def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequenc
 
 
 def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> Steps:
-    """Add the undoing steps to the steps that repair the failures of findings.
+    """Return `steps`, which repair `findings`, combined with the `undoing` steps that reverse the trigger.
 
     A new constraint only uncovers a fault, so it is not undone.  Undoing any other change is an alternative to the
     first repair.  If that repair removes a known cause, a change is not worth undoing by hand.
@@ -59,7 +59,7 @@ def _undoing_step(data: ClusterData, change: TiedChange, *, is_uncorrected: bool
 
 
 def _undoing_commands(data: ClusterData, change: Change) -> tuple[Command, ...]:
-    """Return the commands that reverse a change to the configuration, if it is still as that change left it."""
+    """Return the commands that reverse the configuration `change`; none if somebody has changed the value again."""
     if (change.kind, change.effect) == (CONSTRAINT, ADDED):
         configuration = next(configurations(data), None)
         exists = configuration and any(each.id == change.subject for each in configuration.constraints)
@@ -105,7 +105,7 @@ def steps_after_moves(
 
 
 def fence_race_steps(data: ClusterData, account: IncidentAccount) -> Steps:
-    """Return the advice on delays after two nodes have tried to fence each other, unless it is already followed."""
+    """Return the advice to set a fencing delay if `account` has a fence race, unless the delays are already right."""
     if not account.course.race:
         return ()
     from ha_report.diagnosis.checks.fence_winner import delay_advice  # noqa: PLC0415 - races are rare

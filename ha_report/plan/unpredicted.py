@@ -31,7 +31,10 @@ _PLACING_VERBS = (
 
 
 def with_unpredicted_risks(data: ClusterData, step: Step, restored: Collection[str]) -> Step:
-    """Label each command of `step` that can reach a running resource.  Earlier steps have `restored` some primitives."""
+    """Return `step` with a warning on each command that may interrupt a running resource.
+
+    `restored` are the primitives that earlier steps have started.
+    """
 
     def labelled(command: Command) -> Command:
         if command.effect != "changes" or not any(_can_interrupt(data, each, restored) for each in command.actions):
@@ -42,7 +45,7 @@ def with_unpredicted_risks(data: ClusterData, step: Step, restored: Collection[s
 
 
 def _interruption(data: ClusterData, action: Action, restored: Collection[str]) -> Interruption:
-    """Name the service to which a clean-up opens a node."""
+    """Return the warning that `action` may interrupt a service, naming the service if a clean-up opens a node."""
     name = action.resource or ""
     service = service_of(data, name) if action.verb is Verb.CLEAR_FAILURES else None
     runs = service is not None and (name in restored or present_state(data).location(name).running)
@@ -67,7 +70,7 @@ def _can_interrupt(data: ClusterData, action: Action, restored: Collection[str])
 
 
 def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
-    """Say whether `action` clears a resource only on nodes where it runs: its failures keep it from none."""
+    """Say whether `action` cleans up a resource only on nodes where the resource runs, and so lifts no ban."""
     if action.verb is not Verb.CLEAR_FAILURES or action.resource is None:
         return False
     name, present = action.resource, present_state(data)

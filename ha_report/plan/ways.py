@@ -52,12 +52,12 @@ class Way(NamedTuple):
 
     @property
     def doubt(self) -> Doubt:
-        """That of its least certain part."""
+        """The highest doubt among this way's removals."""
         return max(removal.doubt for removal in self.removals)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
-        """Those whose repairs it includes."""
+        """The findings that this way repairs."""
         return tuple(finding for removal in self.removals for finding in removal.findings)
 
 
@@ -79,7 +79,7 @@ class WayFinder:
         resources: Sequence[str],
         causes: Sequence[Finding],
     ) -> None:
-        """Without a `start` nothing is rehearsed.  `causes` are the findings that keep the resources down."""
+        """Prepare to restore `resources`, which `causes` keep down.  Without a `start` state, nothing is rehearsed."""
         self._data, self._removals, self._start = data, removals, start
         self._resources, self._causes = resources, causes
         if start:
@@ -137,7 +137,7 @@ class WayFinder:
         return way and self._with_data_warnings(way)
 
     def _only_lifts_ban(self, way: Way) -> bool:
-        """Say whether it is enough to lift the ban of a move, and that leaves no other resource down."""
+        """Say whether `way` only lifts the ban left by a move, is sufficient, and leaves no other resource down."""
         verbs = {action.verb for action in _actions_of(way.removals)}
         is_enough = way.doubt is Doubt.NONE and not way.left
         return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way).leaves_other_down
@@ -160,7 +160,7 @@ class WayFinder:
         )
 
     def _side_effects(self, way: Way) -> _SideEffects:
-        """Return whether a way leaves another resource down, and how many it interrupts.
+        """Return whether `way` leaves another resource down, and how many resources are interrupted.
 
         Without a rehearsal, the worst is assumed: lifting a ban moves what runs of the service, and opening a node
         moves all that runs.
@@ -178,7 +178,7 @@ class WayFinder:
         return _SideEffects(leaves_other_down=False, interrupted_count=len(running))
 
     def _way_of(self, removals: Sequence[Removal]) -> Way:
-        """Put removals in order, and rehearse them: the cluster acts after each command."""
+        """Return the way made of `removals`, ordered and rehearsed one command at a time."""
         steps = each_once(self._data, joined(removal.procedure for removal in removals).steps)
         state = self._start
         for step in steps:
@@ -186,7 +186,10 @@ class WayFinder:
         return Way(steps, state if state and state.is_certain else None, tuple(removals))
 
     def _proven_way(self, start: SettledCluster, node: str) -> Way | None:
-        """Remove the obstacles on a node, drop the removals that prove needless, and add the repair of hidden faults."""
+        """Return the way to `node` that the rehearsal from `start` proves, or None.
+
+        Removals that prove needless are dropped, and the repairs of hidden faults are added.
+        """
         chosen = self._removals_from(start, node)
         way = self._if_successful(chosen, node)
         if way is None:
@@ -200,7 +203,7 @@ class WayFinder:
         return self._if_successful([*faults, *chosen], node) if faults else way
 
     def _partial_way(self, repair: Removal, node: str) -> Way:
-        """Repair the causes, and then remove what is only the cluster's own state."""
+        """Return the way that does `repair`, and then removes the obstacles on `node` that are only cluster state."""
         way = self._way_of([repair])
         if way.end is None:
             return way
@@ -208,7 +211,7 @@ class WayFinder:
         return way._replace(left=tuple(obstacles_on(way.end, self._resources, node))) if way.end else way
 
     def _unrehearsed_way(self, node: str) -> Way | None:
-        """Remove each obstacle that is on record for a node, and repair the causes that hold there."""
+        """Return the way that removes each recorded obstacle on `node`, and repairs the causes that hold there."""
         openings = self._openings[node]
         if openings is None:
             return None
@@ -305,11 +308,14 @@ class WayFinder:
 
     @cached_property
     def _openings(self) -> dict[str, list[Removal] | None]:
-        """By node, the removals of its obstacles other than failures: empty if it has none, None if one would be a guess."""
+        """The removals of each node's obstacles other than failures: empty for none, None if one would be a guess."""
         return {node: self._removals.of_records(reasons) for node, reasons in self._obstacles.items()}
 
     def _is_avoided(self, cause: Finding, node: str) -> bool:
-        """Say whether a cause is a fault of other nodes, or only sums up the obstacles that each node has by itself."""
+        """Say whether using `node` avoids `cause`.
+
+        It does if the cause is a fault of other nodes, or only sums up the separate obstacles of each node.
+        """
         if cause.claim.topic is not Topic.HELD_BACK:
             has_failures = any(map(is_after_failure, self._obstacles[node]))
             return not has_failures and spares_node(self._data, cause, node)
@@ -321,7 +327,7 @@ class WayFinder:
         return concerns_node and all(step.actions and known.issuperset(step.actions) for step in cause.steps)
 
     def _removals_from(self, state: SettledCluster, node: str, limit: Doubt = Doubt.AGAINST_DESIGN) -> list[Removal]:
-        """Remove one obstacle after another, as each may uncover the next."""
+        """Return the removals, up to the doubt `limit`, that clear `node` in `state`; each may uncover the next."""
         chosen: list[Removal] = []
         for _ in range(_MAX_OBSTACLES):
             progress = next(self._next_removals(state, node, chosen, limit), None)
@@ -334,7 +340,7 @@ class WayFinder:
     def _next_removals(
         self, state: SettledCluster, node: str, chosen: Sequence[Removal], limit: Doubt
     ) -> Iterator[tuple[Removal, SettledCluster]]:
-        """Yield the removals that change something, each with the state after it."""
+        """Yield the removals for `node` that are not yet `chosen` and change `state`, each with the resulting state."""
         reasons = obstacles_on(state, self._resources, node)
         removals = [removal for reason in reasons for removal in self._removals.of(state, reason)]
         for removal in sorted(removals, key=self._reluctance):
@@ -345,7 +351,7 @@ class WayFinder:
                     yield removal, after
 
     def _reluctance(self, removal: Removal) -> tuple[bool, bool]:
-        """Return a sort key: overriding the configuration comes last, and above all if no finding advises it."""
+        """Return the sort key of `removal`: overrides of the configuration come last, unadvised ones last of all."""
         overrides = removal.doubt is Doubt.AGAINST_DESIGN
         return overrides, overrides and not any(map(self._removals.is_advised, removal.procedure.steps))
 
@@ -403,7 +409,7 @@ class WayFinder:
         return way._replace(steps=tuple(step.with_commands(warned) if step in openings else step for step in way.steps))
 
     def _what_is_left(self, way: Way) -> Iterator[Step]:
-        """Yield a caution, unless work by hand or an agent may remove what the rehearsal still shows."""
+        """Yield a caution if obstacles remain after `way`, unless work by hand or an agent may remove the rest."""
         is_rehearsed = all(step.actions and all(map(affects_placement, step.actions)) for step in way.steps)
         is_up_to_agents = any(reason.kind == "no-promotion-score" or reason.because for reason in way.left)
         if is_up_to_agents or not is_rehearsed:
@@ -419,6 +425,6 @@ def _actions_of(removals: Iterable[Removal]) -> set[Action]:
 
 
 def _is_part_of(removal: Removal, others: Sequence[Removal]) -> bool:
-    """Say whether other removals do the same, on that node or on all."""
+    """Say whether `others` already do all that `removal` does, on the same node or on all nodes."""
     done = _actions_of(others)
     return all(action in done or action._replace(node=None) in done for action in _actions_of([removal]))

@@ -38,7 +38,10 @@ _VOTE_COMMANDS = {"corosync": "corosync-quorumtool -e", "cman": "cman_tool expec
 def with_way_without_dead_nodes(
     data: ClusterData, steps: list[Step], shown: Sequence[Finding], findings: Sequence[Finding]
 ) -> list[Step]:
-    """Add the offer to a plan: as an alternative to starting the missing nodes, or else after the restoring steps."""
+    """Return `steps` with the offer to run without the missing nodes, unless there are signs of life.
+
+    The offer is an alternative to starting those nodes, or else follows the restoring steps.
+    """
     if not _waits_for_votes(data, shown) or _vote_command(data) is None:
         return steps
     nodes = [node for node in known_nodes(data) if node not in remote_nodes(data)]
@@ -75,7 +78,7 @@ def _vote_command(data: ClusterData) -> str | None:
 
 
 def _may_be_split(data: ClusterData, present: Sequence[str], findings: Sequence[Finding]) -> bool:
-    """Say whether anything shows that nodes run apart, or that a fault here keeps them from being heard."""
+    """Say whether the cluster may be split, or a network fault may keep the `present` nodes from hearing the rest."""
     if (
         unjoined_nodes(data)
         or separate_memberships(data)
@@ -104,7 +107,7 @@ def _blames_network(finding: Finding) -> bool:
 
 
 def _shows_life(data: ClusterData, node: str) -> bool:
-    """Say whether the machine of a missing node was seen running after it had left."""
+    """Say whether the machine of the missing `node` was seen running after the node left the cluster."""
     away = current_away_periods(data, node)
     if has_stopped_cluster(data, node) or (away and away[-1].state in _RUNNING_STATES):
         return True
@@ -157,7 +160,10 @@ def _offer(data: ClusterData, present: Sequence[str], missing: Sequence[str]) ->
 
 
 def _commands(data: ClusterData, missing: Sequence[str], votes: int | None) -> Iterator[Command]:
-    """The nodes are confirmed off first: with quorum, the cluster would try to fence them, and might power them on."""
+    """Yield the commands, commented out, that confirm the `missing` nodes as off and set the expected `votes`.
+
+    The confirmation comes first: with quorum, the cluster would try to fence the nodes, and might power them on.
+    """
     if runs_pacemaker(data):
         for node in missing or [""]:
             yield _commented_out("stonith_admin --confirm", "pacemaker", node, "NODE")
