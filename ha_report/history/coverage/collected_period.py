@@ -1,4 +1,4 @@
-"""The period for which the logs were collected, as their manifest, a recorded cut or their first lines show it."""
+"""Finds the period for which the logs were collected, from a manifest, a recorded cut or the logs' first lines."""
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -16,12 +16,12 @@ _TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")
 
 
 def is_tail(log: InputFile) -> bool:
-    """Say whether a file holds the last lines of several logs or boots, whatever their times."""
+    """Say whether `log` holds the last lines of several logs or boots, however old."""
     return log.path.endswith(_TAILS)
 
 
 def recorded_period(data: ClusterData, log: InputFile) -> Window:
-    """Return the period to which a log is known to be cut.  It has no end if the log was read up to the last status."""
+    """Return the period to which `log` is known to be cut; open-ended if `log` was read up to the last status."""
     periods = [period for prefix, period in _recorded_periods(data) if log.path.startswith(prefix)]
     begin_us, end_us = last_of(*(each.begin_us for each in periods)), first_of(*(each.end_us for each in periods))
     # Times without a zone may have been read in another zone when the log was cut.
@@ -35,7 +35,7 @@ def recorded_period(data: ClusterData, log: InputFile) -> Window:
 
 @per_cluster
 def _recorded_periods(data: ClusterData) -> list[tuple[str, Window]]:
-    """Return the periods of cuts and manifests, each with what the names of its files begin with."""
+    """Return the periods of cuts and manifests, each with the path prefix of the files concerned."""
     periods = list(_cuts(data).items())
     latest_us = last_of(*(microseconds(manifest.created) for manifest in data.manifests.values()))
     for prefix, manifest in data.manifests.items():
@@ -48,7 +48,7 @@ def _recorded_periods(data: ClusterData) -> list[tuple[str, Window]]:
 
 
 def unread_spans(data: ClusterData, log: InputFile) -> list[SpanUs]:
-    """Return the periods that `status` has left out of a log."""
+    """Return the periods that `ha-report status` left out of `log`."""
     return [
         (microseconds(begin), microseconds(end))
         for prefix, manifest in data.manifests.items()
@@ -107,7 +107,7 @@ def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
 
 @per_cluster
 def has_older_events(data: ClusterData) -> bool:
-    """Say whether a tail with events is older than the logs, which were therefore cut where they begin."""
+    """Say whether a tail with events is older than the logs, which shows that the logs' beginning was cut off."""
     tails = (entry for entry in data.inputs if entry.events and is_tail(entry))
     return any(is_later(collected_since_us(data), entry.first_time_us or END_OF_TIME) for entry in tails)
 

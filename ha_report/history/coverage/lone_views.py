@@ -1,4 +1,4 @@
-"""Finds when a node witnessed only itself: it had no quorum, so the cluster may have gone on without it."""
+"""Finds when a node had no quorum, so that the node's log cannot show what the rest of the cluster did."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, timed_between, written_by
@@ -8,7 +8,7 @@ from ha_report.history.coverage.spans import SpanUs
 
 @per_cluster
 def lone_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return the times from a node's report that it has no quorum until it had quorum, or another node saw it join."""
+    """Return the periods from a report by `node` of having no quorum until quorum returned or a peer saw `node` join."""
     reports = written_by(data, node, ("quorum", "quorum-waiting", "no-quorum"))
     changes = [
         (report.time_us, report.kind != "quorum" or report.value in NO_QUORUM_VALUES)
@@ -29,6 +29,9 @@ def lone_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 
 
 def alone_until_us(data: ClusterData, node: str, time_us: int) -> int | None:
-    """Return until when a node was without quorum, if it was so at a time; END_OF_TIME if that lasts."""
+    """Return the end of the period without quorum that `node` was in at `time_us`; END_OF_TIME if there was no end.
+
+    Return None if the node was in no such period.
+    """
     spans = lone_spans(data, node).overlapping(time_us, time_us)
     return spans[-1][1] if spans else None

@@ -12,7 +12,7 @@ from ha_report.history.coverage.spans import SpanUs
 
 
 class RecordedActivity:
-    """The times at which nodes ran operations or were fenced, by other evidence than their own logs."""
+    """The times at which nodes ran operations or were fenced, by evidence other than each node's own log."""
 
     def __init__(self, data: ClusterData, logged: Iterable[SpanUs]) -> None:
         """`logged` are the periods for which any node's log has lines."""
@@ -25,7 +25,10 @@ class RecordedActivity:
                 self._in_no_log.append(time_us)
 
     def allows(self, node: str, silence: SpanUs) -> bool:
-        """Say whether a node may have had nothing to log.  What is missing from all logs shows that they were cut."""
+        """Say whether `node` may have had nothing to log during `silence`.
+
+        Activity that is missing from all logs shows that the logs were cut.
+        """
         begin_us, end_us = silence
         if begin_us >= end_us or any_between(self._in_no_log, begin_us, end_us):
             return False

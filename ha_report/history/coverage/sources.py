@@ -50,7 +50,7 @@ class _NodeLog(NamedTuple):
 
 
 class Coverage:
-    """Says for which times the logs of a node would show what it did."""
+    """Says for which times the logs of a node would show that node's activity."""
 
     def __init__(self, data: ClusterData) -> None:
         self._data = data
@@ -83,7 +83,7 @@ class Coverage:
         return _end_of_span(self._logged.get(node, ()), time_us)
 
     def covers(self, node: str, begin_us: int | None, end_us: int) -> bool:
-        """Say whether the node's own logs would show all that it did between two times."""
+        """Say whether the own logs of `node` would show all activity there from `begin_us` to `end_us`."""
         return is_same_or_later(_end_of_span(self.covered_spans(node), begin_us), end_us)
 
     def covered_spans(self, node: str) -> list[SpanUs]:
@@ -96,7 +96,7 @@ class Coverage:
         return min((spans[0][0] for spans in self._covered.values() if spans), default=END_OF_TIME)
 
     def is_in_gap(self, begin_us: int, end_us: int) -> bool:
-        """Say whether the logs of all nodes broke off before a period, and none covers any of it."""
+        """Say whether all logs broke off before `begin_us`, and none resumes until after `end_us`."""
         return any(
             first_us < begin_us and end_us < last_us for first_us, last_us in self._gaps.overlapping(begin_us, end_us)
         )
@@ -106,7 +106,7 @@ class Coverage:
         return self.first_long_gap_us(begin_us, end_us) is not None
 
     def first_long_gap_us(self, begin_us: int, end_us: int) -> int | None:
-        """Return when the first such gap between two times begins."""
+        """Return when the first gap that is long enough to miss a recovery begins, between `begin_us` and `end_us`."""
         gaps = self._gaps.overlapping(begin_us, end_us)
         parts = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
         return next((first_us for first_us, last_us in parts if last_us - first_us > SETTLED), None)
@@ -155,7 +155,7 @@ class Coverage:
         return end_us if self._activity.allows(node, (log.last_us, end_us)) else log.last_us
 
     def _read_us(self, node: str, log: _NodeLog) -> int:
-        """Return when a log was read; the time of its last line if nothing shows a later one."""
+        """Return when `log` was read; the time of the last line if nothing shows a later time."""
         is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
         if is_latest and node in self._nodes_with_status:
             return END_OF_TIME
@@ -179,7 +179,7 @@ class Coverage:
 
     @cached_property
     def _nodes_with_status(self) -> set[str | None]:
-        """The nodes whose logs were read together with a status, and so to their end."""
+        """The nodes whose logs were collected together with a status, and so are complete to the end."""
         status_files = {snapshot.file for snapshot in self._data.snapshots}
         return {file.node for file in self._data.inputs if file.path in status_files}
 

@@ -6,7 +6,7 @@ SpanUs = tuple[int, int]
 
 
 def merge_spans(spans: Iterable[SpanUs], slack_us: int = 0) -> list[SpanUs]:
-    """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
+    """Return `spans` in order, merged where two overlap or are at most `slack_us` apart."""
     merged: list[SpanUs] = []
     for begin, end in sorted(spans):
         if merged and begin <= merged[-1][1] + slack_us:

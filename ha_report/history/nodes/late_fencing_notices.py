@@ -1,4 +1,4 @@
-"""Recognises a node that boots before the fencer reports success, is then told that it was fenced, and stops Pacemaker."""
+"""Recognises a node that boots before the fencer reports success, then learns of the fencing, and stops Pacemaker."""
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_detection_us

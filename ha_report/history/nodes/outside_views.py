@@ -67,7 +67,7 @@ def _starts_and_sightings(data: ClusterData, node: str, peer: str) -> list[Event
 
 
 def _keeps_quorum(data: ClusterData, node: str, time_us: int) -> bool:
-    """Say whether the log of `node` shows cluster activity after `time_us`, with no loss of quorum or restart before."""
+    """Say whether the log of `node` shows activity after `time_us`, with no loss of quorum or restart before."""
     last, following = _around(written_by(data, node, _QUORUM_CHANGES), time_us + ROUNDING)
     _, work = _around(written_by(data, node, _SIGNS_OF_WORK), time_us)
     if work is None or (following and time_or_end(following) <= time_or_end(work) and following.kind != "quorum"):

@@ -214,7 +214,7 @@ def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic
 
 
 def _fencing_while_running(data: ClusterData, boot: Boot, departure: Departure | None) -> Fencing | None:
-    """Return the fencing that led to `boot`, if the machine still ran when the others lost or decided to fence the node."""
+    """Return the fencing that led to `boot`, if the node was still up when lost or chosen for fencing."""
     if departure is None:  # it had not joined, and was fenced as unseen
         if not boot.last_us:
             return None
@@ -328,7 +328,7 @@ def with_requester(data: ClusterData, node: str, request: ShutdownRequest) -> Sh
 
 
 def _with_likely_requester(request: ShutdownRequest, messages: list[LogMessage]) -> ShutdownRequest:
-    """Return `request` with the program that announced a reboot in `messages`, or else with the job that was running."""
+    """Return `request` with the program that announced a reboot in `messages`, or else with the running job."""
     finished = set()
     for message in reversed(messages):
         program, is_near = message.program or "systemd", message.time_us >= request.time_us - QUICK_COMMAND

@@ -86,7 +86,7 @@ def silent_since(data: ClusterData, departure: Departure) -> int:
 
 
 def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
-    """Return a time at which the node of `departure` still passed the token on, if a peer logged the length of the wait.
+    """Return a time at which the node of `departure` still passed the token on, if a peer logged the wait's length.
 
     A warning shows that much even if no timeout follows, as when another node was the first to give the token up.
     """
@@ -100,7 +100,7 @@ def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
 
 
 def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return each observer's line about losing the last link to the node of `departure`, unless a link came up again."""
+    """Return each observer's line on losing the last link to the node of `departure`, unless a link came back."""
     ids = {node_id for node_id, name in node_names(data).items() if name == departure.node}
     lost: dict[str | None, TimedEvent] = {}
     just_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts

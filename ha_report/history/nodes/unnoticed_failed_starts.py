@@ -41,7 +41,7 @@ class UnnoticedFailedStart(NamedTuple):
 
 @per_cluster
 def unnoticed_failed_starts(data: ClusterData) -> dict[tuple[str, str], UnnoticedFailedStart]:
-    """Return the unnoticed failed starts by resource and node, for the resources that the last status shows as running."""
+    """Return the unnoticed failed starts by resource and node, for the resources running in the last status."""
     states = next((snapshot.resources for snapshot in reversed(data.snapshots) if snapshot.resources), [])
     starts = (
         _failed_start(data, base_name(state.id), state.node, unit_on(data, state.node, unit))

@@ -1,1 +1,1 @@
-"""Failed operations, made of the log lines and status entries that report them."""
+"""Builds failed operations from log lines and status entries."""

@@ -23,7 +23,7 @@ _LINK_DOWN = lazy_compile(r"available, but device has status|Failed to add \S+ w
 
 
 def is_address(failure: Failure) -> bool:
-    """Say whether the resource is an IP address: by its agent, or if that is not known, by its exit reason.
+    """Say whether the resource of `failure` is an IP address: by the agent, or if that is unknown, by the exit reason.
 
     An id that spells out the agent, as in res_IPaddr2_web, counts too.
     """
@@ -38,7 +38,7 @@ def is_link_down(failure: Failure) -> bool:
 
 
 def may_be_silent_link_check(data: ClusterData, failure: Failure) -> bool:
-    """Say whether a recurring monitor of IPaddr2 ran, returned 5 and reported nothing, as it does for a dead link."""
+    """Say whether `failure` is a recurring monitor of IPaddr2 that returned 5 without a message, as for a dead link."""
     is_ipaddr2 = failure.agent_type == "IPaddr2" or (failure.agent_type is None and "IPaddr2" in failure.resource)
     if not is_ipaddr2 or failure.operation != "monitor" or failure.is_probe or failure.rc != OcfRc.NOT_INSTALLED:
         return False
@@ -57,7 +57,7 @@ def monitor_found_stopped(failure: Failure) -> bool:
 
 
 def preceding_address_stop(data: ClusterData, failure: Failure) -> Event | None:
-    """Return the last stop of another address on the node, if the failed monitor is the first one after it."""
+    """Return the last stop of another address on the same node, if `failure` is the next monitor after that stop."""
     failed_us = failure.time_us
     if failed_us is None:
         return None

@@ -1,4 +1,4 @@
-"""Finds the lines that an agent logged, at any level, while its operation ran."""
+"""Finds the lines that an agent logged, at any level, during an operation."""
 
 import re
 from bisect import bisect_left, bisect_right
@@ -87,7 +87,10 @@ def _may_mislead(result: Event, operation: FailedOperation) -> bool:
 
 
 def _enclosing_result(steps: list[Event], line: int) -> Event | None:
-    """Return the result among `steps` of the operation that ran at `line`, by its request.  A probe has none there."""
+    """Return the result among `steps` of the operation that was running at line number `line`.
+
+    The operation's request must be the preceding step, except for a probe, whose request is not logged there.
+    """
     index = bisect_left(steps, line, key=_LINE)
     if index == len(steps) or (result := steps[index]).rc is None:
         return None
@@ -112,7 +115,7 @@ def _previous_result(data: ClusterData, operation: FailedOperation, report: Sour
 
 @per_cluster
 def _local_steps(data: ClusterData, resource: str) -> dict[tuple[str | None, str], list[Event]]:
-    """Return the requests and results of `resource` that each node logged itself, by node and file, in that file's order."""
+    """Return the requests and results of `resource` from the executing node's own log, by node and file, in line order."""
     local = (event for event in events_about(data, [resource], *_RUN_EVENTS) if event.writer == event.node)
     return grouped(sorted(local, key=_LINE), attrgetter("node", "file"))
 
@@ -136,5 +139,5 @@ def _node_of_file(data: ClusterData) -> dict[str, str | None]:
 
 
 def agent_line_message(line: Evidence) -> str:
-    """Return the message of an agent's line, without its header and level."""
+    """Return the message in an agent's `line`, without the header and the level."""
     return _LEVEL_PREFIX.sub("", line.text.partition("]: ")[2]).strip()

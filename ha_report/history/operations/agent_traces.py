@@ -1,4 +1,4 @@
-"""Finds the traces (set -x) that shell agents write with trace_ra.  They are files to read, and no logs.
+"""Finds the traces (set -x) that shell agents write with trace_ra.  A trace is read as a whole file, not as a log.
 
 Source: ocf_default_trace_dest() in ocf-shellfuncs of resource-agents.
 """
@@ -19,12 +19,12 @@ _NAME = lazy_compile(
 
 
 def is_agent_trace(path: str) -> bool:
-    """Say whether a file is named as an agent names its traces."""
+    """Say whether `path` has the name of an agent's trace: RESOURCE.OPERATION.DATE.TIME."""
     return _NAME.search(path) is not None
 
 
 def trace_of(data: ClusterData, failure: Failure) -> str | None:
-    """Return the trace of a failed run: the last one of its operation that began shortly before the result."""
+    """Return the path of the trace for `failure`: the last trace of that operation that began shortly before the result."""
     if failure.time_us is None:
         return None
     earliest, latest = (

@@ -26,7 +26,7 @@ _NO_AGENT = lazy_compile(
 
 
 def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
-    """Return the events, with resource, operation and call added to agents' errors where they can be found.
+    """Return `events`, with the resource, operation and call added to each agent's error where known.
 
     `agents` gives the agent of a resource, such as "ocf:heartbeat:IPaddr2".
     """
@@ -70,7 +70,7 @@ def _last_started_run(runs: list[TimedEvent], event: TimedEvent) -> TimedEvent |
 
 
 def _with_only_operations(events: list[Event], agents: Mapping[str, str]) -> list[Event]:
-    """Add to each error that still lacks a resource the only operation that could have written it."""
+    """Return `events`, giving each error without a resource to the only operation that could have written the error."""
     unnamed = (event for event in events if event.kind == "agent-error" and _is_unnamed(event) and has_time(event))
     errors = grouped(unnamed, lambda event: (event.file, event.writer))
     if not errors:
@@ -105,6 +105,6 @@ def _only_operations(
 
 
 def _possible_writers(line: Event, runs: Sequence[TimedEvent], agents: Mapping[str, str]) -> list[TimedEvent]:
-    """Leave out the runs of resources that are known to have another agent."""
+    """Return the `runs` that could have written `line`: all but the runs of resources known to have another agent."""
     tag = str(line.program)
     return [run for run in runs if agents.get(run.base_resource, tag).rpartition(":")[2] == tag]

@@ -28,14 +28,14 @@ def is_recurring_monitor(failure: Failure) -> bool:
 
 @per_cluster
 def jobs_before(data: ClusterData, failure: Failure) -> list[list[ScheduledJob]]:
-    """For each of the monitor's first failures, return the jobs that started since its previous run."""
+    """For each of the first failed runs of the monitor `failure`, return the jobs that started since the previous run."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
     runs = (scheduled_jobs(data, failure.node, _time_of_fault(data, failure, time_us)) for time_us in failure_times)
     return [[job for job in jobs if not _SYSSTAT.search(job.name)] for jobs in runs]
 
 
 def _time_of_fault(data: ClusterData, failure: Failure, failed_us: int) -> TimeRange:
-    """Return the time from the service's previous check, or its successful start if that is later, to a failed check."""
+    """Return the period from the previous monitor, or a later successful start, to the monitor failing at `failed_us`."""
     checked_us = failed_us - _detection_us(failure)
     # In a log with whole seconds, the restart after a failure can have the time of that failure.
     results = timed_between(results_of(data, failure.resource), checked_us, failed_us - 1)
@@ -44,7 +44,7 @@ def _time_of_fault(data: ClusterData, failure: Failure, failed_us: int) -> TimeR
 
 
 def is_usually_harmless(data: ClusterData, failure: Failure, job_name: str) -> bool:
-    """Say whether, around a failure, a job ran several times on its node and the service kept running there."""
+    """Say whether the job `job_name` ran several times around `failure` while the service kept running on that node."""
     if failure.time_us is None:
         return False
     around = TimeRange(failure.time_us - CAUSE_TO_EFFECT, failure.time_us + CAUSE_TO_EFFECT)
@@ -60,7 +60,7 @@ def is_usually_harmless(data: ClusterData, failure: Failure, job_name: str) -> b
 
 
 def _periods_of_health(data: ClusterData, failure: Failure, around: TimeRange) -> Iterator[TimeRange]:
-    """Yield when, within a period, the resource of a failure was well on its node."""
+    """Yield the parts of `around` in which the resource of `failure` was healthy on the same node."""
     detection_us, last_us = _detection_us(failure), data.window_us[1] or around.end_us
     for run in run_intervals_of(data, failure.resource):
         begin_us = max(run.begin_us, around.begin_us)

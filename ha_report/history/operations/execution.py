@@ -44,7 +44,10 @@ def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
 
 
 def _time_rank(record: OperationRecord) -> tuple[int, ...]:
-    """Rank the time of a record.  The DC logs when an action failed; a status has only the second in which it began."""
+    """Return a sort key that puts the `record` with the most reliable time first.
+
+    The DC logs when an action failed; a status has only the second in which the action began.
+    """
     is_result = record.reported_by == "controller" or (
         record.reported_by == "transition" and record.operation != "monitor"
     )
@@ -103,11 +106,11 @@ class Execution:
             self._spans[reporter] = min(first, time_us), max(last, time_us)
 
     def is_compatible(self, record: OperationRecord) -> bool:
-        """Say whether `record` can belong to this execution: it has the same instance, and no conflicting field."""
+        """Say whether `record` can belong to this execution: the instance is the same, and no field conflicts."""
         return self._is_same_instance(record) and self._has_no_conflict(record)
 
     def _is_same_instance(self, record: OperationRecord) -> bool:
-        """Say whether the names are equal, or one of them has no instance number."""
+        """Say whether `record` names this execution's instance, or either name has no instance number."""
         return self._names == {record.resource} or base_name(record.resource) in self._names | {record.resource}
 
     def _has_no_conflict(self, record: OperationRecord) -> bool:
@@ -127,7 +130,7 @@ class Execution:
         return last - ROUNDING <= record.time_us <= first + ROUNDING
 
     def is_close_enough(self, record: OperationRecord, distance_us: int) -> bool:
-        """Say whether `record` can belong to this execution if it is `distance_us` away from one of its records."""
+        """Say whether `record` can belong to this execution, at `distance_us` from one of the execution's records."""
         return distance_us <= self._tolerance_us(record) or self._differs_by_time_zone(record, distance_us)
 
     def _tolerance_us(self, record: OperationRecord) -> int:
@@ -150,7 +153,10 @@ class Execution:
 
 
 def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
-    """Return a key for a reporter that gives each failure one time; None for those that repeat a failure later."""
+    """Return a key for the reporter of `record`; None unless that reporter gives each failure a single time.
+
+    The scheduler, for example, repeats a failure later.
+    """
     if record.moment == "reported" or record.reported_by == "agent":
         return None
     file = record.source.file if record.moment == "end" else ""
@@ -224,7 +230,7 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
 
 
 def _merge_order(record: OperationRecord) -> tuple[object, ...]:
-    """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
+    """Return the key that orders `record` for merging: records with a call first, then by reporter, agents last."""
     is_merged_late = record.call is None or record.reported_by == "agent" or record.moment == "reported"
     return is_merged_late, REPORTER_RANK[record.reported_by], time_or_end(record), record.source
 
@@ -232,7 +238,10 @@ def _merge_order(record: OperationRecord) -> tuple[object, ...]:
 def _repeated_execution(
     executions: list[Execution], record: OperationRecord, recoveries: RecoveryTimes
 ) -> Execution | None:
-    """Return the failure that a scheduler's line repeats, as it does with the last one at each transition."""
+    """Return the one of `executions` that the scheduler's `record` repeats; None if the failure is new.
+
+    The scheduler repeats the last failure at each transition.
+    """
     end = bisect_right(executions, ((record.time_us or END_OF_TIME) + LOG_LAG, 0), key=_SORT_KEY)
     latest = _first_compatible(record, map(executions.__getitem__, reversed(range(end))))
     if latest is None or recoveries.failed_again(record, latest.time_us):
@@ -241,7 +250,7 @@ def _repeated_execution(
 
 
 def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
-    """Return the longest time between two records of one execution: for any records, and for those with a call."""
+    """Return how far apart two `records` of one execution can be: in general, and if both have a call number."""
     duration_ms = max((record.exec_ms for record in records if record.exec_ms), default=0)
     max_distance_us = LARGE_CLOCK_SKEW + duration_ms * 1000
     if any(record.status == TIMED_OUT for record in records):
@@ -255,7 +264,7 @@ def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
 
 
 class _ExecutionIndex:
-    """An index of executions by the times of their records."""
+    """An index that finds executions by the time of a record."""
 
     def __init__(self, max_distance_us: int) -> None:
         self._max_distance_us = max_distance_us  # records of one execution are never farther apart

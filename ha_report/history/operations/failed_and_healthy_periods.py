@@ -69,7 +69,7 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
 
 
 def _unwatched_stop_us(data: ClusterData, failure: Failure, failed_us: int) -> int | None:
-    """Return when a server logged its stop, if no monitor ran between that and the failed one."""
+    """Return when the server logged a stop that no monitor noticed before `failure`, which is at `failed_us`."""
     own = (
         stop
         for stop in history_of(data).unwatched_stops
@@ -80,14 +80,17 @@ def _unwatched_stop_us(data: ClusterData, failure: Failure, failed_us: int) -> i
 
 
 def timed_out_run(data: ClusterData, failure: Failure | None) -> TimeRange | None:
-    """Return when the first run of a failure began and reached its timeout; None if it did not, or has no time."""
+    """Return the period of the first run of `failure`, from start to timeout; None without a timeout or a time."""
     if failure is None or not failure.timed_out or (period := period_of(data, failure)) is None:
         return None
     return period._replace(begin_us=max(period.begin_us, period.end_us - _timeout_us(data, failure)))
 
 
 def _timeout_us(data: ClusterData, failure: Failure) -> int:
-    """Return an operation's timeout, from the configuration or its result line; syslog does not show when it began."""
+    """Return the timeout of the operation of `failure`, from the configuration or the result line.
+
+    Syslog does not show when an operation began.
+    """
     resource = resource_at(data, failure.resource, failure.time_us)
     limits = []
     if resource:
@@ -99,7 +102,7 @@ def _timeout_us(data: ClusterData, failure: Failure) -> int:
 
 
 def shorter_timeout_ms(failure: Failure, configured_ms: int | None) -> int | None:
-    """Return the timeout that an operation ran into, if its run time shows that the configured one was set later.
+    """Return the timeout that `failure` ran into, if the run time shows that `configured_ms` was only set later.
 
     The executor gives up on a systemd unit a few seconds early.  A result that the controller makes up has no run time.
     """
@@ -131,7 +134,7 @@ def good_periods(data: ClusterData, failure: Failure) -> list[tuple[str | None, 
 
 
 def between_failures(data: ClusterData, resource: str, period: TimeRange, well_us: int) -> TimeRange:
-    """Return the part of a period around a time when a resource was well in which it was failing on no node."""
+    """Return the part of `period` around `well_us`, when `resource` was healthy, that has no failure on any node."""
     times, attempts = _failure_times(data).get(resource, []), _dated_failures(data, resource)
     if earlier := bisect_left(times, well_us):
         period = period._replace(begin_us=max(period.begin_us, times[earlier - 1]))
@@ -148,7 +151,10 @@ def _dated_failures(data: ClusterData, resource: str) -> list[Failure]:
 
 
 def new_lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return an agent's lines without those that it also logs at a good start, unless it logged no other error."""
+    """Return the agent's lines for `failure`, without the messages that a successful start logs too.
+
+    If that leaves no error, return all lines.
+    """
     lines = lines_of_agent(data, failure)
     if failure.operation != "start" or len(lines) <= 1:
         return lines
@@ -159,7 +165,10 @@ def new_lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]
 
 @per_cluster
 def texts_of_good_starts(data: ClusterData, resource: str) -> set[str]:
-    """Return an agent's messages at its good starts, also at those before the logs begin, which the collector adds."""
+    """Return the messages that the agent of `resource` logged during successful starts.
+
+    That includes starts from before the logs begin, which the collector adds.
+    """
     texts = {
         _AGENT_LEVEL.sub("", data.fields_of(line.text).message)
         for node in known_nodes(data)
@@ -181,14 +190,14 @@ def _failed_result_times(data: ClusterData, resource: str, node: str | None) -> 
 
 
 def last_good_run(data: ClusterData, resource: str, node: str | None, before_us: int | None) -> RunInterval | None:
-    """Return the last run before `before_us` that did not fail soon after its start; `node` None means any node."""
+    """Return the last run of `resource` before `before_us` that did not soon fail; a `node` of None means any node."""
     intervals = _good_runs(data, resource, node)
     index = bisect_left(intervals, before_us or END_OF_TIME, key=lambda interval: interval.begin_us)
     return intervals[index - 1] if index else None
 
 
 def last_good_start(data: ClusterData, resource: str, node: str | None, before_us: int | None) -> int | None:
-    """Return when `last_good_run` began, if a line shows it."""
+    """Return when the run that `last_good_run` finds began; None if no line shows that start."""
     interval = last_good_run(data, resource, node, before_us)
     return interval.begin_us if interval and interval.first.is_exact else None
 

@@ -1,4 +1,4 @@
-"""Phrases that describe a failure: what failed, the agent's reason, and its return code."""
+"""Phrases that describe a failure: what failed, the agent's reason, and the return code."""
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
@@ -43,7 +43,7 @@ _LONGEST_REASON = 300  # characters
 
 
 def failure_predicate(failure: Failure) -> str:
-    """Return what failed: "could not start", "failed its monitor"."""
+    """Return the predicate of a sentence about `failure`, such as "could not start" or "could not be probed"."""
     if not failure.has_result:
         return _AGENT_ERROR_CLAUSES.get(failure.first.operation) or Phrase("reported an error")
     if not failure.knows_operation:
@@ -54,7 +54,7 @@ def failure_predicate(failure: Failure) -> str:
 
 
 def reported_reason(data: ClusterData, failure: Failure) -> str | None:
-    """Return the agent's exit reason, else what it logged, else what its programs printed.
+    """Return the exit reason of `failure`, else the agent's logged message, else what the agent's programs printed.
 
     An exit reason that only says that the service failed gives way to an error that was logged before.
     """
@@ -98,7 +98,7 @@ def names_cause(text: str) -> bool:
 
 
 def only_says_failed(reason: str) -> bool:
-    """Say whether a reason adds nothing to the result of its operation."""
+    """Say whether `reason` says no more than that the operation failed."""
     return _is_uninformative(reason) or _ONLY_SAYS_FAILED.search(reason) is not None
 
 
@@ -108,7 +108,7 @@ def _is_uninformative(text: str) -> bool:
 
 
 def return_code_text(failure: Failure) -> str:
-    """Return the agent's return code with its text: "1 (unknown error)"."""
+    """Return the return code of `failure` with the code's meaning: "1 (unknown error)"."""
     if failure.rc is None:
         return failure.first.rc_text or failure.first.status or Phrase("an unknown result")
     try:
@@ -151,5 +151,5 @@ def on_nodes_phrase(failures: list[Failure]) -> str:
 
 
 def exit_status_clause(status: object) -> Phrase:
-    """Return the clause for a service that left nothing but its exit status."""
+    """Return the clause for a service of which only the exit `status` is known."""
     return Phrase("it exited with status {status}", status=status)

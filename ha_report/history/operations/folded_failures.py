@@ -66,7 +66,7 @@ _OUTPUT_LAG_US = 10_000  # microseconds: the controller logs the output right af
 
 @per_cluster
 def failures(data: ClusterData) -> tuple[Failure, ...]:
-    """Return the failures, repeats folded, in order of the first time, those without a time last."""
+    """Return the failures with repeats folded, in order of first occurrence; failures without a time come last."""
     operations = (*filterfalse(_was_interrupted, data.failed_operations), *_inferred_operations(data))
     nodes = {event.node for event in events_of(data, "node-state", "remote-node-lost")} | set(known_nodes(data))
     nodes |= {state.node for state in data.resources}  # a status does not list a guest node that is down
@@ -91,7 +91,7 @@ def _inferred_operations(data: ClusterData) -> list[FailedOperation]:
 
 @per_window
 def all_failed_operations(data: ClusterData) -> list[FailedOperation]:
-    """Return the executions that outputs list: also those that only an exit, a timeout or a fail count proves.
+    """Return the failed executions for the outputs, including any that only an exit, a timeout or a fail count proves.
 
     They are in order of time, those without a time last.  An agent's error alone proves no failure.
     """
@@ -116,7 +116,7 @@ def _begin_us(failure: Failure) -> int:
 
 
 def failures_of_resource(data: ClusterData, resource: str) -> list[Failure]:
-    """Return the failures of a resource on all nodes, in their order."""
+    """Return the failures of `resource` on all nodes, in order of time."""
     return _failures_by_resource(data).get(resource, [])
 
 
@@ -126,7 +126,7 @@ def _failures_by_resource(data: ClusterData) -> dict[str, list[Failure]]:
 
 
 def failures_at(data: ClusterData, resource: str, node: str | None) -> list[Failure]:
-    """Return the failures of a resource on a node, in their order."""
+    """Return the failures of `resource` on `node`, in order of time."""
     return _failures_by_resource_and_node(data).get((resource, node), [])
 
 
@@ -189,7 +189,7 @@ def _is_logged_by_agent_after(event: Event, time_us: int) -> bool:
 
 
 def _pasted_agent_lines(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return the agent's pasted lines about this operation, for a run that has no lines of its own.
+    """Return the pasted lines of the agent that may be about `failure`, for a run without lines at the right time.
 
     People paste a status and some lines of the log, which are often of another attempt.
     """
@@ -216,7 +216,10 @@ def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
 
 
 def is_result_logged(data: ClusterData, failure: Failure) -> bool:
-    """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
+    """Say whether a log has the result of `failure`.
+
+    A status has only the operation's start time, often in another zone.
+    """
     failed_us = failure.time_us
     if failed_us is None:
         return False
@@ -226,7 +229,7 @@ def is_result_logged(data: ClusterData, failure: Failure) -> bool:
 
 
 def _agent_lines_by_position(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """For a failure without a time, return the agent's lines at or just above the lines that report it."""
+    """Return the agent's lines at or just above the lines that report `failure`, which has no time."""
     sources = failure.sources
     last_lines = dict(sorted(sources))  # the last line in each file
     before = tuple(
@@ -254,7 +257,7 @@ def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterato
 
 
 def _event_from_output(result: Event, text: str, number: int) -> Event | None:
-    """Return a printed line as an event of the agent; None for a trace of its shell and for mere progress."""
+    """Return `text`, printed on line `number` below `result`, as an agent's event; None for shell traces and progress."""
     line = result._replace(kind="agent-output", program=None, reason=None, value=text, text=text, line=number, rc=None)
     if text.startswith(_EXIT_REASON):
         reason = text.removeprefix(_EXIT_REASON).strip()
@@ -266,7 +269,10 @@ def _event_from_output(result: Event, text: str, number: int) -> Event | None:
 
 
 def _with_printed_level(event: Event) -> Event:
-    """Reclassify an agent's output by the level printed in it: without a log, agents print their messages."""
+    """Return `event` reclassified by the level in the printed text, such as "ERROR:".
+
+    An agent that has no log prints its messages.
+    """
     match = _PRINTED_LINE.match(event.value_text) if event.kind == "agent-output" else None
     if match is None:
         return event
@@ -297,7 +303,7 @@ def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
 
 
 def is_noise(event: Event) -> bool:
-    """Say whether a line explains nothing: it is empty, or the usage of a program, which findif of 1.0 prints on errors."""
+    """Say whether `event` explains nothing, like an empty line or a usage text (findif of 1.0 prints one on errors)."""
     if event.kind == "agent-progress":
         return True
     if event.kind in ("agent-output", "fence-agent-output") and not join_escaped_lines(
@@ -310,7 +316,7 @@ def is_noise(event: Event) -> bool:
 
 
 def result_lines(data: ClusterData, failure: Failure) -> tuple[Evidence, ...]:
-    """Return the line that proves the failure best: the result in the node's own log, if it is there."""
+    """Return the line that proves `failure` best: the result in the node's own log, if there is one."""
     sources = sources_of(failure)[:12]
     for line in map(data.quotes.evidence, sources):
         if _is_result_line(line.text, failure):
@@ -319,7 +325,7 @@ def result_lines(data: ClusterData, failure: Failure) -> tuple[Evidence, ...]:
 
 
 def sources_of(failure: Failure) -> list[Source]:
-    """Return the lines that report the failure, those from the node's own detail log first."""
+    """Return the lines that report `failure`, beginning with the node's own detail log."""
     node_folder = f"{failure.node}/"
     return sorted(failure.first.sources, key=lambda source: (node_folder not in source.file, file_rank(source.file)))
 
@@ -353,7 +359,7 @@ def is_harmless_probe_failure(data: ClusterData, failure: Failure) -> bool:
 
 
 def events_since(events: list[Event], time_us: int | None) -> list[Event]:
-    """Return the events from a second before `time_us` on, and those without a time; `events` must be sorted."""
+    """Return the sorted `events` from a second before `time_us` on, including events without a time."""
     return events if time_us is None else between(events, time_us - SECOND, END_OF_TIME)
 
 

@@ -1,4 +1,4 @@
-"""Finds resources that probes found running although the cluster had not started them.
+"""Finds resources that probes found running without a start by the cluster.
 
 Sources: Pacemaker Explained, on probes and multiple-active; `abort_transition_graph()` of the controller for new resources;
 `native_add_running()` and `pcmk__primitive_create_actions()` of the scheduler for resources that are active twice.
@@ -26,7 +26,7 @@ _CREATED = lazy_compile(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 
 
 class FoundRunning(NamedTuple):
-    """A resource that probes found running although the cluster had not started it, with one probe for each node."""
+    """A resource that probes found running without a start by the cluster, with one probe for each node."""
 
     resource: str
     nodes: list[str]  # on which it was found
@@ -91,7 +91,10 @@ def _finds_second_copy(data: ClusterData, event: Event) -> bool:
 
 
 def was_active_twice(data: ClusterData, name: str, time_us: int | None) -> bool:
-    """Say whether the scheduler had just found a resource on several nodes, which makes it stop them all."""
+    """Say whether the scheduler found the resource `name` active on several nodes just before `time_us`.
+
+    The scheduler then stops all copies.
+    """
     return time_us is not None and _active_twice_event(data, name, time_us - CLUSTER_REACTION) is not None
 
 
@@ -137,7 +140,7 @@ def _was_started(data: ClusterData, probe: Event, start: Event | None) -> bool:
 
 
 def _creation_event(data: ClusterData, name: str, time_us: int) -> Event | None:
-    """Return the line that shows that the resource, its group or clone had just been configured."""
+    """Return the line that shows that the resource `name`, or a parent, was configured just before `time_us`."""
     names = {name, *(resource.id for resource in parents_of(data, name))}
     for event in between(events_of(data, "transition-aborted"), time_us - CLUSTER_REACTION, time_us):
         match = _CREATED.search(event.reason_text)

@@ -1,4 +1,4 @@
-"""Failed resource scripts of Heartbeat without Pacemaker, with the errors of their agents.
+"""Failed resource scripts of Heartbeat without Pacemaker, with the agents' errors.
 
 The scripts in /etc/ha.d/resource.d name the resource after the script and its address or device, as in
 "IPaddr_172.30.105.201" (heartbeat/resource.d of resource-agents).  ResourceManager logs which script failed (heartbeat/lib).
@@ -34,7 +34,7 @@ class FailedScript(NamedTuple):
 
     @property
     def first(self) -> Event:
-        """Return the first line about it."""
+        """Return the first line about the failure."""
         return (*self.complaints, *self.results)[0]
 
 
@@ -46,7 +46,7 @@ def is_from_haresources_script(event: Event) -> bool:
 
 
 def _agent_of(event: Event) -> str:
-    """Return the agent of a line.  The script logs the agent's result under its whole path."""
+    """Return the name of the agent that logged `event`.  A script logs the result under the agent's whole path."""
     return (event.program or "").rpartition("/")[2]
 
 
@@ -76,7 +76,7 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
 
 
 def script_failures(data: ClusterData) -> Iterator[FailedOperation]:
-    """Yield the failed starts of scripts, as far as the log names their resource.  It may have no host names."""
+    """Yield the failed starts of scripts whose resource the log names.  The node is None in a log without host names."""
     for script in failed_scripts(data):
         result = next((event for event in script.results if event.rc is not None), None)
         if result and script.request and script.request.operation == "start":
@@ -97,7 +97,7 @@ def script_failures(data: ClusterData) -> Iterator[FailedOperation]:
 
 
 def is_started_again(data: ClusterData, failed: FailedScript) -> bool:
-    """Say whether a script was asked to start on its node after it had failed, and not to stop since."""
+    """Say whether the script `failed` was later asked to start on the same node, and not asked to stop since."""
     requests = [
         event
         for event in events_of(data, "resource-script")
@@ -128,7 +128,7 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
 
 
 def _last_request(data: ClusterData, name: str, results: tuple[Event, ...]) -> Event | None:
-    """Return the line in which the script was last run before its first result."""
+    """Return the last line that runs the script `name` above the first failure in `results`."""
     first = next((event for event in results if event.kind == "resource-script-failed"), None)
     if first is None:
         return None

@@ -42,7 +42,10 @@ def script_observations(data: ClusterData) -> list[Observation]:
 
 
 def takeover_starts(data: ClusterData, dead: TimedEvent, seen_us: int) -> list[Observation]:
-    """Return the starts with which a node took over from one that it had seen alive, and that died holding resources."""
+    """Return the starts with which the writer of `dead` took over from the dead node, seen alive at `seen_us`.
+
+    Return none unless the dead node held resources.
+    """
     dead_us = dead.time_us
     if logged_about(data, dead.node, dead_us, dead_us + ONE_MOMENT, "dead-node-was-idle"):
         return []
@@ -55,7 +58,10 @@ def takeover_starts(data: ClusterData, dead: TimedEvent, seen_us: int) -> list[O
 
 @per_cluster
 def _starts_of_stopped(data: ClusterData) -> TimeIndex[Observation]:
-    """Leave out the starts of what ran already: Heartbeat repeats them unless the script's status says "running"."""
+    """Return the starts of resources that were not running yet.
+
+    Heartbeat repeats a start unless the script's status says "running".
+    """
     by_place = grouped(script_observations(data), lambda result: (result.resource, result.node))
     starts = (
         result
@@ -67,7 +73,7 @@ def _starts_of_stopped(data: ClusterData) -> TimeIndex[Observation]:
 
 
 def resource_name(request: Event) -> str:
-    """Return the name of a script's resource.  An agent that the script runs calls it the same: "IPaddr2_192.0.2.7"."""
+    """Return the name of the resource in a script's `request`, in the agent's form: "IPaddr2_192.0.2.7"."""
     script, *arguments = request.value_text.split()
     if script in _ADDRESS_SCRIPTS:
         arguments = [address.partition("/")[0] for address in arguments[:1]]
@@ -99,14 +105,14 @@ def _result(data: ClusterData, node: str, request: Event, following: Event | Non
 
 
 def _has_log_after(data: ClusterData, request: Event) -> bool:
-    """Say whether the log was read for so long after a request that it would show a failure."""
+    """Say whether the log goes on for long enough after `request` to show a failure."""
     files = (file for file in data.inputs if file.path == request.file)
     ends_us = (last_of(file.last_time_us, recorded_period(data, file).end_us) for file in files)
     return request.time_us is not None and is_later(next(ends_us, None), request.time_us + SETTLED)
 
 
 def _was_handed_over(data: ClusterData, request: Event) -> bool:
-    """Say whether the other node went on to take over, which it does only when all stops have ended."""
+    """Say whether the other node began to take over after the stop `request`, which proves that all stops had ended."""
     if request.operation != "stop" or request.time_us is None:
         return False
     return bool(logged_about(data, request.writer, request.time_us, request.time_us + LONG_TIMEOUT, "standby-taking"))
@@ -123,7 +129,7 @@ def _ends_start(step: Event, request: Event) -> bool:
 
 
 def _cause_of_handover(data: ClusterData, node: str, stop: Event) -> PeriodCause | None:
-    """Return why a node handed its resources over; None if it did not, or the log begins too late to tell.
+    """Return why `node` handed resources over with `stop`; None without a handover, or if the log begins too late.
 
     Heartbeat by itself hands over "foreign" or "local" ones, to fail back or after a failed start.  ipfail hands over all.
     """

@@ -22,7 +22,7 @@ _T = TypeVar("_T")
 def failed_operations(
     records: Iterable[OperationRecord], agents: Mapping[str, str], recoveries: RecoveryTimes | None = None
 ) -> list[FailedOperation]:
-    """Return one failed operation for each failed execution, in order of time, those without a time last.
+    """Return one failed operation for each failed execution in `records`, in order of time, undated ones last.
 
     `agents` gives the agent of a resource.
     """
@@ -63,7 +63,7 @@ def _add_to_nearest(without_node: list[OperationRecord], by_node: dict[str | Non
 
 
 def _distance_to_nearest(time_us: int | None, times: list[int]) -> int:
-    """Return the distance to the nearest of the sorted `times`; END_OF_TIME if it is unknown."""
+    """Return the distance from `time_us` to the nearest of the sorted `times`; END_OF_TIME if unknown."""
     if time_us is None or not times:
         return END_OF_TIME
     after = bisect_left(times, time_us)
@@ -71,7 +71,7 @@ def _distance_to_nearest(time_us: int | None, times: list[int]) -> int:
 
 
 def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> FailedOperation:
-    """Take each field from the most reliable reporter that has it."""
+    """Merge the records of `execution`, taking each field from the most reliable reporter that gives a value."""
     records = sorted(execution.records, key=lambda record: REPORTER_RANK[record.reported_by])
     best, proofs = records[0], sorted(records, key=lambda record: (record_rank(record), record.source))
     return FailedOperation(
@@ -96,7 +96,7 @@ def _first_known(values: Iterable[_T | None]) -> _T | None:
 
 
 def _status(records: list[OperationRecord]) -> str | None:
-    """Return the execution status.  "complete" has the lowest priority, as some reporters only assume it."""
+    """Return the execution status in `records`.  "complete" ranks last, being only a guess for some reporters."""
     statuses = [record.status for record in records if record.status is not None and record.reported_by != "agent"]
     if not statuses:
         return None
@@ -104,7 +104,7 @@ def _status(records: list[OperationRecord]) -> str | None:
 
 
 def _exit_reason(records: list[OperationRecord]) -> str | None:
-    """Return the exit reason; if only the agent's output has it, the last line that the agent printed."""
+    """Return the exit reason in `records`; if only the agent's output has one, the last that the agent printed."""
     reason = _first_known(record.exit_reason for record in records if record.reported_by != "agent")
     agent_records = [record for record in records if record.reported_by == "agent"]
     if reason is None and agent_records:

@@ -36,12 +36,12 @@ class Failure:
 
     @property
     def node(self) -> str | None:
-        """Return the node on which it failed."""
+        """Return the node on which the operation failed."""
         return self.first.node
 
     @property
     def operation(self) -> str:
-        """Return the operation, or "start" as the likeliest if no line names it.  See `knows_operation`."""
+        """Return the operation; if no line names one, "start" as the likeliest.  See `knows_operation`."""
         return self.first.operation or "start"
 
     @property
@@ -61,12 +61,12 @@ class Failure:
 
     @property
     def timed_out(self) -> bool:
-        """Say whether it reached its timeout."""
+        """Say whether the operation timed out."""
         return self.first.status == TIMED_OUT
 
     @cached_property
     def is_fence_device(self) -> bool:
-        """Say whether the resource is a fence device: by its agent, or else by the fencer's log or its name."""
+        """Say whether the resource is a fence device: by the agent, or else by the fencer's log or the resource's name."""
         if self.agent is not None:
             return self.agent.startswith("stonith:")
         return self.is_named_by_fencer or looks_like_fence_device(self.resource)
@@ -78,26 +78,26 @@ class Failure:
 
     @property
     def is_probe(self) -> bool:
-        """Say whether it is a probe: a monitor without an interval."""
+        """Say whether the operation is a probe: a monitor without an interval."""
         return self.operation == "monitor" and self.first.interval_ms == 0
 
     @property
     def count(self) -> int:
-        """Return how often it failed in a row."""
+        """Return how often the operation failed in a row."""
         return len(self.operations)
 
     @cached_property
     def time_us(self) -> int | None:
-        """Return when it failed first."""
+        """Return when the operation first failed."""
         return None if self.first.time is None else microseconds(self.first.time)
 
     @cached_property
     def sources(self) -> frozenset[Source]:
-        """Return all lines that report it."""
+        """Return all lines that report any of the failed runs."""
         return frozenset(source for operation in self.operations for source in operation.sources)
 
     @cached_property
     def reason(self) -> str:
-        """Return the agent's first exit reason; empty if it gave none."""
+        """Return the agent's first exit reason; empty if there is none."""
         reasons = (operation.exit_reason for operation in self.operations if operation.exit_reason)
         return join_escaped_lines(next(reasons, ""))

@@ -1,4 +1,4 @@
-"""Finds how long monitors ran.  A slow one reports an outage later than its interval suggests."""
+"""Finds how long monitors ran.  A slow monitor reports an outage later than the interval suggests."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
@@ -24,7 +24,7 @@ def monitor_delay_us(
     failed_us: int,
     unknown_timeout_us: int = LONGEST_OPERATION,
 ) -> int:
-    """Return the time to allow for a failed monitor, and for the good one before it.
+    """Return the run time to allow for the monitor that failed at `failed_us`, plus the preceding successful one.
 
     The monitor whose success was logged at `good_us` shows how long a run usually takes.
     """
@@ -43,7 +43,7 @@ def monitor_delay_us(
 
 
 def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:
-    """Return how long a failed monitor ran; 0 if neither Pacemaker nor its agent recorded that."""
+    """Return how long the monitor that failed at `failed_us` ran; 0 if neither Pacemaker nor the agent recorded that."""
     if _has_vendor_agent(data, resource) and (logged_us := monitor_run_us(data, resource, node, failed_us)):
         return logged_us
     recorded = [run.exec_ms for run in _failed_at(data, resource, node, failed_us) if run.exec_ms]
@@ -55,7 +55,10 @@ def _has_vendor_agent(data: ClusterData, resource: str) -> bool:
 
 
 def monitor_interval_us(data: ClusterData, resource: str, failure: FailedOperation) -> int:
-    """Return the interval of a failed monitor, else the longest configured one: syslog omits it.  0 for a probe."""
+    """Return the interval of the monitor `failure`, 0 for a probe.
+
+    Syslog omits the interval; the longest one configured for `resource` is then used.
+    """
     if failure.interval_ms is not None:
         return failure.interval_ms * MILLISECOND
     monitors = _monitors(data, resource, microseconds(failure.time) if failure.time else None)
@@ -79,12 +82,12 @@ def _monitors(data: ClusterData, resource: str, time_us: int | None) -> list[Con
 
 
 def _timeout_us(data: ClusterData, resource: str, time_us: int) -> int:
-    """Return the longest timeout that the configuration gives a monitor; 0 if it has none."""
+    """Return the longest monitor timeout configured for `resource` at `time_us`; 0 if there is none."""
     return max((monitor.timeout_ms or 0 for monitor in _monitors(data, resource, time_us)), default=0) * MILLISECOND
 
 
 def _waited_us(data: ClusterData, resource: str, timed_out: list[FailedOperation]) -> int:
-    """Return after how long monitors timed out, by their run times, exit reasons or result lines; 0 if none says."""
+    """Return how long the `timed_out` monitors ran, by run time, exit reason or result line; 0 if unknown."""
     waited_ms = max(
         run.exec_ms or timeout_ms_in(run.exit_reason or "") or 0 for run in timed_out
     ) or _logged_timeouts_ms(data, resource).get(timed_out[0].node)
@@ -117,7 +120,7 @@ def _failed_monitors(data: ClusterData, resource: str) -> TimeIndex[tuple[int, F
 
 @per_cluster
 def _good_runs(data: ClusterData, resource: str) -> dict[tuple[str | None, int | None], int]:
-    """Return the time from request to success of monitors, by their node and the time of the success."""
+    """Return how long each successful monitor of `resource` took from request to result, by node and time of result."""
     requested: dict[str | None, int] = {}
     lengths: dict[tuple[str | None, int | None], int] = {}
     for event in events_about(data, [resource], "action-requested", "operation-requested", "operation-result"):

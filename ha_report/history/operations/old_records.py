@@ -1,4 +1,4 @@
-"""Records of failures that the cluster repeats long after they happened, as the scheduler does in each run.
+"""Recognises old failures that the cluster still repeats, as the scheduler does in each run.
 
 Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operations" of Pacemaker Explained: a resource whose
 monitor fails is restarted.
@@ -18,7 +18,7 @@ _BAN_KINDS = ("banned-by-failures", "restart-prevented", "cannot-run")
 
 
 def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether the cluster may have started a resource again since a monitor found it stopped.
+    """Say whether the cluster may have restarted the resource since the monitor `failed` found that resource stopped.
 
     A failure that is known only from later records says nothing about the present, unless it led to a ban.
     """
@@ -31,7 +31,7 @@ def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
 
 
 def is_only_remembered(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether `failed` is a monitor's failure that the scheduler only repeats, long after it had to react.
+    """Say whether `failed` is a monitor's failure that the scheduler only repeats, long after any reaction was due.
 
     Such a record proves a moment.  It says nothing about the time since, unless the failure led to a ban, or ended a
     run that the files show.
@@ -41,21 +41,21 @@ def is_only_remembered(data: ClusterData, failed: FailedOperation) -> bool:
 
 
 def is_old_repeat(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether `failed` is known only from lines that the scheduler wrote when it no longer had to react."""
+    """Say whether `failed` is known only from lines that the scheduler wrote when no reaction was due any more."""
     if not repeating_lines(data).issuperset(failed.sources):
         return False
     return _has_only_later_records(data, failed) or _needed_no_action(data, failed)
 
 
 def is_dated_by_repeat(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether a failure has only the time at which the scheduler repeated it.  It may be of any age."""
+    """Say whether the time of `failed` is only that of the scheduler's repeat, so that the failure may be of any age."""
     if failed.time is None or not failed.sources or not _undated_records(data).issuperset(failed.sources):
         return False
     return not _has_planned_action(data, failed, microseconds(failed.time))
 
 
 def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event | None:
-    """Return the shutdown that the scheduler planned in the run in which it first repeated a failure of unknown time."""
+    """Return the shutdown that the scheduler planned in the first run that repeats `failed`, if `failed` has no time."""
     if failed.time is not None:
         return None
     times = _times_of_records(data)
@@ -66,7 +66,7 @@ def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event 
 
 
 def _has_only_later_records(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether all records of a failure were written after the cluster has had time to react to it."""
+    """Say whether all records of `failed` were written after the cluster had had time to react."""
     if failed.time is None or not failed.sources:
         return False
     failed_us = microseconds(failed.time)
@@ -96,7 +96,7 @@ def _first_status_us(data: ClusterData) -> int | None:
 
 
 def _needed_no_action(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether the scheduler, when it first repeated `failed`, finished a plan that leaves the resource alone."""
+    """Say whether the first scheduler run that repeated `failed` completed without an action for the resource."""
     times = _times_of_records(data)
     first_us = min((times[source] for source in failed.sources if source in times), default=None)
     if failed.time is None or first_us is None or first_us - microseconds(failed.time) <= PROPAGATION_DELAY:
@@ -126,7 +126,7 @@ def repeating_lines(data: ClusterData) -> frozenset[Source]:
 
 @per_cluster
 def _undated_records(data: ClusterData) -> frozenset[Source]:
-    """Return the lines of the scheduler that do not have the time of the failure: those of Pacemaker before 2.0.3."""
+    """Return the scheduler's repeats that lack the time of the failure, as before Pacemaker 2.0.3."""
     events = events_of(data, *_REPEAT_KINDS)
     return frozenset(Source(event.file, event.line) for event in events if not _HAS_TIME.search(event.text))
 

@@ -91,7 +91,7 @@ def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None
 
 
 def same_cause_since(data: ClusterData, resource: str, operation: str) -> int:
-    """Return the time after which all failures of an operation had the same cause; 0 if all of them had."""
+    """Return the time after which all failures of `operation` on `resource` had one cause; 0 if there was no other."""
     runs = _runs_of_one_cause(data, resource).get(operation, [])
     return runs[-2][-1] if len(runs) > 1 else 0
 
@@ -121,7 +121,7 @@ def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
 
 @per_cluster
 def _runs_of_one_cause(data: ClusterData, resource: str) -> dict[str, list[list[int]]]:
-    """Return for each operation the times of its failures, split at each repair, new result and new error."""
+    """Return by operation the failure times of `resource`, split at each repair, new result and new error."""
     errors = _agent_errors(data, resource)
     shape_of = cache(without_varying_numbers)
     runs: dict[str, list[list[int]]] = {}

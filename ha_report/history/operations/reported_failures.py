@@ -1,4 +1,4 @@
-"""Infers failures that have no result line from an agent's errors, its exit, or a raised fail count.
+"""Infers failures that have no result line, from an agent's errors, exit or timeout, or a raised fail count.
 
 That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
 agents also print errors in probes and in runs that succeed.
@@ -75,7 +75,10 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
 
 
 def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:
-    """Say whether a machine went down while an agent was at work.  Unlike an excerpt, its whole log would have a result."""
+    """Say whether the machine went down during the agent's `run`.
+
+    A collected log, unlike an excerpt, would otherwise have the result.
+    """
     last = run[-1]
     if last.kind != "agent-error" or last.file not in data.collected or last.time_us is None:
         return False
@@ -83,7 +86,10 @@ def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:
 
 
 def is_plain_output(event: Event) -> bool:
-    """Say whether an agent printed a line that need not mean a failure.  Its tools also write to stderr when it succeeds."""
+    """Say whether `event` is output of an agent that need not mean a failure.
+
+    The tools that an agent calls also write to stderr when it succeeds.
+    """
     # The controller repeats output as a notice only if the exit status is not 0, which can be normal for a monitor.
     if event.program in _CONTROLLERS and event.level == "notice" and event.operation != "monitor":
         return False
@@ -133,12 +139,18 @@ def _is_error_without_resource(event: Event) -> bool:
 
 @cached_by_site()
 def _known_agents() -> frozenset[str]:
-    """Return the agents that have symptoms.  Only the name tells them from tools such as cl_status, which log alike."""
+    """Return the names of the agents that have symptoms.
+
+    Only the name distinguishes an agent from tools such as cl_status, which log in the same way.
+    """
     return frozenset(agent.rpartition(":")[2] for row in symptoms() for agent in row.agents)
 
 
 def _is_peers_stop(data: ClusterData, line: Event) -> bool:
-    """Say whether a line counts a failed stop on a peer that has no records.  Without it, the reset looks like a crash."""
+    """Say whether `line` raises the fail count for a stop on a peer for which no failure is recorded.
+
+    Without that failure, the peer's reset would look like a crash.
+    """
     if not _raises_fail_count(line) or line.operation != "stop" or line.node in (None, line.writer):
         return False
     return _failed_nodes(data, line.base_resource).isdisjoint((line.node, None)) and not is_replayed_count(data, line)
@@ -150,7 +162,10 @@ def _failed_nodes(data: ClusterData, resource: str) -> set[str | None]:
 
 
 def has_result(data: ClusterData, operation: FailedOperation) -> bool:
-    """Say whether a result or a raised fail count proves that an operation failed: agents also log errors when they succeed."""
+    """Say whether a result or a raised fail count proves that `operation` failed.
+
+    An error message is no proof: agents also log errors when they succeed.
+    """
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
     name = base_name(operation.resource)
@@ -158,7 +173,7 @@ def has_result(data: ClusterData, operation: FailedOperation) -> bool:
 
 
 def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
-    """Say whether a recurring monitor gave an exit reason, and the cluster started its resource again right away."""
+    """Say whether `run` has a recurring monitor's exit reason, and the cluster restarted the resource right away."""
     exits = [event for event in run if event.operation == "monitor" and event.interval_ms and event.reason]
     if not exits or (time_us := exits[-1].time_us) is None:
         return False
@@ -167,13 +182,13 @@ def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
 
 
 def _has_error_after(run: list[Event], request: Event | None) -> bool:
-    """Say whether an agent logged an error after its operation was begun, by their order in the log."""
+    """Say whether `run` has an agent's error below `request` in the same log."""
     errors = [event for event in run if event.kind == "agent-error"]
     return request is not None and any(event.file == request.file and event.line > request.line for event in errors)
 
 
 def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
-    """Return the request for each resource's last operation, if the log ends before its result."""
+    """Return by resource the request for the last operation, where the log ends before the result."""
     requests: dict[str, Event] = {}
     for event in sorted(results, key=untimed_first):
         name = event.base_resource
@@ -205,7 +220,7 @@ def _is_failure_sign(event: Event) -> bool:
 
 
 def _raises_fail_count(event: Event) -> bool:
-    """Say whether the cluster raised the fail count of a resource, which it does only after a failure."""
+    """Say whether `event` raises the fail count of a resource, which happens only after a failure."""
     return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
 
 
@@ -225,7 +240,7 @@ def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
 
 
 def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
-    """Yield the runs, without those of no known operation that are near a run with a known one."""
+    """Yield `runs`, except a run of an unknown operation that is close in time to a run of a known one."""
     with_operation = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
     begins = {key: sorted(known_times(run[0] for run in same_runs)) for key, same_runs in with_operation.items()}
     untimed = {key for key, same_runs in with_operation.items() if any(run[0].time_us is None for run in same_runs)}
@@ -244,7 +259,7 @@ def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
 
 
 def is_replayed_count(data: ClusterData, line: Event) -> bool:
-    """Say whether a fail count may be old: a node that joins logs those of its peers as if they were new."""
+    """Say whether the fail count in `line` may be old: a joining node logs the peers' counts as if new."""
     if line.kind != "fail-count" or line.time_us is None or line.writer in (None, line.node):
         return False
     return bool(logged_by(data, line.writer, line.time_us - NEW_MEMBERSHIP, line.time_us, "stack-started"))

@@ -21,14 +21,14 @@ def logged_with_result(data: ClusterData, failure: Failure, *kinds: str) -> list
 
 
 def logged_for_run(data: ClusterData, failure: Failure, *kinds: str) -> list[TimedEvent]:
-    """Return the events of `kinds` that the node logged during the run, or in the periodic reports that cover it."""
+    """Return the events of `kinds` that the node logged during the run of `failure`, or in adjacent periodic reports."""
     if (period := period_of(data, failure)) is None:
         return []
     return logged_by(data, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)
 
 
 def timeout_events_of(data: ClusterData, failure: Failure) -> list[Event]:
-    """Return the executor's timeout lines that may belong to this run.  A status dates a run by its start."""
+    """Return the executor's timeout lines that may belong to `failure`.  A status gives the time that a run began."""
     if (time_us := failure.time_us) is None:
         return []
     return between(events_of(data, "agent-timeout"), time_us - PROPAGATION_DELAY, time_us + LONGEST_OPERATION)

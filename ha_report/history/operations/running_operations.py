@@ -1,4 +1,4 @@
-"""Finds the operations that were running on a node when a line was logged, from the requests and results in its file."""
+"""Finds the operations that were running on a node when a line was logged, from the same file's requests and results."""
 
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
@@ -69,7 +69,7 @@ def _is_same_run(begin: TimedEvent, line: TimedEvent) -> bool:
 
 
 def _repeats_result(end: TimedEvent, line: TimedEvent) -> bool:
-    """Say whether another daemon reports the same end: the executor, the controller and the DC each log it."""
+    """Say whether `line` is another daemon's report of `end`: the executor, the controller and the DC each log one."""
     return line.kind != end.kind and line.operation == end.operation and line.time_us - end.time_us <= ONE_MOMENT
 
 

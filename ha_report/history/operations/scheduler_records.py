@@ -1,4 +1,4 @@
-"""Corrects the records in which the scheduler repeats a failure without its time, or under the name of its clone."""
+"""Corrects the records in which the scheduler repeats a failure without the time, or under the clone's name."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -14,7 +14,7 @@ _ACTIVITY_KINDS = ("action-planned", "action-requested", "operation-result", "fa
 
 
 def corrected_records(records: Sequence[OperationRecord], events: Sequence[Event]) -> Iterator[OperationRecord]:
-    """Yield the records, each with the resource that failed, and without a time at which it cannot have failed."""
+    """Yield `records`, with a clone's name replaced by the failed instance, and impossible failure times removed."""
     lines = [event for event in events if event.kind in _REPEAT_KINDS or event.kind == "quorum"]
     instances, without_quorum = dict(_instances_of_banned_clones(lines)), set(_repeats_without_quorum(lines))
     old = _older_than_log(records, events)
@@ -28,7 +28,7 @@ def corrected_records(records: Sequence[OperationRecord], events: Sequence[Event
 
 
 def _older_than_log(records: Sequence[OperationRecord], events: Sequence[Event]) -> set[str]:
-    """Return the resources of which a log has only repeats, the first of them in a run that is about a node's shutdown.
+    """Return the resources that have only repeated `records`, the first from a scheduler run for a node's shutdown.
 
     For a new failure, the scheduler would have planned a recovery.
     """
@@ -50,7 +50,7 @@ def _older_than_log(records: Sequence[OperationRecord], events: Sequence[Event])
 
 
 def _instances_of_banned_clones(lines: Sequence[Event]) -> Iterator[tuple[Source, str]]:
-    """Yield each line that bans a clone, and the failed instance, which the line before it names."""
+    """Yield each of `lines` that bans a clone, with the failed instance that the preceding line names."""
     for failure, ban in pairwise(lines):
         if (failure.kind, ban.kind) != _REPEAT_KINDS or failure.line + 1 != ban.line:
             continue
@@ -60,7 +60,10 @@ def _instances_of_banned_clones(lines: Sequence[Event]) -> Iterator[tuple[Source
 
 
 def _repeats_without_quorum(lines: Sequence[Event]) -> Iterator[Source]:
-    """Yield the repeats by a node that has lost quorum: it elects itself, and lists all old failures at once."""
+    """Yield the repeated failures among `lines` that a node logged without quorum.
+
+    Such a node elects itself DC, and lists all old failures at once.
+    """
     has_lost_quorum: dict[tuple[str, str | None], bool] = {}
     for event in lines:
         if event.kind == "quorum":

@@ -54,7 +54,7 @@ def _old_status_lines(data: ClusterData) -> Iterator[tuple[Source, int]]:
 
 
 def _runs_again(data: ClusterData, failure: Failure) -> bool:
-    """Say whether the resource runs without a failure where it failed; after a failed promote it must be promoted."""
+    """Say whether the resource of `failure` is healthy again on the same node; promoted, after a failed promote."""
     roles = PROMOTED if failure.operation == "promote" else RUNNING
     return any(
         instance.role in roles and not instance.failed and not instance.blocked
@@ -64,7 +64,7 @@ def _runs_again(data: ClusterData, failure: Failure) -> bool:
 
 
 def _running_proves_recovery(data: ClusterData, failure: Failure) -> bool:
-    """Say whether the resource must have recovered if it runs now.
+    """Say whether the resource of `failure`, if running now, must have recovered.
 
     With on-fail=ignore it is shown as running without ever being restarted.
     """

@@ -10,7 +10,7 @@ _LAST_LINE = lazy_compile(r"end action monitor\w* with rc=.*\((\d{1,5})s\)")  # 
 
 @per_cluster
 def monitor_run_us(data: ClusterData, resource: str, node: str | None, end_us: int) -> int:
-    """Return how long the monitor that ended at `end_us` ran; 0 if its agent did not log that."""
+    """Return how long the monitor of `resource` that ended at `end_us` ran; 0 if the agent did not log that."""
     for message in log_reader(data).messages(Window(end_us - 2 * SECOND, end_us)):
         if message.resource == resource and message.node == node and (match := _LAST_LINE.search(message.text)):
             return int(match[1]) * SECOND
