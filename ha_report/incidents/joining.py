@@ -35,6 +35,7 @@ from ha_report.incidents.recorded_reasons import (
     aborting_change,
     aborting_failure,
     decision_to_strand,
+    was_planned_for_change,
 )
 from ha_report.incidents.trouble_pieces import TroublePiece
 
@@ -270,8 +271,11 @@ def _is_restart_in_place(data: ClusterData, piece: TroublePiece) -> bool:
 def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:
     """Say whether nobody asked for a move.  After a trouble, clean-ups, expired bans and older requests do not count."""
     request = request_of(data, [move])
+    is_recovery = request is not None and request.kind in _RECOVERIES
+    if not is_recovery and was_planned_for_change(data, move.first_fact):
+        return False
     if request is None:
         return True
     if not after.is_trouble:
         return False
-    return request.kind in _RECOVERIES or order_of(request) < after.time_us
+    return is_recovery or order_of(request) < after.time_us

@@ -17,6 +17,7 @@ from ha_report.history.scheduler_runs import SchedulerRun, runs_at
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.client_services import has_configuration
 from ha_report.incidents.group_requests import is_intended
+from ha_report.incidents.recorded_reasons import was_planned_for_change
 from ha_report.incidents.trouble_pieces import TroublePiece, onset_us
 
 Link = tuple[int, int]
@@ -27,15 +28,19 @@ def links_by_transition(data: ClusterData, pieces: Sequence[TroublePiece]) -> It
     if has_configuration(data):
         return
     stops_by_run: dict[SchedulerRun, list[int]] = {}
+    after_changes: set[SchedulerRun] = set()  # these may only go on with a recovery that the change interrupted
     for position, stop in _orderly_stops(data, pieces):
         decision = decision_to_stop(data, stop.resource, stop.time_us)
         if decision:
             for run in runs_at(data, decision.time_us):
                 stops_by_run.setdefault(run, []).append(position)
+                if was_planned_for_change(data, stop):
+                    after_changes.add(run)
     by_resource = _pieces_by_resource(pieces)
     for run, stops in stops_by_run.items():
         others = stops[1:]
-        for name in sorted(run.resources & by_resource.keys()):
+        acted_on = set() if run in after_changes else run.resources & by_resource.keys()
+        for name in sorted(acted_on):
             others += by_resource[name].overlapping(run.begin_us - CLOCK_SKEW, run.end_us)
         yield from ((stops[0], other) for other in others)
 

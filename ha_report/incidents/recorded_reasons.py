@@ -35,6 +35,12 @@ def aborting_change(data: ClusterData, stop: Fact) -> Fact | None:
     return min(changes, key=lambda fact: abs(order_of(fact) - time_us), default=None)
 
 
+def was_planned_for_change(data: ClusterData, stop: Fact) -> bool:
+    """Say whether a change of the configuration, and no failure, made the scheduler plan `stop`."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    return decision is not None and bool(decision.change_times) and not decision.results
+
+
 def decision_to_strand(data: ClusterData, stop: Fact) -> StopDecision | None:
     """Return the decision to stop a resource because no node could take it.  Instances of clones stop so routinely."""
     decision = decision_to_stop(data, stop.resource, stop.time_us)

@@ -77,6 +77,14 @@ def test_a_stop_by_another_transition_is_no_part_of_an_outage(tmp_path):
         assert resources_of(incidents_of(data)) == [["disk"], ["mail"]]
 
 
+def test_a_requested_move_is_no_part_of_the_recovery_that_it_interrupts(tmp_path):
+    failure = [result(600, "monitor", "error", "disk"), *transition(600.5, "Recover disk ( blue )")]
+    request = said(609, "Transition 5 aborted by rsc_location.cli-prefer-mail 'create': Configuration change")
+    both = transition(610, "Start disk ( blue )", "Move mail ( blue -> red )")
+    with log_alone(tmp_path, *failure, *restart(601, "disk", 612), request, *both, *restart(611, "mail", 615)) as data:
+        assert resources_of(incidents_of(data))[0] == ["disk"]
+
+
 def test_a_group_is_one_incident_in_the_log_of_a_node_that_is_not_the_dc(tmp_path):
     with log_alone(tmp_path, *failure_of_group(), *restart(615, "mail", 617)) as data:
         assert resources_of(incidents_of(data)) == [["disk", "shop"], ["mail"]]
