@@ -19,6 +19,7 @@ from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_node, facts_of_services
+from ha_report.facts.futile_starts import outages_before_futile_starts
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import StopCause
@@ -151,7 +152,8 @@ def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
     for fact in ongoing_facts:
         if stop := planned_stop_before(data, fact):
             planned_stops.append(stop)
-    return [*planned_stops, *ongoing_facts]
+    before_futile_starts = [earlier for fact in ongoing_facts for earlier in outages_before_futile_starts(data, fact)]
+    return [*planned_stops, *before_futile_starts, *ongoing_facts]
 
 
 def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:

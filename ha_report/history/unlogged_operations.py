@@ -35,6 +35,7 @@ from ha_report.history.last_state import (
     is_node_up,
 )
 from ha_report.history.model import (
+    ANY_NODE,
     Membership,
 )
 from ha_report.history.nodes.absences import Absence, Onset, absences_of, is_view_of_minority
@@ -119,8 +120,17 @@ def nodes_with_blind_spans(data: ClusterData) -> list[str]:
     end_us = max([end_us or END_OF_TIME, *(status.order_us for status in statuses(data)[-1:])])
     # The log of a node that is not the DC may name its peers only in their fail counts.
     peers = [] if has_node_list(data) else [event.node for event in events_of(data, "fail-count") if event.node]
+    if not peers and _has_unnamed_dc(data):
+        peers = [ANY_NODE]
     nodes = dict.fromkeys([*cluster_nodes(data), *peers])
     return [node for node in nodes if blind_spans(data, node).touches(begin_us or START_OF_TIME, end_us)]
+
+
+def _has_unnamed_dc(data: ClusterData) -> bool:
+    """Say whether the only known node ran operations that it never initiated, so that another node was the DC."""
+    if has_node_list(data) or events_of(data, *_DC_ONLY_KINDS, "action-planned"):
+        return False
+    return any(event.program == "pacemaker-controld" for event in events_of(data, "operation-requested"))
 
 
 @per_cluster

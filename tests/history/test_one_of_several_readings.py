@@ -156,3 +156,32 @@ def test_a_node_has_not_left_cleanly_if_corosync_was_stopped_under_pacemaker(rea
         log += line(100, "red", "pacemakerd", "crit: Lost connection to cluster layer, shutting down")
     [absence] = absences_of(read(files={"red/messages": log + stack_stopped(100, "red")}), "red")
     assert absence.onset is (Onset.LEFT if has_lost_corosync else Onset.REQUEST)
+
+
+def requested(second, operation):
+    return controller(second, "red", f"Requesting local execution of {operation} operation for web on red")
+
+
+@pytest.mark.parametrize("is_dc", [True, False])
+def test_a_stop_in_the_log_of_the_only_known_node_is_downtime_only_if_that_node_was_the_dc(read, is_dc):
+    log = start(0)
+    for second, operation in ((100, "stop"), (160, "start")):
+        if is_dc:
+            log += controller(second, "red", f"Initiating {operation} operation web_{operation}_0 locally on red")
+        log += requested(second, operation) + result(second + 1, operation)
+    assert bool(facts_of(read(files={"red/messages": log}), FactKind.DOWN)) is is_dc
+
+
+@pytest.mark.parametrize(("failed_second", "since"), [(102.5, "10:01:40"), (160, "10:02:40")], ids=["at once", "later"])
+def test_a_start_that_fails_its_first_check_does_not_end_the_time_since_which_a_service_is_down(
+    read, failed_second, since
+):
+    log = start(0) + result(99.5, "monitor") + result(100, "monitor", 7) + stop(101) + start(102)
+    log += result(failed_second, "monitor", 7) + stop(failed_second + 1)
+    data = read(
+        files={
+            "red/messages": log,
+            "red/crm_mon.txt": status(row("web", "Stopped"), second=200, nodes="Online: [ red ]"),
+        }
+    )
+    assert since in state_lines(data)[0]

@@ -213,7 +213,7 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
     cause = fact_with_id(data, outage.follows)
-    if cause.operation in (Operation.STOP, Operation.DEMOTE):
+    if cause.operation in (Operation.STOP, Operation.DEMOTE, Operation.START):
         cause = _check_before(data, cause, outage) or cause
     if cause.operation is Operation.MONITOR and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
         is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
@@ -223,13 +223,13 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     return outage
 
 
-def _check_before(data: ClusterData, failed_stop: Fact, outage: Fact) -> Fact | None:
-    """Return the failed monitor that made the cluster try a stop."""
+def _check_before(data: ClusterData, failed_recovery: Fact, outage: Fact) -> Fact | None:
+    """Return the failed monitor that began the recovery in which `failed_recovery` happened."""
     since_us = outage.begin.earliest_us
     if not since_us:
         return None
-    for failure in facts_during(data, (since_us, order_of(failed_stop)), FactKind.FAILED):
-        is_same_instance = failure.resource == failed_stop.resource and failure.node == failed_stop.node
+    for failure in facts_during(data, (since_us, order_of(failed_recovery)), FactKind.FAILED):
+        is_same_instance = failure.resource == failed_recovery.resource and failure.node == failed_recovery.node
         if is_same_instance and failure.operation is Operation.MONITOR:
             return failure
     return None
