@@ -10,7 +10,7 @@ from ha_report.incidents.model import Incident
 
 
 def targets_of(data: ClusterData, action: Fact) -> set[str]:
-    """Return the resources that `action` names; none if it is for a node or the whole cluster."""
+    """Return the resources that `action` names; none for an action on a node or on the whole cluster."""
     names = {action.resource} if action.resource else set()
     if action.kind is not FactKind.CHANGED:
         return names

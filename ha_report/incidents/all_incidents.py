@@ -41,7 +41,7 @@ from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 @per_window
 def incidents_of(data: ClusterData) -> list[Incident]:
-    """Return the incidents in order of time, those without a time last."""
+    """Return the incidents in order of time, with undated incidents last."""
     incidents: list[Incident] = []
     if data.whole:
         for incident in incidents_of(data.whole):
@@ -84,7 +84,10 @@ def _period_piece(period: Fact) -> TroublePiece:
 
 
 def is_in_window(data: ClusterData, incident: Incident) -> bool:
-    """Say whether the asked window touches an incident.  Without a status, one that is not over ends with its last fact."""
+    """Say whether `incident` overlaps the period that the user asked for.
+
+    Without a status, an incident that is not over counts as ending with its last fact.
+    """
     begin_us, end_us = incident.span
     if incident.lasts and not data.snapshots:
         failed = (fact.span[1] for fact in incident.troubles if fact.end)
@@ -110,7 +113,10 @@ def _positions_by_trouble(data: ClusterData) -> dict[str, int]:
 
 
 def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
-    """Say whether a request explains a group.  One that leaves a service down without disabling it is an incident."""
+    """Say whether `group` is planned work, which a request explains.
+
+    A request that leaves a service down without disabling it makes an incident instead.
+    """
     if is_intended(group[0]):
         return True
     if any(piece.trouble or piece.lasts for piece in group) or began_unseen(group):
@@ -126,7 +132,7 @@ def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 
 def _was_stranded(data: ClusterData, work: Incident) -> bool:
-    """Say whether a request left a service with nowhere to run, although nobody had asked for it to stop."""
+    """Say whether the request behind `work` left a service nowhere to run, though nobody had asked for a stop."""
     for outage in work.outages:
         if likely_length_us(outage.length) < QUICK_RECOVERY:
             continue

@@ -32,7 +32,7 @@ def _is_after_cut(data: ClusterData, time_us: int | None) -> bool:
 
 
 def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
-    """Say whether troubles lie outside the logs of a bundle, and none of their effects is in the logs or still lasts."""
+    """Say whether `troubles` lie outside a bundle's logs, with no effect that reaches the logs or still lasts."""
     if troubles and all(_is_after_cut(data, trouble.time_us) for trouble in troubles):
         return not any(fact.lasts for fact in with_effects(data, troubles))
     if not troubles or not all(is_before_logs(data, trouble.time_us) for trouble in troubles):
@@ -42,7 +42,7 @@ def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
 
 
 def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
-    """Say whether a group was over before the logs of its bundle begin, or came and went after they were cut off.
+    """Say whether `group` was over before a bundle's logs begin, or came and went after the logs were cut off.
 
     In any other gap, a CIB's stops and starts make no incident, but a recorded failure or fencing does.
     """
@@ -58,7 +58,7 @@ def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 
 def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
-    """Separate failures from before the logs from a crash in the logs, with which they only share an outage."""
+    """Split `group` in two if failures from before the logs share only an outage with a crash in the logs."""
     troubles = troubles_in(group)
     old = [fact for fact in of_kind(troubles, FactKind.FAILED) if is_before_logs(data, fact.time_us)]
     if not old:
@@ -83,7 +83,7 @@ def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[Tr
 
 
 def _without_facts_of(pieces: Sequence[TroublePiece], others: Sequence[TroublePiece]) -> list[TroublePiece]:
-    """Return the pieces, with their troubles no longer sharing any fact with the other pieces."""
+    """Return `pieces`, with the facts that `others` have removed from the shared facts of each trouble."""
     taken: set[Fact] = set()
     for other in others:
         taken.update(other.shared)
@@ -114,7 +114,10 @@ def _reaches_logs(data: ClusterData, fact: Fact) -> bool:
 
 
 def _led_to_logged_boot(data: ClusterData, fact: Fact) -> bool:
-    """Say whether the logs show a node booting after its fencing.  A journal in memory begins only then."""
+    """Say whether `fact` is a fencing after which the logs show the node booting.
+
+    A journal that is kept in memory begins only at that boot.
+    """
     if fact.kind is not FactKind.FENCED:
         return False
     boots = facts_during(data, (order_of(fact), order_of(fact) + LONGEST_BOOT), FactKind.BOOTED)

@@ -89,7 +89,7 @@ class CauseObjects:
         return self._shares_action(Clue(words, (), is_by_person=True, package=package))
 
     def only_file(self) -> str | None:
-        """Return the path that the cause lies in, if it names exactly one."""
+        """Return the path of the faulty file, if the cause names exactly one."""
         if self._culprit:
             return self._culprit if self._culprit.startswith("/") else None
         names = _FILE_NAME.findall(self._values)
@@ -167,7 +167,7 @@ class CauseObjects:
         return name.startswith("op ") and may_have_needed_time
 
     def _is_named_in(self, text: str, ignored: frozenset[str] = frozenset()) -> bool:
-        """Say whether a text names an object, or a directory or a mount that it lies in."""
+        """Say whether `text` names an object of the cause, or a directory or mount that contains one."""
         for path in Message(text).paths:
             can_hold = not is_system_directory(path) or _MOUNT.search(text)
             holds_object = can_hold and any(is_below(own, path) for own in self._paths)
@@ -177,7 +177,7 @@ class CauseObjects:
         return not (self._words - ignored).isdisjoint(words)
 
     def _is_held_by_kernel(self, message: str) -> bool:
-        """Say whether a kernel's message may be about what holds an object: the machine, its network or its storage."""
+        """Say whether the kernel's `message` may be about the machine, network or storage that holds an object."""
         if self._is_of_whole_machine or not self._trouble.resource:
             return True
         return self._has_file and _STORAGE.search(message) is not None
@@ -237,7 +237,7 @@ class CauseObjects:
 
     @cached_property
     def _words(self) -> frozenset[str]:
-        """Its addresses, ports, interfaces, units, accounts, settings and processes, and the names of its files."""
+        """The cause's addresses, ports, interfaces, units, accounts, settings, processes and file names."""
         words = {word.lower() for word in self._named_words() if len(word) >= _SHORTEST_WORD}
         return frozenset(words - self._nodes - {"root", self._trouble.resource.lower()})
 
@@ -266,7 +266,7 @@ class CauseObjects:
 
     @property
     def _is_of_whole_machine(self) -> bool:
-        """Whether the object is a node, or its disk space or memory, which anything on it may use up."""
+        """Whether the object is a whole node, or the disk space or memory that any process there may use up."""
         is_on_node = self._trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.HUNG_NODE)
         return (is_on_node and not self._is_of_network) or self._is_shortage
 
@@ -281,7 +281,7 @@ class CauseObjects:
 
 
 def _quoted_message(finding: Finding) -> Message:
-    """Return the message that a finding quotes; an empty one if it quotes none."""
+    """Return the message that `finding` quotes, or an empty message."""
     quotation = finding.gist.quotation
     if quotation:
         return _with_errors(quotation.words) if quotation.words else Message("")
@@ -292,7 +292,7 @@ def _quoted_message(finding: Finding) -> Message:
 
 
 def _with_errors(words: str) -> Message:
-    """Return a message with the classes of errors that it states."""
+    """Return `words` as a `Message`, with the error classes of the symptoms that match."""
     words = words[:MAX_QUOTE_LENGTH]
     errors = set()
     for row in symptoms():

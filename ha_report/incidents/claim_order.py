@@ -21,9 +21,9 @@ def are_of_different_incidents(first: Finding, second: Finding) -> bool:
 
 
 def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: float = CAUSE_TO_EFFECT // SECOND) -> bool:
-    """Say whether an effect follows a cause in the same incident.  It may be noticed up to `lead_s` earlier.
+    """Say whether `effect` follows `cause` in the same incident, or was noticed at most `lead_s` earlier.
 
-    Only if one of them belongs to no incident does `within_s` decide instead.
+    If either finding belongs to no incident, the effect must instead come within `within_s`.
     """
     seconds = seconds_between(cause, effect)
     if seconds < -lead_s:

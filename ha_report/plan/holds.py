@@ -1,4 +1,4 @@
-"""Keeps the other steps of a plan from lifting the ban or the standby by which a recipe holds a copy back."""
+"""Keeps a plan's other steps from lifting a hold: the ban or standby that keeps a replica stopped for its repair."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

@@ -265,7 +265,7 @@ class Removals:
         return self._undoing if any(each.claim.reasoning.triggers for each in findings) else ()
 
     def _of_absence(self, reason: Reason) -> Removal:
-        """Return the steps that bring an offline node back, including those of the finding on its absence."""
+        """Return the removal that brings back the offline node of `reason`, using any finding on that node."""
         lasting = [each for each in self._findings if each.claim.over_us is None and each.node == reason.node]
         starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
         unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]

@@ -107,7 +107,7 @@ class Restoration:
         self._state = way.end
 
     def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterator[ClientService]:
-        """Return the services that a way leaves down, each with those of its resources that ran before."""
+        """Return the services that serve in `before` but not in `after`, with only the resources that had served."""
         stopped = (name for name in interrupted_resources(self._data, before, after) if not after.serves(name))
         services = dict.fromkeys(filter(None, (service_of(self._data, name) for name in stopped)))
         return (each._replace(resources=tuple(filter(before.serves, each.resources))) for each in services)

@@ -15,7 +15,10 @@ from ha_report.wording.attributions import TiedChange
 
 
 def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_proof: bool) -> Tie:
-    """Return what connects a change with the fault.  `is_in_proof`: the fault's finding rests on what it changed."""
+    """Return what connects `change` with the fault of `incident`.
+
+    `is_in_proof` is true if the fault's finding rests on the object that was changed.
+    """
     stop = incident.outages[0].facts[0] if incident.outages else None
     fault = incident.troubles[0] if incident.troubles else stop
     if fault is None or not _was_well(data, fault, order_of(change)):
@@ -39,13 +42,13 @@ def tied_changes(data: ClusterData, account: IncidentAccount) -> Iterator[TiedCh
 
 
 def _is_move(change: Fact) -> bool:
-    """Say whether a change is to where resources run, such as a ban or a standby, rather than to one of them."""
+    """Say whether `change` affects where resources run, as a ban or a standby does, rather than one resource."""
     is_to_cluster = change.change_kind in CONFIGURATION_KINDS and change.resource is None
     return change.change_kind == CONSTRAINT or is_to_cluster
 
 
 def _was_well(data: ClusterData, fault: Fact, changed_us: int) -> bool:
-    """Say whether a resource was healthy before a change: it had served, and was not already failing."""
+    """Say whether the resource of `fault` was healthy at `changed_us`: had been running, and was not yet failing."""
     if fault.kind in (FactKind.DOWN, FactKind.NOT_PROMOTED):
         return fault.node is not None  # on which it had run, or had been promoted
     failures = facts_during(data, (changed_us, changed_us), FactKind.FAILED)

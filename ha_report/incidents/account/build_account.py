@@ -41,7 +41,7 @@ from ha_report.wording.times import time_formatter
 def account_of(
     data: ClusterData, incident: Incident, findings: Sequence[Finding], course: RecoveryCourse
 ) -> IncidentAccount:
-    """Return the account of an incident, given its findings.  That of planned work has no fault."""
+    """Return the account of `incident`, explained by `findings`.  An account of planned work has no fault."""
     if incident.is_planned:
         opening = list(trigger_links(data, incident, None)) or [stop_link(incident, LinkRole.RESPONSE)]
         links = *opening, *consequences_of(data, incident).links
@@ -72,7 +72,7 @@ def account_of(
 def _consequence_links(
     data: ClusterData, incident: Incident, fault: AccountLink, repairs: Sequence[AccountLink]
 ) -> Iterator[AccountLink]:
-    """Yield the consequences, except those that precede the fault, or repeat it or a repair."""
+    """Yield the consequences of `incident`, omitting any that precede `fault`, or repeat `fault` or `repairs`."""
     for consequence in consequences_of(data, incident).links:
         if _repeats_fault_or_repair(consequence, fault, repairs):
             continue
@@ -82,7 +82,7 @@ def _consequence_links(
 
 
 def _covering_obstacles(consequences: Sequence[AccountLink], obstacles: Sequence[AccountLink]) -> Iterator[AccountLink]:
-    """Yield the consequences that make an obstacle's link about the same facts redundant."""
+    """Yield the `consequences` that make one of `obstacles` on the same facts redundant."""
     is_still_blocked = any(link.holds for link in obstacles)
     for link in consequences:
         if link.kind is FactKind.BANNED and not is_still_blocked:
@@ -100,7 +100,7 @@ def _first_change_us(triggers: Sequence[AccountLink]) -> int | None:
 
 
 def _with_restated_marked(chain: Sequence[ExplainedLink]) -> Iterator[ExplainedLink]:
-    """Mark the states at the end of the files whose beginning has a link, too."""
+    """Yield `chain`, marking as restated each final state whose beginning also has a link."""
     begun: set[str] = set()
     for link, _ in chain:
         if _shows_beginning(link):
@@ -125,7 +125,10 @@ def _is_mere_final_state(link: AccountLink, finding: Finding | None) -> bool:
 
 
 def _position_among(others: Sequence[AccountLink], link: AccountLink) -> tuple[int, int]:
-    """Place a node's return or exit after its fencing, which another node may have logged a moment later."""
+    """Return the sort key of `link`, placing a node's return or exit after the node's fencing among `others`.
+
+    Another node may have logged the fencing a moment later.
+    """
     time_us, rank = position_of(link)
     is_return = link.kind is FactKind.ABSENT and link.role is LinkRole.RESPONSE
     if link.kind is FactKind.FENCING_NOTIFIED or is_return:
@@ -144,7 +147,7 @@ def _precedes(link: AccountLink, fault: AccountLink) -> bool:
 
 
 def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink]) -> Iterator[AccountLink]:
-    """Yield the links that add something to those already `listed`, and to each other."""
+    """Yield the `links` that add a fact or other news to `listed`, and to the links yielded before."""
     facts: set[str] = set()
     for link in listed:
         facts.update(link.statement.facts)
@@ -157,7 +160,7 @@ def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink])
 
 
 def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repairs: Sequence[AccountLink]) -> bool:
-    """Say whether a consequence is the fault itself, as an unexplained fencing is, or is what ended the outage."""
+    """Say whether `consequence` repeats `fault`, as an unexplained fencing does, or one of `repairs`."""
     first = consequence.statement.facts[0]
     if consequence.kind in (FactKind.FENCED, FactKind.FENCING_REQUESTED):
         return set(consequence.statement.facts).issubset(fault.statement.facts)
@@ -170,7 +173,7 @@ def _repeats_fault_or_repair(consequence: AccountLink, fault: AccountLink, repai
 
 
 def _without_fault(data: ClusterData, consequence: AccountLink, fault: AccountLink) -> AccountLink:
-    """Leave the first out of a node's repeated fencings, if that one is the fault."""
+    """Return `consequence`, a node's repeated fencings, without the first fencing if that one is `fault`."""
     ids = consequence.statement.facts
     if not (consequence.kind is fault.kind is FactKind.FENCED and ids[0] in fault.statement.facts):
         return consequence
@@ -181,7 +184,10 @@ def _without_fault(data: ClusterData, consequence: AccountLink, fault: AccountLi
 
 
 def _as_obstacle(consequence: AccountLink, obstacles: Sequence[AccountLink]) -> AccountLink:
-    """Give a loss of quorum the role of an obstacle if it was one, so that it appears once, at its own time."""
+    """Return `consequence` in the role of an obstacle, if that is a loss of quorum listed in `obstacles`.
+
+    The loss then appears only once, at its own time.
+    """
     is_obstacle = any(link.statement.facts == consequence.statement.facts for link in obstacles)
     if is_obstacle and consequence.kind is FactKind.NO_QUORUM:
         return consequence._replace(role=LinkRole.OBSTACLE)
@@ -212,7 +218,7 @@ def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
 def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
-    """Yield why the service had nowhere to run, unless a finding says so, or the reason is the fault itself."""
+    """Yield why the main service had nowhere to run, unless a finding or a trouble of `incident` already says so."""
     if any(map(_explains_outage, troubles)):
         return
     main = incident.main_outage
@@ -246,7 +252,7 @@ def _explains_outage(explained: ExplainedLink) -> bool:
 
 
 def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
-    """Keep the row of a held resource from repeating the time with which it begins."""
+    """Return `link` with a row text that omits the time, if the hold `obstacle` began in the link's own second."""
     if obstacle.kind is not FactKind.HELD or link.statement.facts != (obstacle.id,):
         return link
     time_us = link.time.time_us
@@ -258,7 +264,7 @@ def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
 
 
 def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
-    """Say whether a constraint was created well before the time of its link, which is when it got in the way."""
+    """Say whether `obstacle` is a constraint created well before the time of `link`, when the service got stuck."""
     is_constraint = obstacle.change_kind == CONSTRAINT or obstacle.constraint is not None
     if not is_constraint or obstacle.begin.earliest_us is None:
         return False
@@ -266,7 +272,10 @@ def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
 
 
 def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:
-    """Date a past obstacle by its own beginning if it arose late.  Add to an absence the command that caused it."""
+    """Return `link` on a past `obstacle`, dated by the obstacle's beginning if that came late.
+
+    The link on an absence also gets the command that made the node leave.
+    """
     if obstacle.kind in OUTAGES:
         return link
     if obstacle.kind is FactKind.BANNED and is_later(obstacle.time_us, fault_us):

@@ -23,7 +23,10 @@ from ha_report.results.finding import Finding, Topic
 
 
 def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int, Finding]:
-    """Return the findings by their numbers, each with the number of the finding that caused it.  Their own causes stay as they are."""
+    """Return `findings` with `caused_by` set on each finding that another one caused.
+
+    The cause that each finding states for itself is unchanged.
+    """
     linked = dict(findings)
     for effect, cause in _causes(data, findings):
         claim = linked[effect].claim
@@ -34,14 +37,14 @@ def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int,
 
 
 def _with_outages(cause: Finding, outages: Iterable[str]) -> Finding:
-    """Add the outages of an otherwise unexplained effect to its cause, unless that cause is over."""
+    """Return `cause` with the `outages` of an unexplained effect added, unless the cause is over."""
     if cause.claim.over_us is not None:
         return cause
     return cause._replace(claim=cause.claim._replace(outages=tuple(sorted({*cause.claim.outages, *outages}))))
 
 
 def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tuple[int, int]]:
-    """Yield the number of each finding that has a cause, with that of its most confident cause.
+    """Yield pairs of numbers of `findings`: each effect, with the most confident of the effect's causes.
 
     Causes come from the link table, or from a faulty path or address that the finding's messages mention.
     """

@@ -28,7 +28,7 @@ def command_of(data: ClusterData, fact: Fact) -> str:
 
 
 def is_cluster_command(data: ClusterData, change: Fact) -> bool:
-    """Say whether a change is the run of one of the cluster's tools, which shows in its effects."""
+    """Say whether `change` is a run of crm, pcs, cibadmin or stonith_admin, whose effects are logged separately."""
     return _CLUSTER_TOOL.match(command_of(data, change)) is not None
 
 
@@ -53,7 +53,7 @@ def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
 
 
 def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
-    """Return the clean-up of a resource that ended its ban."""
+    """Return the clean-up command that ended `ban`, or None."""
     for command in _commands_before(data, ban.span[1], SLOW_COMMAND, _CLEAN_UP):
         names_resource = ban.resource in command_of(data, command).split()
         if names_resource and order_of(command) > order_of(ban):
@@ -62,7 +62,7 @@ def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
 
 
 def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
-    """Return the command on a node that stopped its cluster software."""
+    """Return the command that stopped the cluster software on the node of `absence`, or None."""
     if absence.onset is not Onset.REQUEST:
         return None
     for command in _commands_before(data, order_of(absence), SETTLED, _STOP):
@@ -72,7 +72,7 @@ def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
 
 
 def joining_command(data: ClusterData, absence: Fact) -> Fact | None:
-    """Return the command on a node that started its cluster software again."""
+    """Return the command that ended `absence` by starting the cluster software on the node, or None."""
     for command in _commands_before(data, absence.span[1], SETTLED, _START):
         if command.node == absence.node and order_of(command) > order_of(absence):
             return command
@@ -90,6 +90,6 @@ def reconnecting_command(data: ClusterData, separation: Fact) -> Fact | None:
 
 
 def _commands_before(data: ClusterData, time_us: int, reach_us: int, pattern: re.Pattern[str]) -> list[Fact]:
-    """Return the matching commands shortly before a time, the latest first."""
+    """Return the commands that match `pattern` within `reach_us` before `time_us`, the latest first."""
     changes = facts_during(data, (time_us - reach_us, time_us + CLOCK_SKEW), FactKind.CHANGED)
     return [fact for fact in reversed(changes) if pattern.search(command_of(data, fact))]

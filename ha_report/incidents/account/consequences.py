@@ -46,11 +46,11 @@ class Consequences:
 
     @property
     def links(self) -> list[AccountLink]:
-        """All of them, in order of time."""
+        """All consequences, in order of time, followed by the states that still hold."""
         return [*self._events, *lasting_links(self._data, self._incident, self._present)]
 
     def links_after(self, causes: Sequence[Fact]) -> Iterator[AccountLink]:
-        """Yield the links that resulted from some troubles.  A link on several resources names only theirs."""
+        """Yield the links that resulted from the troubles in `causes`, naming only the resources concerned."""
         resources = dict.fromkeys(fact.resource for fact in causes if fact.resource)
         keys = [*ids_of(*with_effects(self._data, causes)), *resources]
         yield from self._event_index.about(keys)

@@ -25,7 +25,7 @@ _BARRIERS = (FactKind.BANNED, FactKind.STANDBY)
 
 
 def recorded_delays(data: ClusterData, incident: Incident) -> Iterator[Statement]:
-    """Yield what held up the recovery from the longest outage.  While that lasts, the headline says so."""
+    """Yield what held up the recovery from the longest outage of `incident`; nothing while that outage lasts."""
     outage = incident.main_outage
     if outage is None or not outage.has_logged_end:
         return
@@ -41,7 +41,7 @@ def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
 
 
 def _fencing_delays(data: ClusterData, incident: Incident, outage: ServiceOutage) -> Iterator[Statement]:
-    """Yield why it took long to fence a node that had run the service."""
+    """Yield what delayed the fencing of each node that had run the service of `outage`."""
     begin_us, end_us = outage.span
     troubles = [fact for fact in incident.troubles if begin_us <= order_of(fact) <= end_us]
     by_node = grouped(troubles, attrgetter("node"))
@@ -73,7 +73,7 @@ def _configured_waits(data: ClusterData, outage: ServiceOutage, fencing: Fact) -
 
 
 def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Iterator[Statement]:
-    """Yield the bans and standbys that left no node, with the time for which all of them held."""
+    """Yield a statement on the bans and standbys that left no node during `wait`, and for how long."""
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     kinds = {fact.kind for fact in obstacles}
     if kinds.isdisjoint(_BARRIERS) or not kinds <= {*_BARRIERS, FactKind.ABSENT}:

@@ -30,12 +30,15 @@ def is_fencing(fact: Fact) -> bool:
 
 
 def is_spontaneous(trouble: Fact) -> bool:
-    """Say whether a trouble arose by itself, rather than from something that the cluster did."""
+    """Say whether `trouble` arose spontaneously, rather than from an action of the cluster."""
     return trouble.kind in _LOSSES_OF_CONTACT or trouble.operation is Operation.MONITOR
 
 
 def onset_of(incident: Incident) -> list[Fact]:
-    """Return the first trouble, and those that are other signs of it, as a split is of a broken link."""
+    """Return the first trouble of `incident`, with the other signs of the same fault.
+
+    For example, a split is a sign of a broken link.
+    """
     if not incident.troubles:
         return []
     first = incident.troubles[0]
@@ -70,7 +73,7 @@ def _fencing_steps(first: Fact, later: Iterable[Fact]) -> list[Fact]:
 
 
 def _is_further_loss(loss: Fact, fact: Fact) -> bool:
-    """Say whether another node went down when the first was surely gone, or the first did so again."""
+    """Say whether `fact` is a separate loss, of another node or of the same node again, clearly after `loss`."""
     if fact.kind is not FactKind.ABSENT:
         return False
     is_other = fact.node != loss.node or fact.onset is loss.onset
@@ -78,7 +81,7 @@ def _is_further_loss(loss: Fact, fact: Fact) -> bool:
 
 
 def _continues_fencing(first: Fact, fact: Fact) -> bool:
-    """Say whether a trouble is a further step of the same node's fencing: a result, a failed attempt, or its exit."""
+    """Say whether `fact` continues the fencing begun by `first`: a result, a failed attempt, or the node's exit."""
     return fact.node == first.node and (is_fencing(fact) or fact.kind in (FactKind.FENCING_FAILED, FactKind.ABSENT))
 
 
@@ -96,13 +99,16 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
 
 
 def explanatory_findings(findings: Sequence[Finding]) -> list[Finding]:
-    """Return those of an incident's findings that explain it, the best first.  Their ranks play no part."""
+    """Return the `findings` that can explain an incident, the best first, regardless of the findings' ranks."""
     explanatory = sorted(filter(_is_explanatory, findings), key=_order_in_time)
     return sorted(explanatory, key=_weakness)  # equally good ones stay in order of time
 
 
 def _is_explanatory(finding: Finding) -> bool:
-    """Risks, known bugs and missing files explain no incident, nor does a warning in the log whose meaning is unknown."""
+    """Say whether `finding` can explain an incident.
+
+    Risks, known bugs and missing files cannot, nor can a warning in the log whose meaning is unknown.
+    """
     if finding.claim.is_about_future or finding.claim.topic is Topic.MISSING_DATA:
         return False
     return finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
@@ -138,7 +144,7 @@ def _order_in_time(finding: Finding) -> tuple[int, int]:
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
-    """Return the best of an incident's findings that explains how it began, or else the finding that caused that."""
+    """Return the root cause of the best of `findings` on how `incident` began, or None."""
     candidates = [each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)]
     if not candidates:
         return None
@@ -166,7 +172,7 @@ def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
 
 
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
-    """Say whether a finding of an incident is about its beginning, and not about what came of that."""
+    """Say whether `finding` is about the beginning of `incident`, rather than about a consequence."""
     onset, signs, troubles = _indexed_troubles(data, incident.number)
     if _may_follow_fencing(incident, finding):
         return False
@@ -199,7 +205,7 @@ def _shows_what_came_first(onset: Sequence[Fact]) -> bool:
 
 
 def _may_follow_fencing(incident: Incident, finding: Finding) -> bool:
-    """Say whether a daemon's error has no time, so that it may be from after the dated fencing of its node."""
+    """Say whether `finding` is an undated daemon error that may have come after the node's fencing in `incident`."""
     is_mere_message = finding.claim.topic is Topic.MESSAGE and not finding.claim.facts
     if finding.time or not is_mere_message:
         return False
@@ -209,7 +215,7 @@ def _may_follow_fencing(incident: Incident, finding: Finding) -> bool:
 
 @per_window
 def _opening_facts(data: ClusterData, number: int) -> set[str]:
-    """Return the ids of an incident's first troubles, and of the facts that may have begun with them."""
+    """Return the ids of the first troubles of incident `number`, and of the facts that may have begun as early."""
     onset, signs, _ = _indexed_troubles(data, number)
     end_us = order_of(onset[-1]) + SETTLED
     return signs | {fact.id for fact in incidents_of(data)[number - 1].facts if not is_later(fact.time_us, end_us)}
@@ -217,7 +223,10 @@ def _opening_facts(data: ClusterData, number: int) -> set[str]:
 
 @per_window
 def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact], set[str], dict[str, Fact]]:
-    """Return an incident's first troubles, their ids, and all its troubles by id.  Planned work has none."""
+    """Return, for incident `number`, the first troubles, the ids of the first troubles, and all troubles by id.
+
+    Planned work, whose number is None, has no troubles.
+    """
     if number is None:
         return [], set(), {}
     incident = incidents_of(data)[number - 1]
@@ -226,7 +235,10 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
 
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:
-    """Say whether a finding can give a trouble's cause.  One on a refused start or a fencing may only mention it."""
+    """Say whether `finding` can give the cause of `trouble`.
+
+    A finding on a refused start or on a fencing may mention a trouble without explaining it.
+    """
     if finding.claim.scope.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
         return False
     if finding.claim.topic is Topic.HELD_BACK:

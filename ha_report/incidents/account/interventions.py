@@ -42,7 +42,7 @@ _MAX_TRIGGERS, _MAX_CHANGES, _MAX_CLEAN_UPS = 2, 3, 2  # the latest of each
 
 
 def trigger_links(data: ClusterData, incident: Incident, fault: Finding | None) -> Iterator[AccountLink]:
-    """Yield the changes that the fault's finding connects with it, and the request that the cluster was carrying out."""
+    """Yield the links for the changes that `fault` names as triggers, and for the request being carried out."""
     if fault:
         begin_us = order_of(incident.troubles[0] if incident.troubles else incident.outages[0].facts[0])
         earlier = [fact for fact in _fitting_triggers(data, incident, fault) if fact.span[0] <= begin_us + ROUNDING]
@@ -96,7 +96,7 @@ def _is_failed_action(trouble: Fact) -> bool:
 
 
 def _fitting_triggers(data: ClusterData, incident: Incident, finding: Finding) -> list[Fact]:
-    """Return those of a finding's triggers that can have caused the first trouble of the incident."""
+    """Return the triggers of `finding` that can have caused the first trouble of `incident`, in order of time."""
     first = incident.troubles[0] if incident.troubles else None
     triggers = []
     for fact_id in finding.claim.reasoning.triggers:
@@ -116,12 +116,15 @@ def _can_cause(change: Fact, trouble: Fact) -> bool:
 
 
 def _is_of_resource(change: Fact) -> bool:
-    """Say whether a change is to a resource itself, rather than to where it may run."""
+    """Say whether `change` is to the definition of a resource, rather than to a constraint."""
     return change.resource is not None and change.change_kind != CONSTRAINT
 
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
-    """Return the link for a request.  The end of a standby, ban or absence is one, too: it lets a service move back."""
+    """Return the trigger link for `request`.
+
+    The end of a standby, ban or absence counts as a request too, since it lets a service move back.
+    """
     if incident.is_planned:
         shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST]
         nodes = sorted({str(fact.node) for fact in shutdowns})
@@ -150,7 +153,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
 def repair_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, findings: Sequence[Finding]
 ) -> Iterator[AccountLink]:
-    """Yield what ended the outage, the changes that prepared it, and the clean-ups."""
+    """Yield the links for what ended the outage of `incident`, for the repairs before that, and for the clean-ups."""
     ending = fact_with_id(data, course.ended_by.facts[0]) if course.ended_by else None
     main = incident.main_outage
     if ending:
@@ -195,7 +198,7 @@ def is_uncorrected(data: ClusterData, incident: Incident) -> bool:
 
 @per_cluster
 def _last_correction_us(data: ClusterData) -> int:
-    """Return the time of the last change that did more than move a service or clear its failure."""
+    """Return the time of the last change that did more than move a service or clean up a failure."""
     for change in reversed(facts_of(data, FactKind.CHANGED)):
         is_routine = constraint_of(data, change).startswith("cli-") or is_cluster_command(data, change)
         if not (is_routine or _is_stray_file(data, change)):
@@ -229,7 +232,10 @@ def _fencing_repairs(data: ClusterData, incident: Incident) -> list[Fact]:
 
 
 def _is_stray_file(data: ClusterData, fact: Fact) -> bool:
-    """Say whether a changed file has no known author or use, like those that configuration management rewrites."""
+    """Say whether `fact` is a change to a file with no known author, which no failed resource uses.
+
+    Configuration management rewrites many such files.
+    """
     if fact.change_kind != FILE:
         return False
     change = change_of(data, fact)
@@ -238,7 +244,7 @@ def _is_stray_file(data: ClusterData, fact: Fact) -> bool:
 
 @per_cluster
 def _paths_of_failed_resources(data: ClusterData) -> set[str]:
-    """Return the paths that the failed resources use, or that their latest errors name."""
+    """Return the paths that the failed resources use, or that the latest errors of each resource name."""
     last_failures = {failure.resource: failure for failure in folded_failures.failures(data)}
     paths: set[str] = set()
     for name, failure in last_failures.items():
@@ -269,7 +275,7 @@ def _clean_up_links(data: ClusterData, incident: Incident, ending: Fact | None) 
 
 
 def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
-    """Say whether what ended the outage is a clean-up of that time, or the `crm resource cleanup` that caused it."""
+    """Say whether `ending`, which ended the outage, is the clean-up at `cleaned_up_us` or the command behind that."""
     can_clean_up = ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP
     return can_clean_up and abs(cleaned_up_us - order_of(ending)) <= SLOW_COMMAND
 

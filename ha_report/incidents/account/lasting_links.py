@@ -26,7 +26,7 @@ _OBSTACLES = (*_HOLDS, FactKind.MAINTENANCE, FactKind.NO_QUORUM, FactKind.FENCIN
 
 
 def lasting_links(data: ClusterData, incident: Incident, present: Collection[Fact]) -> Iterator[AccountLink]:
-    """Yield the links for some of the `present_facts`.  A ban is an obstacle while a service is down, and else aftermath."""
+    """Yield the links for the `present` facts.  A ban is an obstacle while a service is down, and else aftermath."""
     is_down = any(fact.kind in OUTAGES for fact in present)
     is_service_down = any(fact.kind in OUTAGES and is_user_service(data, str(fact.resource)) for fact in present)
     statements = {each.text: each for each in describe_facts(present, time_formatter(data))}
@@ -56,7 +56,7 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
         candidates += facts_following(data, fact, *_HOLDS)
 
     def is_of_interest(resource: str | None) -> bool:
-        """Nodes and services count; a fence device or a ping resource only if it failed itself."""
+        """Say whether `resource` is None (a node's fact), a service, or a helper such as ping that has failed."""
         return resource is None or resource in failed or is_user_service(data, resource)
 
     present = []
@@ -119,7 +119,7 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
 
 
 def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:
-    """Yield what keeps the cluster from acting on a resource, and where it runs unless a response says so."""
+    """Yield the final facts on `resource`: any hold, and the nodes running the resource unless a response has that."""
     arrivals = {fact.end for fact in outages}
     lasting = _ongoing_facts(data, resource)
     if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story

@@ -1,4 +1,4 @@
-"""Chooses among the troubles after the first fault: the one that prolonged the outage, and those that are not over."""
+"""Chooses among the troubles after the first fault: the setback, which prolonged the outage, and the lasting ones."""
 
 from collections.abc import Sequence
 
@@ -37,7 +37,7 @@ def _setback(account: IncidentAccount) -> AccountLink | None:
 
 
 def _setback_candidates(account: IncidentAccount) -> list[tuple[AccountLink, Finding]]:
-    """Return the later faults with a reason of their own, then the failures of other resources that were obstacles."""
+    """Return the later faults in `account` that have a stated reason, then other resources' blocking failures."""
     fault = account.fault.finding
     with_reason = []
     other_failures = []
@@ -58,7 +58,7 @@ def _gives_reason(finding: Finding) -> bool:
 
 
 def lasting_troubles(findings: Sequence[Finding], fault: Finding | None) -> list[Finding]:
-    """Return the troubles besides the fault that are not over, first those that keep a service down."""
+    """Return the `findings` besides `fault` that still need attention, beginning with any that keep a service down."""
     lasting = []
     for finding in explanatory_findings(findings):
         if finding is fault or finding.claim.over_us is not None:

@@ -58,7 +58,7 @@ def _is_about_state(finding: Finding) -> bool:
 
 
 def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the cause is on the remote node that a failed resource connects, or names the resource on its node."""
+    """Say whether `cause` concerns the resource of the unexplained `effect`, on the same node or as a remote node."""
     has_own_explanation = effect.symptom is not None or effect.claim.depth > Depth.FAILURE
     if effect.resource is None or has_own_explanation:
         return False
@@ -68,7 +68,10 @@ def _is_about_unexplained_resource(data: ClusterData, cause: Finding, effect: Fi
 
 
 def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the cause hit a node just before its loss.  One incident can have several losses of that node."""
+    """Say whether `cause` hit a node just before the loss of that node in `effect`.
+
+    One incident can have several losses of the same node.
+    """
     is_right_after = can_follow(cause, effect) and seconds_between(cause, effect) <= EFFECTS_APART // SECOND
     return is_right_after and cause.node in affected_nodes(data, effect)
 

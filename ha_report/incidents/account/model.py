@@ -86,7 +86,7 @@ class AccountLink(NamedTuple):
 
     @property
     def is_outage(self) -> bool:
-        """Whether it says that a resource was, or may have been, out of service."""
+        """Whether this link says that a resource was, or may have been, out of service."""
         return self.kind in OUTAGES
 
 
@@ -106,12 +106,12 @@ class Recovery(NamedTuple):
 
     @property
     def by(self) -> str:
-        """Who did it, in JSON and CSV."""
+        """Who brought the service back, as JSON and CSV put it: "hand" or "cluster"."""
         return "hand" if self.is_by_hand else "cluster"
 
     @property
     def label(self) -> str:
-        """Who did it, for readers."""
+        """Who brought the service back, in words for readers."""
         return Phrase("By hand") if self.is_by_hand else Phrase("By the cluster")
 
 
@@ -147,7 +147,7 @@ class IncidentAccount(NamedTuple):
 
     @property
     def has_trigger(self) -> bool:
-        """Whether a request or a change is known to have set it off."""
+        """Whether a request or a change is known to have set the incident off."""
         return any(link.role is LinkRole.TRIGGER for link in self.links)
 
     @property
@@ -162,7 +162,7 @@ class IncidentAccount(NamedTuple):
 
 
 def position_of(link: AccountLink) -> tuple[int, int]:
-    """Return the sort key for links: causes come before their effects, and what has no time comes last."""
+    """Return the sort key of `link`: by time, with causes before effects and undated links last."""
     return link.time.time_us or END_OF_TIME, _ROLES_AT_ONE_TIME.index(link.role)
 
 
@@ -183,7 +183,7 @@ def recurrence_link(role: LinkRole, facts: Sequence[Fact], clock: TimeFormatter)
 
 
 def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
-    """Return the link that says how similar facts ended; None if they have not, or no sentence says so."""
+    """Return the link on how the similar `facts` ended; None if there is no end yet, or no sentence for the end."""
     statement, end = describe_end(facts, None), facts[0].end
     if statement is None or end is None:
         return None
@@ -191,13 +191,13 @@ def end_link(role: LinkRole, facts: Sequence[Fact]) -> AccountLink | None:
 
 
 def in_vain(repair: AccountLink, resources: Sequence[str]) -> AccountLink:
-    """Add to a repair that resources failed again after it."""
+    """Return the link `repair` with a remark that `resources` failed again afterwards."""
     text = Phrase("{what}, but {resource} failed again", what=repair.statement.text, resource=listed(resources))
     return repair._replace(statement=repair.statement._replace(text=text), was_in_vain=True)
 
 
 def explained_by(link: AccountLink, finding: Finding | None) -> ExplainedLink:
-    """Return a link with the title of its finding."""
+    """Return `link` paired with `finding`, and carrying the finding's title, number and proof."""
     if finding is None:
         return ExplainedLink(link)
     return ExplainedLink(link._replace(title=finding.title, claim=finding.number, proof=finding.evidence), finding)
@@ -213,9 +213,9 @@ class _Weight(NamedTuple):
 
 
 def main_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
-    """Shorten an account.
+    """Shorten `links` to about `most`, keeping the order.
 
-    It keeps the fault, the outcome and both ends of the longest wait first, then the best link of each role, and so on.
+    The fault, the outcome and both ends of the longest wait are kept first, then the best link of each role, and so on.
     """
     around_wait = _ends_of_longest_wait(links)
     first_fault = _index_of_first_fault(links)

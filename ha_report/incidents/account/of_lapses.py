@@ -20,7 +20,7 @@ from ha_report.wording.statements import Statement
 
 
 def lapse_links(data: ClusterData, lapse: Lapse) -> tuple[AccountLink, ...]:
-    """Return the planned work after which a lapse may have begun, and then its beginning."""
+    """Return the links for any planned work that led up to `lapse`, and then for the beginning of the lapse."""
     service = client_service_name(data, lapse.resource)
     if lapse.is_certain:
         text = Phrase("{service} was failing its clients", service=service)
@@ -44,7 +44,7 @@ def _links_before(data: ClusterData, work: Incident, lapse: Lapse) -> list[Accou
 
 
 def _leads_up_to(work: Incident, service: str, lapse: Lapse) -> bool:
-    """Say whether planned work moved or restarted a service just before it may have begun to fail."""
+    """Say whether the planned `work` moved or restarted `service` just before `lapse` may have begun."""
     earliest_us = lapse.begin.earliest_us
     if earliest_us is None:
         return False
@@ -64,7 +64,10 @@ def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
 
 
 def rests_on(finding: Finding, lines: Iterable[Source | Evidence]) -> bool:
-    """Say whether a finding's proof has one of a lapse's lines.  Without a failure, it names no resource to match."""
+    """Say whether the proof of `finding` has one of a lapse's `lines`.
+
+    A finding without a failure names no resource, so it can only be matched by its lines.
+    """
     proof = {(line.file, line.line) for line in finding.evidence}
     return any((line.file, line.line) in proof for line in lines)
 

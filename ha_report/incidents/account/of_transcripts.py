@@ -35,7 +35,7 @@ _MAX_TROUBLES = 2  # a shortened session keeps the latest troubles, each with th
 
 @per_cluster
 def session_links(data: ClusterData) -> list[AccountLink]:
-    """Return the links of the only session in the files; none if it merely sets something up and shows the result."""
+    """Return the links of the only pasted session; none if the session just configures and shows the result."""
     if len(transcripts_of(data)) != 1:  # the order of several files is not known
         return []
     [(file, transcript)] = transcripts_of(data).items()
@@ -52,7 +52,10 @@ def _line_of(link: AccountLink) -> int:
 
 
 def _ping_links(data: ClusterData, file: str) -> Iterator[AccountLink]:
-    """Yield each ping that lost replies, at its last reply: it may have run in another window since long before."""
+    """Yield a link for each ping in `file` that lost replies.
+
+    The link is placed at the last reply, as the ping may have been running in another window for a long time.
+    """
     for facts in data.facts:
         if (facts.file, facts.node) != (file, None) or not isinstance(facts.facts, NetworkFacts):
             continue
@@ -71,7 +74,7 @@ def _ping_links(data: ClusterData, file: str) -> Iterator[AccountLink]:
 
 
 def main_session_links(links: Sequence[AccountLink], most: int) -> list[AccountLink]:
-    """Shorten a session to its latest troubles, each with what preceded it, and its end."""
+    """Shorten a session's `links` to `most`: the latest troubles, the link before each, and the last links."""
     troubles = [position for position, link in enumerate(links) if link.role is LinkRole.FAULT]
     kept = set()
     for position in troubles[-_MAX_TROUBLES:]:
@@ -167,7 +170,7 @@ def _precedes(fencing: _ListedFencing, status: ShownStatus) -> bool:
 
 
 def _fencing_links(untold: deque[_ListedFencing], status: ShownStatus, since_us: int) -> Iterator[AccountLink]:
-    """Remove from `untold` the fencings before a status, whichever status lists them.  Yield those since `since_us`."""
+    """Pop from `untold` the fencings that precede `status`, and yield a link for each one since `since_us`."""
     while untold and _precedes(untold[0], status):
         fact, source, _ = untold.popleft()
         if order_of(fact) >= since_us:
@@ -204,7 +207,10 @@ class _LastShown:
 
 
 def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
-    """Return the time from which a failure in a status counts as new.  Earlier ones predate the steps above it."""
+    """Return the time from which a failure in `status` counts as new, given the `previous` status.
+
+    An earlier failure predates the steps above that status.
+    """
     if previous is None and status.time_us:
         return status.time_us - CAUSE_TO_EFFECT
     if previous and previous.time_us:
@@ -215,7 +221,10 @@ def _earliest_news_us(previous: Snapshot | None, status: Snapshot) -> int:
 def _failure_links(
     data: ClusterData, status: ShownStatus, seen: set[Fact], since_us: int, *, is_first: bool
 ) -> Iterator[AccountLink]:
-    """Yield the new failures of a status.  One without a time is new only if an earlier status did not list it."""
+    """Yield links for the new failures of `status`, and record each failure in `seen`.
+
+    An undated failure is new only if there was an earlier status, and that did not list it.
+    """
     for source in status.failures:
         attempt = _attempts_by_line(data).get(source)
         if attempt is None or attempt in seen:
@@ -231,7 +240,7 @@ def _failure_links(
 
 @per_cluster
 def _attempts_by_line(data: ClusterData) -> dict[Source, Fact]:
-    """Return each failed attempt by itself, as commands may lie between the repeats of a failure."""
+    """Return a separate fact for each failed attempt, by source line, as commands may lie between the repeats."""
     attempts: dict[Source, Fact] = {}
     for failure, fact in failed_facts(data).items():
         for operation in failure.operations:
@@ -266,7 +275,10 @@ def _facts_by_line(data: ClusterData, *kinds: FactKind) -> dict[Source, list[Fac
 
 
 def _moving_addresses(transcript: Transcript) -> set[str]:
-    """Return the floating addresses: those that several hosts listed, but not all of them always, as for a bridge."""
+    """Return the floating addresses in `transcript`: listed by several hosts, but not permanently by all.
+
+    An address that each of those hosts always lists, such as that of a bridge, does not float.
+    """
     listings = [step for step in transcript.steps if isinstance(step, ShownAddresses)]
     hosts: dict[str, set[str]] = defaultdict(set)
     permanent: dict[str, set[str]] = {}

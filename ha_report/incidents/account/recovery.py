@@ -23,7 +23,7 @@ _FAULTS = (StopCause.FAILURE, StopCause.LOST_NODE, StopCause.NO_QUORUM)
 
 
 def response_of(data: ClusterData, account: IncidentAccount) -> str:
-    """Say in a few words whom the cluster fenced, and where it brought the main service back."""
+    """Say in a few words which nodes the cluster fenced, and where the main service of `account` came back."""
     facts: list[Fact] = []
     for link in account.links:
         if link.kind in _FENCING_KINDS:
@@ -79,7 +79,7 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
 
 
 def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, service: str) -> bool:
-    """Say whether `link` is a repair of `service` that somebody must have made, connected by more than its time."""
+    """Say whether `link` is a repair of `service` that somebody must have made, tied by more than timing."""
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
     if link.role is not LinkRole.REPAIR or link.tie is Tie.TIME or may_have_expired or link.was_in_vain:
         return False
@@ -90,7 +90,7 @@ def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, serv
 def _effective_repair(
     incident: Incident, account: IncidentAccount, repairs: Sequence[AccountLink], back_us: int
 ) -> AccountLink | None:
-    """Return the action that released the service, or else the last repair before it came back from being stuck."""
+    """Return the one of `repairs` that released the service; else, if the service was stuck, the last by `back_us`."""
     for repair in repairs:
         if repair.is_decisive:
             return repair

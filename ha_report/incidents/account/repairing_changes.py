@@ -25,7 +25,10 @@ _CLUSTER_SOFTWARE = lazy_compile(r"corosync|pacemaker|heartbeat|\bsbd\b|fence|dr
 def repairing_changes(
     data: ClusterData, incident: Incident, findings: Sequence[Finding], recovered_us: int
 ) -> list[tuple[Fact, Tie]]:
-    """Return the repairs since the last trouble.  A change to another of the service's files is tied only by its time."""
+    """Return the changes between the last trouble of `incident` and `recovered_us` that may be repairs, with ties.
+
+    A change to one of the service's files that is not the faulty one is tied only by its time.
+    """
     troubles = [fact for fact in incident.troubles if order_of(fact) < recovered_us]
     if not troubles:
         return []
@@ -87,7 +90,7 @@ def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
 
 
 def _is_near(data: ClusterData, change: Fact, incident: Incident, trouble: Fact) -> bool:
-    """Say whether a change is to the node of a trouble, or to the configuration of its service."""
+    """Say whether `change` is to the node of `trouble`, or to the configuration of the troubled service."""
     if change.change_kind in NODE_KINDS:
         # What `crm resource ...` changed has links of its own.
         return change.node == trouble.node and not is_cluster_command(data, change)

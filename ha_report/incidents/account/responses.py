@@ -36,7 +36,10 @@ _SEPARATIONS = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.PI
 
 
 def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the responses, grouped by kind.  Arrivals are in the order of their log lines, which breaks ties in time."""
+    """Yield the links for the cluster's responses in `incident`, grouped by kind.
+
+    Arrivals are in the order of their log lines, which breaks ties in time.
+    """
     yield from _fencing_links(data, incident)
     yield from _quorum_links(incident)
     yield from sorted(_arrival_links(data, incident), key=lambda link: link.statement.sources[:1])
@@ -70,14 +73,14 @@ def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:
 
 
 def _is_orderly_move(outage: ServiceOutage) -> bool:
-    """Say whether an outage is over, and no failure or lost node had a part in it."""
+    """Say whether `outage` is over, and involved neither a failure nor a lost node."""
     causes = {fact.stop_cause for fact in outage.facts}
     is_orderly = causes <= {StopCause.PLACEMENT, StopCause.DEPENDENCY, StopCause.REQUEST, None}
     return outage.end is not None and is_orderly and not any(fact.follows for fact in outage.facts)
 
 
 def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the fencings of each node, or the request if no file has its result."""
+    """Yield a link for the fencings of each node in `incident`, or for the request if no result is on record."""
     answered = set()
     for fact in of_kind(incident.troubles, *FENCING_RESULTS):
         answered.add(fact.node)
@@ -96,7 +99,7 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 
 
 def _fencing_statement(data: ClusterData, incident: Incident, fencing: Fact) -> Statement:
-    """Describe a fencing, with the time for which the fencer says that it waited for the node's watchdog."""
+    """Describe `fencing`, adding how long the fencer waited for the node's watchdog if that was logged."""
     statement = describe_start([fencing], None)
     waits = logged_about(data, fencing.node, incident.span[0], order_of(fencing), "fencing-by-watchdog")
     if fencing.kind is not FactKind.FENCED or not waits:
@@ -107,7 +110,7 @@ def _fencing_statement(data: ClusterData, incident: Incident, fencing: Fact) -> 
 
 
 def _quorum_links(incident: Incident) -> Iterator[AccountLink]:
-    """Yield a past loss of quorum, if it made nodes stop their services."""
+    """Yield a link for each past loss of quorum in `incident` that made nodes stop services."""
     effects = grouped(facts_of_outages(incident.outages), attrgetter("follows"))
     for loss in of_kind(incident.facts, FactKind.NO_QUORUM):
         if loss.lasts or loss.id not in effects:
@@ -159,7 +162,7 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
 
 
 def _moves_like(arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
-    """Return the moves of the same kind and between the same nodes as an arrival, in the order in which they ended."""
+    """Return the `moves` of the same kind and between the same nodes as `arrival`, sorted by end time."""
     alike = []
     for move in moves:
         has_same_nodes = move.node == arrival.node and move.others == arrival.others
@@ -169,7 +172,7 @@ def _moves_like(arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
 
 
 def _without_early_parts(arrival: Fact, moves: Sequence[Fact]) -> list[Fact] | None:
-    """Return the parts that moved with the last one, if others had made the same move long before."""
+    """Return the `moves` that came with `arrival`, if other parts had made the same move long before; else None."""
     alike = _moves_like(arrival, moves)
     late = [move for move in alike if _end_us(arrival) - _end_us(move) <= LASTING_STATE]
     return late if len(late) < len(alike) else None
@@ -271,7 +274,10 @@ def _boot_links(incident: Incident) -> Iterator[AccountLink]:
 
 
 def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the end of a ban that neither a logged clean-up nor the restart of its node explains."""
+    """Yield links for the bans that ended in `incident` without a logged clean-up or a restart of the node.
+
+    If a typed command explains the end, the link is for that command.
+    """
     for bans in group_similar(_expired_bans(data, incident), by_end=True):
         command = clearing_command(data, bans[0])
         if command:
@@ -295,7 +301,7 @@ def _expired_bans(data: ClusterData, incident: Incident) -> Iterator[Fact]:
 
 
 def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:
-    """Say whether a resource was deleted without running again after its ban had ended."""
+    """Say whether the resource of `ban` was deleted without running again after the ban ended."""
     name = str(ban.resource)
     if history_of(data).disabled_or_removed(name) != "removed":
         return False
@@ -304,13 +310,13 @@ def _may_have_gone_with_resource(data: ClusterData, ban: Fact) -> bool:
 
 
 def _ended_with_clean_up(data: ClusterData, ban: Fact) -> bool:
-    """Say whether a clean-up of the resource coincides with the end of a ban.  Only one node may have logged it."""
+    """Say whether a clean-up of the resource, perhaps logged by only one node, coincides with the end of `ban`."""
     clean_ups = facts_during(data, (ban.span[1] - CLOCK_SKEW, ban.span[1] + CLOCK_SKEW), FactKind.CLEANED_UP)
     return any(fact.resource == ban.resource and fact.follows for fact in clean_ups)
 
 
 def _clearing_link(command: Fact, failure: Fact) -> AccountLink:
-    """Return the link for the clean-up that ended a ban.  It says whether the failure came back."""
+    """Return the link for the clean-up `command` that ended a ban, noting whether `failure` came back."""
     link = link_of(LinkRole.REPAIR, command.begin, describe_start([command], None), [command])
     if failure.occurrences > 1 and failure.span[1] > order_of(command):
         link = link._replace(statement=statement_of(link.statement.text, [command, failure]))

@@ -43,7 +43,10 @@ _IMPLIED_ABSENCES = (Onset.FENCED, Onset.UNKNOWN, Onset.LEFT)
 
 
 def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Iterator[ExplainedLink]:
-    """Yield the fault, then the other troubles.  Repeats share a link, and a cause is attached only to its first."""
+    """Yield the link for the fault of `incident`, then the links for the other troubles.
+
+    Repeats share a link, and each cause is attached only to the first link that it explains.
+    """
     explanatory = explanatory_findings(findings)
     fault = fault_finding(data, incident, findings)
     onset = onset_of(incident)
@@ -128,7 +131,7 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
 
 
 def _is_implied_absence(trouble: Fact, fenced: Collection[str | None]) -> bool:
-    """Say whether a node was merely found to be away, or left the cluster because it was fenced."""
+    """Say whether `trouble` is a node merely found to be away, or one of the `fenced` nodes leaving the cluster."""
     left_when_fenced = trouble.onset is Onset.LEFT and trouble.node in fenced
     return left_when_fenced or trouble.onset is Onset.UNKNOWN
 
@@ -159,7 +162,7 @@ def _later_links(data: ClusterData, incident: Incident, groups: Sequence[list[Fa
 
 
 def links_for_failures(data: ClusterData, failures: Sequence[Fact]) -> list[AccountLink]:
-    """Return links for failures of any incidents.  Repeats share one, and so do those of several resources at once."""
+    """Return links for `failures` of any incidents.  Repeats share a link, as do simultaneous similar failures."""
     repeats = grouped(failures, attrgetter("resource", "node", "initial_specifics"))
     return [_trouble_link(data, LinkRole.FAULT, facts) for facts in _with_similar_joined(list(repeats.values()))]
 
@@ -251,7 +254,7 @@ def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLin
 
 
 def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
-    """Return the link for the outage itself, where nothing failed."""
+    """Return a link in `role` for the first outage of an `incident` in which nothing failed."""
     # A resource that was deleted has stopped, but has no outage.
     stop: ServiceOutage | Incident = incident.outages[0] if incident.outages else incident
     stopped = group_similar(fact._replace(end=None) for fact in stop.facts)[0]

@@ -60,7 +60,7 @@ class TroubleRoles:
         return LinkRole.FAULT if trouble.operation is Operation.STOP and is_first else LinkRole.AFTERMATH
 
     def _is_reset(self, trouble: Fact) -> bool:
-        """Say whether a node fell silent when it was due to be fenced.  Its own log may show no more of that."""
+        """Say whether `trouble` is a node falling silent when due to be fenced, which may be the reset's only trace."""
         nodes = silent_nodes(trouble)
         if not nodes or trouble.time_us is None:
             return False
@@ -68,7 +68,7 @@ class TroubleRoles:
         return any(fact.node in nodes and _calls_for_fencing(self._data, fact) for fact in before)
 
     def _awaited_fencing(self, trouble: Fact) -> bool:
-        """Say whether a trouble's node had been cut off and was about to be fenced, so that nothing waited for it."""
+        """Say whether the node of `trouble` was cut off and about to be fenced, so that nothing waited for the node."""
         time_us = order_of(trouble)
         for absence in facts_during(self._data, (time_us, time_us), FactKind.ABSENT):
             was_cut_off = absence.node == trouble.node and absence.onset is Onset.CUT_OFF
@@ -77,7 +77,7 @@ class TroubleRoles:
         return False
 
     def _is_of_idle_device(self, trouble: Fact) -> bool:
-        """Say whether a fence device failed when no fencing was waiting for it any more."""
+        """Say whether `trouble` is the failure of a fence device after the incident's last fencing was settled."""
         is_settled = self._fencing_settled_us is not None and self._fencing_settled_us < order_of(trouble)
         return is_settled and trouble.resource in self._devices
 
@@ -94,7 +94,7 @@ class TroubleRoles:
 
 
 def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
-    """Return the nodes whose reset would look like this trouble, in files that lack the request for it."""
+    """Return the nodes whose reset would look like `trouble`, in files that lack the fencing request."""
     if trouble.kind is FactKind.LINK_DOWN:
         return trouble.node, *trouble.others
     return (trouble.node,) if trouble.onset in (Onset.ABRUPT, Onset.LOST) else ()
