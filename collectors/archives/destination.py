@@ -14,9 +14,7 @@ from pathlib import Path
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.files.destination import exchange, refuse_links, remove_folder
-
-REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
+from ha_report.files.destination import REPORT_FILES, exchange, refuse_links, remove_folder
 
 
 def archive_of(dest: Path, ending: str) -> Path:
@@ -42,6 +40,11 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
             f"{dest} contains files that ha-report did not create ({foreign_name}), so it is not replaced, not even by -Z/--force.\n"
             "Choose another name for the bundle."
         )
+    if force and (folder_name := _changed_folder(dest)):
+        raise DestinationExists(
+            f"{dest} may contain files that ha-report did not create ({folder_name} has changed), so it is not replaced.\n"
+            "Choose another name for the bundle."
+        )
     if not force and (dest.exists() and any(dest.iterdir())):
         raise DestinationExists(
             f"{dest} already contains a bundle.\nChoose another name, or replace it with -Z/--force."
@@ -61,8 +64,24 @@ def foreign_file(dest: Path) -> str | None:
     own = {bundle_format.MANIFEST, bundle_format.DESCRIPTION, bundle_format.DIFFERENCES, *REPORT_FILES}
     for node in bundle_format.load(dest).nodes:
         own |= {node.name, *(f"{node.name}/{item.name}" for item in node.items)}
-        names |= {f"{node.name}/{path.name}" for path in (dest / node.name).glob("*") if path.is_file()}
+        folders = tuple(f"{node.name}/{item.name}" for item in node.items if item.is_folder)
+        paths = (path.relative_to(dest).as_posix() for path in _files_below(dest / node.name))
+        names.update(path for path in paths if not path.startswith(folders))
     return min(names - own, default=None)
+
+
+def _changed_folder(dest: Path) -> str | None:
+    """Return a folder of a node in `dest` that differs from the manifest, which has only one hash for all files there."""
+    for node in bundle_format.load(dest).nodes if bundle_format.is_bundle(dest) else ():
+        for item in node.items:
+            files = _files_below(dest / node.name / item.name) if item.is_folder else []
+            if files and bundle_format.sha256_of(files) != item.sha256:
+                return f"{node.name}/{item.name}"
+    return None
+
+
+def _files_below(folder: Path) -> list[Path]:
+    return sorted((path for path in folder.rglob("*") if path.is_file()), key=str)
 
 
 def is_bundle_archive(archive: Path, name: str) -> bool:

@@ -17,10 +17,10 @@ from queue import SimpleQueue
 from threading import Event
 from typing import Any, BinaryIO, cast
 
-from collectors.archives.destination import REPORT_FILES, write_error
+from collectors.archives.destination import write_error
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
-from ha_report.files.destination import atomic_file, create_private_file
+from ha_report.files.destination import REPORT_FILES, atomic_file, create_private_file
 from ha_report.files.zstandard import zstd
 
 # In a busy log, the preset's own depth of search saves a tenth, and takes three times as long.

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from collectors.archives import destination, pack
+from collectors.archives import pack
 from collectors.archives.limits import LIMITS, UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.safe_members import UnpackResult
@@ -35,7 +35,7 @@ from collectors.redaction.shared_renaming import SharedRenaming, shared_renaming
 from ha_report.common.workers import Workers
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, open_decompressed
-from ha_report.files.destination import write_private
+from ha_report.files.destination import REPORT_FILES, write_private
 
 RECORD = "redaction.json"
 EARLIER_REPORT = "an earlier report: generate it again"  # why a file is left out
@@ -159,8 +159,8 @@ class BundleCleaner:
     def excluded_files(self) -> tuple[str, ...]:
         """The top-level files that are not copied: reports and generated records."""
         if self.ours:
-            return (*destination.REPORT_FILES, RECORD, bundle_format.MANIFEST)
-        return (*destination.REPORT_FILES, RECORD)
+            return (*REPORT_FILES, RECORD, bundle_format.MANIFEST)
+        return (*REPORT_FILES, RECORD)
 
     def write_manifest(self, source: Path, into: Path) -> None:
         """Write the manifest of a bundle of ha-report: the sizes and hashes of its files now, and what was masked."""
@@ -325,7 +325,7 @@ class BundleCleaner:
         for path, name in files_of(source):
             file, target = prefix + name, into / self.pseudonymised(name)
             if not prefix and name in self.excluded_files:
-                if name in destination.REPORT_FILES:
+                if name in REPORT_FILES:
                     self.left_out[file] = EARLIER_REPORT
             elif path.is_symlink():
                 self.copy_link(path, source, target, file)

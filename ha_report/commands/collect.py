@@ -33,7 +33,7 @@ from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import PARTIAL, UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
-from ha_report.files.destination import write_private
+from ha_report.files.destination import REPORT_FILES, write_private
 from ha_report.files.interrupts import on_interrupt
 
 UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
@@ -194,7 +194,7 @@ def _fill_bundle(job: CollectJob, collection: CollectionRun, scratch: Path, fold
         if job.window_ends_now and collection.status_received_at:
             job.manifest.end = collection.status_received_at.astimezone(job.manifest.end.tzinfo)
         if is_retry:
-            destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT_FILES, bundle_format.MANIFEST))
+            destination.copy_bundle(job.dest, folder, leave=(*REPORT_FILES, bundle_format.MANIFEST))
         job.manifest.nodes = retry_merge.merge_retry(job.manifest.nodes, records, received, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)

@@ -15,7 +15,7 @@ from ha_report.commands.options import terminal
 from ha_report.commands.page_contents import page_contents_text
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
-from ha_report.files.destination import NoTemporaryDirectory
+from ha_report.files.destination import REPORT_FILES, NoTemporaryDirectory
 from ha_report.files.interrupts import on_interrupt, raise_interrupt
 from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.reading.read_sources import read_cluster_data
@@ -46,7 +46,7 @@ def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest
                 with on_interrupt(raise_interrupt):
                     _write_report(options, folder, dest, manifest)
         except BaseException as error:
-            for name in destination.REPORT_FILES:  # leave no partial report
+            for name in REPORT_FILES:  # leave no partial report
                 (folder / name).unlink(missing_ok=True)
             if packer:
                 packer.drop()

@@ -22,7 +22,7 @@ from ha_report.commands import options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.source_path import SourcePath
 from ha_report.errors import PARTIAL, DestinationExists, NothingToRead, UserError
-from ha_report.files.destination import refuse_links, temporary_folder, write_atomically
+from ha_report.files.destination import REPORT_FILES, refuse_links, temporary_folder, write_atomically
 from reports.text.control_characters import one_line
 
 OUTPUT_SUFFIXES = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
@@ -157,7 +157,7 @@ def _refuse_empty_or_report(source: Path, root: Path, left_out: Mapping[str, str
         raise _nothing_readable_error(source, left_out)
     if not names:
         raise NothingToRead(f"{source} contains no files.\nGive a bundle's directory or tar archive.")
-    if names <= {*destination.REPORT_FILES}:
+    if names <= {*REPORT_FILES}:
         raise NothingToRead(
             f"{source} is a report, not a bundle.\nRedact the bundle that it was made from, and run ha-report analyze on the result."
         )

@@ -9,7 +9,7 @@ import pytest
 from collectors.archives import destination
 from collectors.archives.pack import pack, pack_folder
 from ha_report.errors import DestinationExists
-from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
+from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord, sha256_of
 from ha_report.files.compression import compression_of
 from tests.collectors.collecting import files_below
 from tests.support.archives import member, tar_of
@@ -31,6 +31,23 @@ def test_a_bundle_is_not_replaced_with_a_log_that_was_added_to_a_node(bundle):
     destination.check(bundle, None, force=True)
     (bundle / "node01/shop.log").touch()
     with pytest.raises(DestinationExists, match=r"did not create \(node01/shop\.log\)"):
+        destination.check(bundle, None, force=True)
+
+
+@pytest.mark.parametrize(
+    ("added", "named"), [("pengine/notes.txt", "node01/pengine/ has changed"), ("app/shop.log", "node01/app/shop.log")]
+)
+def test_a_bundle_is_not_replaced_with_a_file_that_was_added_in_a_folder_of_a_node(bundle, added, named):
+    for name in ("pengine", "app"):
+        (bundle / "node01" / name).mkdir()
+    collected = bundle / "node01/pengine/pe-input-1"
+    collected.write_text("<cib/>")
+    items = [ItemRecord("hosts", "ok"), ItemRecord("pengine/", "ok", sha256=sha256_of([collected]))]
+    (bundle / "manifest.json").unlink()
+    Manifest("1", None, NOW, NOW, NOW, {}, [NodeRecord("node01", items=items)]).save(bundle)
+    destination.check(bundle, None, force=True)
+    (bundle / "node01" / added).write_text("mine")
+    with pytest.raises(DestinationExists, match=named):
         destination.check(bundle, None, force=True)
 
 

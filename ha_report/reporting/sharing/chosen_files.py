@@ -9,7 +9,6 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
-from collectors.archives.destination import REPORT_FILES
 from collectors.redaction.pseudonyms import SCHEMA as MAP_SCHEMA
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
@@ -22,6 +21,7 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.common.times import SECOND
 from ha_report.files.compression import MAGIC_BYTES, compression_of
+from ha_report.files.destination import REPORT_FILES
 from ha_report.reading.multiple_clusters import OTHER_CLUSTER_SKIP_REASON
 from ha_report.reporting.sharing.neutral_names import neutral_name
 from parsers.file_kinds import HTML_SKIP_REASON
