@@ -1,6 +1,7 @@
 """Builds the extra lines of the first screen: what still runs, and which redundancy is lost."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.answer.hana_takeover import takeover_lines
 from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
@@ -12,7 +13,9 @@ from ha_report.cluster.config.lookups import (
     stack_facts,
     states_of,
 )
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.service_names import has_hana
 from ha_report.common.translation import Phrase
@@ -20,6 +23,7 @@ from ha_report.copies.copy_sentences import gap_clause
 from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
+from ha_report.diagnosis.claims.undated_outputs import are_of_unknown_age
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
@@ -44,7 +48,7 @@ def remaining_risk_lines(
         return ()
     lines = [*_still_running_lines(data, state, headline_incident), *_fencing_risk_lines(data, state)]
     replica_lines = list(_replica_risk_lines(data))
-    lines += replica_lines or _drbd_risk_lines(state)
+    lines += replica_lines or _drbd_risk_lines(data, state)
     lines += _quorum_risk_lines(data)
     return tuple(lines)
 
@@ -200,9 +204,18 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         yield StateLine("doubtful", NO_REPLICA, list_text(names))
 
 
-def _drbd_risk_lines(state: ServiceState) -> Iterator[StateLine]:
-    if state.drbd_degraded:
-        yield StateLine("doubtful", Phrase("DRBD is degraded"), list_text(state.drbd_degraded))
+def _drbd_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    rows = grouped((row for _, row in drbd_connections(data)), attrgetter("device"))
+    undated = [
+        device
+        for device in state.drbd_degraded
+        if are_of_unknown_age(data, [row.source for row in rows.get(device, ())])
+    ]
+    if current := [device for device in state.drbd_degraded if device not in undated]:
+        yield StateLine("doubtful", Phrase("DRBD is degraded"), list_text(current))
+    if undated:
+        text = Phrase("{names}, by an output of unknown age", names=list_text(undated))
+        yield StateLine("doubtful", Phrase("DRBD may be degraded"), text)
 
 
 def _lacks_replica(data: ClusterData, name: str) -> bool:

@@ -1,10 +1,11 @@
 """An output without a time proves a moment.  Beside a dated, healthy status, nothing shows that this moment is now."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import Evidence, Snapshot
+from ha_report.cluster.model.core import Evidence, Snapshot, Source
 from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.incidents.service_state import service_state
@@ -44,7 +45,13 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     return aged._replace(confidence=POSSIBLE, severity="warning" if finding.severity == "error" else finding.severity)
 
 
-def _is_undated(data: ClusterData, line: Evidence, *, is_of_cluster: bool) -> bool:
+def are_of_unknown_age(data: ClusterData, lines: Sequence[Source]) -> bool:
+    """Say whether `lines` on a fault of a node are all from outputs that may be older than a healthy status."""
+    are_undated = bool(lines) and all(_is_undated(data, line, is_of_cluster=False) for line in lines)
+    return are_undated and _healthy_status(data) is not None
+
+
+def _is_undated(data: ClusterData, line: Evidence | Source, *, is_of_cluster: bool) -> bool:
     """Say whether neither a time, a collector nor its place in a paste dates `line`.
 
     A node's folder counts as collected at once, unless the status in it speaks against the line.
