@@ -77,7 +77,7 @@ ONE_FENCING = 2 * MINUTE  # from a request, or a device's answer, to the result:
 
 # The scheduler
 
-ROUND_TRIP = 3 * SECOND  # no resource moves to another node and back faster than this
+ROUND_TRIP = 3 * SECOND  # a move to another node and back takes longer, unless its agent is very quick
 FIRST_ELECTION = 30 * SECOND  # a controller that starts waits for a DC for dc-deadtime, by default 20 s, and then votes
 SCHEDULER_RUN = 5 * SECOND  # from the scheduler's input to the last line of its plan
 CLUSTER_REACTION = MINUTE  # until the cluster has acted on a failure, a probe or a change; see `attribute_reaction_us`
@@ -114,7 +114,6 @@ RECENT_PAST = DAY  # what is older no longer describes the present
 
 APPROXIMATE_TIME = 10 * SECOND  # times this close are one to a reader, and are shown with "about"
 UNNOTICED_TROUBLE = 10 * MINUTE  # for this long, a machine may be in trouble before the cluster notices
-QUICK_RECOVERY = 10 * SECOND  # nobody asks why a shorter one took so long
 WIDEST_RANGE = 5 * MINUTE  # bounds that are further apart no longer say when something happened
 JUST_NOW = 5 * MINUTE  # whoever asks so soon after an outage may be asking about it
 REMEMBERED_TIME = 30 * MINUTE  # people remember the time of an incident no better than this

@@ -49,7 +49,8 @@ from ha_report.history.unlogged_operations import (
     nodes_with_blind_spans,
 )
 
-_OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
+_REQUEST_KINDS = ("operation-requested", "operation-started")
+_OPERATION_KINDS = (*_REQUEST_KINDS, "operation-result")
 
 
 def is_observed(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
@@ -61,6 +62,7 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
     """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
     recorded_stops = []  # these prove a visit to a node, however short the period
+    is_idle = _is_idle_pause(data, resource, begin_us, end_us)
     for node in nodes_with_blind_spans(data):
         idle_us = _idle_since(data, resource, node, begin_us)
         limit_us = min(end_us, idle_us)
@@ -69,12 +71,12 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
         for first_us, last_us in blind_spans(data, node).overlapping(begin_us, limit_us):
             # If the node was lost, the resource needed no time to move back.
             is_lost = last_us < limit_us and absence_spans(data, node).touches(last_us, last_us)
-            needed_us = ROUNDING if is_lost else ROUND_TRIP
+            needed_us = ROUNDING if is_lost or is_idle else ROUND_TRIP
             if min(last_us, limit_us) - max(first_us, begin_us) > needed_us:
                 absence = absence_at(data, node, last_us) if is_lost else None
                 halted_us = absence.halt.latest_us if absence else None
                 ends.append(min(last_of(last_us, halted_us), limit_us))
-    if not ends or _is_continuous_recovery(data, resource, begin_us, end_us):
+    if not ends or (not is_idle and _is_continuous_recovery(data, resource, begin_us, end_us)):
         return last_of(*recorded_stops)
     return max([*ends, *recorded_stops])
 
@@ -207,6 +209,18 @@ def _last_cib(data: ClusterData) -> ClusterStatus | None:
     if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP:
         return cib
     return None
+
+
+def _is_idle_pause(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
+    """Say whether a node did nothing for a moment from `begin_us`, and was asked to start `resource` by `end_us`.
+
+    In a restart, that request follows the stop at once.  A pause leaves time for a quick visit to another node.
+    """
+    requests = events_about(data, [resource], *_REQUEST_KINDS)
+    for request in timed_between(requests, begin_us + ROUNDING + 1, min(end_us, begin_us + ROUND_TRIP)):
+        if request.operation == "start":
+            return not between(written_by(data, request.writer, _OPERATION_KINDS), begin_us + 1, request.time_us - 1)
+    return False
 
 
 def _is_continuous_recovery(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:

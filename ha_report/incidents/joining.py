@@ -29,6 +29,7 @@ from ha_report.history.unobserved_runs import long_gaps_of
 from ha_report.incidents.client_services import family_of
 from ha_report.incidents.group_requests import is_intended, request_of
 from ha_report.incidents.planned_work import (
+    ends_on_same_node,
     request_before,
 )
 from ha_report.incidents.recorded_reasons import (
@@ -263,9 +264,7 @@ def _is_restart_in_place(data: ClusterData, piece: TroublePiece) -> bool:
     """Say whether the resource of `piece` came straight back on its node, which shifts no load."""
     if piece.end_us - piece.begin_us >= QUICK_RECOVERY:  # it may have had to make room for a while
         return False
-    stop = piece.first_fact
-    runs = facts_during(data, (stop.span[1], stop.span[1]), FactKind.RAN) if stop.kind is FactKind.DOWN else []
-    return {run.node for run in runs if run.resource == stop.resource} == {stop.node}
+    return ends_on_same_node(data, piece.first_fact)
 
 
 def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:

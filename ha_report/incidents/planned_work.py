@@ -188,14 +188,24 @@ def return_before(data: ClusterData, stop: Fact) -> Fact | None:
     """Return the absence or ban that ended just before a stop, so that the service moved back."""
     span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
     obstacles = _ended_obstacles(data).overlapping(*span)
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None and ends_on_same_node(
+        data, stop
+    ):  # it did not move, so only the time ties it to a node's return
+        obstacles = [obstacle for obstacle in obstacles if obstacle.kind is not FactKind.ABSENT]
     for obstacle in obstacles:
         if _concerns(data, obstacle, stop):
             return obstacle
-    decision = decision_to_stop(data, stop.resource, stop.time_us)
     if has_configuration(data) or decision is None:
         return None
     planned = _planned_with(data, decision)
     return next((each for each in obstacles if each.resource in planned or may_be_parent(data, each.resource)), None)
+
+
+def ends_on_same_node(data: ClusterData, stop: Fact) -> bool:
+    """Say whether the resource of `stop` ran nowhere until it was started on the same node again."""
+    runs = facts_during(data, (stop.span[1], stop.span[1]), FactKind.RAN) if stop.kind is FactKind.DOWN else []
+    return {run.node for run in runs if run.resource == stop.resource} == {stop.node}
 
 
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:

@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of, multi_node_resources, primitives_in, resource_of
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
-from ha_report.cluster.time_tolerances import ONE_TRANSITION, SETTLED
+from ha_report.cluster.time_tolerances import ONE_TRANSITION, ROUNDING, SETTLED
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -16,6 +16,7 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, is_same_or_later, within
+from ha_report.history.unlogged_operations import blind_spans
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.history.unseen_primaries import may_have_unseen_primary
 from ha_report.incidents.client_services import service_of
@@ -215,12 +216,22 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
     cause = fact_with_id(data, outage.follows)
     if cause.operation in (Operation.STOP, Operation.DEMOTE, Operation.START):
         cause = _check_before(data, cause, outage) or cause
-    if cause.operation is Operation.MONITOR and outage.span[0] <= cause.span[1] < outage.begin.latest_us:
-        is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
-        if is_unpromoted and not is_observed(data, str(outage.resource), cause.span[1], outage.begin.latest_us):
-            return outage  # a node whose log is missing may have been promoted in between
-        return outage._replace(begin=Bounds(outage.begin.earliest_us, cause.span[1]))
+    failed_us, proven_us = cause.span[1], outage.begin.latest_us
+    is_earlier_check = cause.operation is Operation.MONITOR and outage.span[0] <= failed_us < proven_us
+    if is_earlier_check and not _may_have_recovered(data, outage, str(cause.node), (failed_us, proven_us)):
+        return outage._replace(begin=Bounds(outage.begin.earliest_us, failed_us))
     return outage
+
+
+def _may_have_recovered(data: ClusterData, outage: Fact, node: str, span: tuple[int, int]) -> bool:
+    """Say whether the resource of a certain `outage` may have served unseen in the `span` after its failure on `node`.
+
+    No other node starts it before it has stopped there, but one may be promoted.
+    """
+    if outage.kind is FactKind.UNSEEN or is_observed(data, str(outage.resource), *span):
+        return False
+    is_unpromoted = outage.kind is FactKind.NOT_PROMOTED and outage.lasts
+    return is_unpromoted or blind_spans(data, node).touches(span[0] + ROUNDING, span[1] - ROUNDING)
 
 
 def _check_before(data: ClusterData, failed_recovery: Fact, outage: Fact) -> Fact | None:
