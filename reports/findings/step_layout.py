@@ -72,10 +72,15 @@ def without_repeated_sentences(plan: Iterable[RemedyStep]) -> Iterator[RemedySte
 
 def _repeat_key(step: RemedyStep) -> str | int:
     """Return the sentence of a step that may point to an earlier one; otherwise its number, which no other step has."""
-    is_mild = all(command.effect in ("reads", "changes") for command in step.commands)
+    # A command that only may interrupt a service says so in its label, which the pointer keeps.
+    is_mild = all(command.effect in ("reads", "changes") or _may_interrupt(command) for command in step.commands)
     if step.sentence and step.commands and is_mild and len(step.choices) == 1:
-        return step.sentence
+        return step.choices[0].sentence
     return step.number
+
+
+def _may_interrupt(command: StepCommand) -> bool:
+    return command.effect == "interrupts" and not command.is_certain
 
 
 def has_open_choices(step: RemedyStep) -> bool:
