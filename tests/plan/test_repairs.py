@@ -8,6 +8,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.knowledge.actions import Verb
+from ha_report.plan.effects import effective_steps
 from ha_report.plan.steps_from_account import steps_after_moves
 from ha_report.results.step import Purpose, Step, StepKind
 from reports.findings.remedy_steps import numbered
@@ -95,4 +96,5 @@ def test_only_the_removal_of_its_own_constraint_makes_that_needless(case, constr
     [incident] = (each for each in incidents_of(case.data) if each.number == case.report.answer.incident)
     own = findings_by_number(case.data, case.findings)[incident.number]
     account = account_of(case.data, incident, own, course_of(case.data, incident))
-    assert bool(steps_after_moves(case.data, account, case.findings, [earlier])) is is_needed
+    [tidying] = steps_after_moves(case.data, account, case.findings)
+    assert (tidying in effective_steps(case.data, (earlier, tidying))) is is_needed
