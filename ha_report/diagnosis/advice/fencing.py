@@ -290,7 +290,7 @@ def confirm_off(data: ClusterData, node: str) -> Iterator[Step]:
         command = _replace_node_state(data, node, action)
     yield Step.run(
         Phrase(
-            "If the device cannot be repaired soon, power {node} off yourself and make sure that the node is really off."
+            "If fencing does not succeed soon, power {node} off yourself and make sure that the node is really off."
             " If it is still running, its data will be destroyed. Only then have the cluster start its resources"
             " elsewhere:",
             node=node,
