@@ -26,6 +26,7 @@ from ha_report.copies.model import CopyState
 from ha_report.history.final_resources import final_resources
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up
 from ha_report.history.nodes.boots import has_booted_since
+from ha_report.history.settings.folds import nodes_in_standby
 
 DETACHED = ("Diskless", "Failed", "Detaching")
 _PEER_DISK_CHANGE = lazy_compile(r"pdsk\( (\w+) -> (\w+)")
@@ -125,7 +126,7 @@ def _is_peer_out_of_service(data: ClusterData, node: str | None, row: DrbdConnec
     statuses = drbd_statuses(data)[row.device]
     if any(row not in status.connections and row.peer in (None, status.node) for status in statuses):
         return False
-    idle = {state.name for state in data.nodes if state.state and "standby" in state.state}
+    idle = nodes_in_standby(data)
     if resource := cluster_resource_of(data, row.device):
         idle.update(final_resources(data).location(resource.id).stopped)
     peers = [row.peer] if row.peer else [name for name in cluster_nodes(data) if name != node]

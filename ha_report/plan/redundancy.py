@@ -18,12 +18,12 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import awaited_primary, has_server, source_for, successor
 from ha_report.copies.states import copy_at, copy_history
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.recipe_values import is_in_standby
 from ha_report.diagnosis.advice.recipes import bundle_around, recipe_agent, steps_to_rejoin
 from ha_report.diagnosis.advice.save_copies import lets_rejoin
 from ha_report.history.last_state import cluster_nodes, is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
 from ha_report.plan.before_starts import repairs_of_copy
@@ -140,7 +140,7 @@ class _Replica:
         data, node = self._data, self._node
         if not (self._has_failure() or node in copy_history(data, self._resource)):
             return False
-        if is_in_standby(data, node):
+        if node in nodes_in_standby(data):
             return any(self._end_of_standby in step.actions for step in steps)
         if is_node_up(data, node) is False:
             return any(map(self._brings_node_back, steps))

@@ -200,6 +200,11 @@ class NodeState(NamedTuple):
         return self.lowercase_state.startswith("standby")
 
     @property
+    def is_offline_in_standby(self) -> bool:
+        """Whether the node is offline, and will be in standby when it rejoins."""
+        return self.lowercase_state == "offline (standby)"
+
+    @property
     def is_on_fail_standby(self) -> bool:
         """Whether the on-fail of a failed operation has put the node in standby."""
         return "on-fail" in self.lowercase_state

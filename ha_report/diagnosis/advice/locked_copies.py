@@ -5,8 +5,8 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.lock_files import is_locked, lock_file
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import source_for
-from ha_report.diagnosis.advice.recipe_values import is_in_standby
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.step import LOCK_NOTICE, Step, Steps
 
@@ -15,7 +15,9 @@ def locked_standby_nodes(data: ClusterData) -> dict[str, str]:
     """Map each node in standby whose lock file will stop its return to that resource."""
     locked = locked_copies(data)
     return {
-        node: resource for resource, node in locked if is_in_standby(data, node) and source_for(data, resource, node)
+        node: resource
+        for resource, node in locked
+        if node in nodes_in_standby(data) and source_for(data, resource, node)
     }
 
 

@@ -7,14 +7,10 @@ from ha_report.copies.lock_files import is_locked, lock_file
 from ha_report.copies.postgresql_layout import layout_of
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.tools_and_versions import package_version
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.results.step import Rejoin
 
 _MARIADB_PACKAGES = ("mariadb-server", "MariaDB-server", "mariadb")
-
-
-def is_in_standby(data: ClusterData, node: str) -> bool:
-    """Say whether the last status shows a node in standby."""
-    return any(row.name == node and "standby" in (row.state or "") for row in data.nodes)
 
 
 def recipe_values(data: ClusterData, rejoin: Rejoin, agent: str, primary: str) -> dict[str, str]:
@@ -31,7 +27,7 @@ def recipe_values(data: ClusterData, rejoin: Rejoin, agent: str, primary: str) -
     if directory := data_directory(data, resource, node) or (layout and layout.directory):
         values["directory"] = directory
     conditions = {
-        "is_locked_in_standby": is_in_standby(data, node) and is_locked(data, resource, node),
+        "is_locked_in_standby": node in nodes_in_standby(data) and is_locked(data, resource, node),
         "is_unfinished": layout and layout.is_unfinished,
         "is_mariadb": agent == "mariadb" or (agent == "mysql" and _runs_mariadb(data, values.get("binary", ""))),
     }

@@ -13,10 +13,11 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import awaited_primary, has_server, is_following, source_for
 from ha_report.diagnosis.advice.command_template import plain, template_of
 from ha_report.diagnosis.advice.nodes import node_command, start_cluster
-from ha_report.diagnosis.advice.recipe_values import is_in_standby, recipe_values
+from ha_report.diagnosis.advice.recipe_values import recipe_values
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
 from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.history.last_state import is_node_up
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import READ, Action, Means, Place, Verb
 from ha_report.knowledge.recipe_scripts import script_text
 from ha_report.knowledge.recipes import RECIPE_FILES, Recipe, RecipeScript, RecipeStep, recipe_for
@@ -129,7 +130,7 @@ def _wake(data: ClusterData, _resource: str, node: str) -> Iterator[Command]:
 
 def _end_standby(data: ClusterData, resource: str, node: str) -> Iterator[Command]:
     """If the script has failed, its ban still holds.  A standby that replaces the ban is ended only by the script."""
-    if is_in_standby(data, node) and _can_ban(data, resource):
+    if node in nodes_in_standby(data) and _can_ban(data, resource):
         yield from node_command(data, "unstandby", node)
 
 

@@ -20,6 +20,7 @@ from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.results.command import Command
@@ -91,10 +92,9 @@ def _steps_to_save(data: ClusterData, resource: str, node: str) -> Iterator[Step
 
 
 def _rejoins_at_boot(data: ClusterData, node: str) -> bool:
-    is_in_standby = any(row.name == node and "standby" in (row.state or "") for row in data.nodes)
     is_up = is_node_up(data, node)
     is_away = is_up is False or (is_up is None and bool(current_away_periods(data, node)))
-    return is_away and not is_in_standby
+    return is_away and node not in nodes_in_standby(data)
 
 
 def _steps_to_end_standby(data: ClusterData, steps: Steps) -> Iterator[Step]:

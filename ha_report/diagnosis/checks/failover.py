@@ -32,6 +32,7 @@ from ha_report.diagnosis.checks.cluster import (
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
 from ha_report.diagnosis.probes.voters import voting_only_nodes
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
@@ -153,7 +154,7 @@ def _check_spare_node(data: ClusterData) -> Verdicts:
     if not is_listed or not states or not all(states.values()):
         yield MissingInput("crm_mon.txt")
         return
-    absent = [name for name, state in states.items() if "standby" in state or "offline" in state]
+    absent = [name for name, state in states.items() if name in nodes_in_standby(data) or "offline" in state]
     remote = [node for node in data.nodes if "remote" in node.roles and node.state == "online"]
     if len(states) > 1:
         yield PASSED

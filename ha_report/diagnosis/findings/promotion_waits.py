@@ -35,6 +35,7 @@ from ha_report.facts.of_failures import failure_ids
 from ha_report.history.last_state import is_node_up
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.settings.folds import is_put_in_standby
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_lines_with_marks
@@ -146,7 +147,7 @@ def steps_to_bring_back(data: ClusterData, resource: str, node: str) -> Iterator
     if not is_node_up(data, node):
         sentence = Phrase("Switch {node} on if it is off, and start the cluster there:", node=node)
         steps.append(Step.run(sentence, start_cluster(data).on(node)))
-    if any(row.name == node and "standby" in (row.state or "") for row in data.nodes):
+    if is_put_in_standby(data, node):
         sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
         steps.append(Step.run(sentence, *node_command(data, "unstandby", node)))
     if _recorded_failure(data, resource, node):

@@ -13,7 +13,7 @@ _NODES_FOR_FAILOVER = 2
 @per_cluster
 def voting_only_nodes(data: ClusterData) -> frozenset[str]:
     """Return the nodes in standby that lack the software or the network of every service, while two others are online."""
-    waiting = [node.name for node in data.nodes if node.lowercase_state == "standby"]
+    waiting = [node.name for node in data.nodes if node.is_in_standby and not node.is_on_fail_standby]
     if not waiting or sum(node.lowercase_state == "online" for node in data.nodes) < _NODES_FOR_FAILOVER:
         return frozenset()
     running = {base_name(row.id) for row in data.resources if row.runs} - multi_node_resources(data)

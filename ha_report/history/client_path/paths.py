@@ -103,7 +103,7 @@ def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwor
     if run and run.is_exact and is_later(run.begin_us, _time_of(data, network) or END_OF_TIME):
         return True
     is_managed = all(row.managed is not False for row in rows_by_resource(data)[resource])
-    is_leaving = any(node.name == network.node and node.lowercase_state.startswith("standby") for node in data.nodes)
+    is_leaving = any(node.name == network.node and node.is_in_standby for node in data.nodes)
     return is_managed and (is_leaving or is_disabled(data, resource))
 
 

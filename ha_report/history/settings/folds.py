@@ -86,6 +86,16 @@ def is_unmanaged(data: ClusterData, name: str) -> bool:
     return _is_on(data, SettingKey(Kind.UNMANAGED, name))
 
 
+def is_put_in_standby(data: ClusterData, node: str) -> bool:
+    """Say whether `node` is in standby on request at the end of the files.  No request ends the standby of on-fail."""
+    return _is_on(data, SettingKey(Kind.STANDBY, node=node))
+
+
+def nodes_in_standby(data: ClusterData) -> set[str]:
+    """Return the nodes in `data` that are in standby for any reason, or will be when they rejoin."""
+    return {node.name for node in data.nodes if node.is_in_standby or node.is_offline_in_standby}
+
+
 def _is_on(data: ClusterData, key: SettingKey) -> bool:
     return fold_of(data, key.kind).settings.get(key, Setting()).value is True
 

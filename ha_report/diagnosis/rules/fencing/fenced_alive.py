@@ -36,6 +36,7 @@ from ha_report.facts.of_daemons import FencingNotice, notice_facts
 from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.boots import Boot
 from ha_report.history.nodes.fencing import Fencing, fencing_succeeded
+from ha_report.history.settings.folds import is_put_in_standby
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Aspect, Finding, Part
@@ -83,7 +84,7 @@ def _restart_steps(data: ClusterData, node: str | None) -> Iterator[Step]:
 
 
 def _steps_to_end_standby(data: ClusterData, node: str) -> Iterator[Step]:
-    if any(member.name == node and "standby" in member.lowercase_state for member in data.nodes):
+    if is_put_in_standby(data, node):
         yield Step.run(
             Phrase("Take {node} out of standby when it is ready:", node=node), *node_command(data, "unstandby", node)
         )
