@@ -1,4 +1,4 @@
-"""The verdict as a few kB of JSON, for a pager or a chat: "ha-report-verdict/2", described by docs/verdict.schema.json."""
+"""The verdict as a few kB of JSON, for a pager or a chat: "ha-report-verdict/1", described by docs/verdict.schema.json."""
 
 import json
 from typing import Any
@@ -12,7 +12,7 @@ from reports.findings.labelled_parts import short_title
 from reports.markdown.escaping import shortened
 from reports.summary.summary_data import Summary
 
-SCHEMA = "ha-report-verdict/2"
+SCHEMA = "ha-report-verdict/1"
 MAX_TEXT_LENGTH = 1_000  # characters of an explanation, and of a line of proof
 MAX_ITEMS = 3  # other findings
 
