@@ -1,1 +1,1 @@
-"""The history of a cluster: the state of each resource and node over time.  All outputs are based on it."""
+"""The history of a cluster: the state of each resource and node over time.  All outputs build on this history."""

@@ -1,4 +1,4 @@
-"""Finds nodes that are up but do not see each other now: their outputs of crm_mon, or their lists of members, contradict each other.
+"""Finds nodes that are up but do not see each other now, from conflicting crm_mon outputs or member lists.
 
 Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of corosync for refused packets.
 """
@@ -23,7 +23,7 @@ from ha_report.logs.reader.positions import first_lines
 
 
 class SeparatedNodes(NamedTuple):
-    """Two nodes that are up but do not see each other, by their own outputs."""
+    """Two nodes that are up but do not see each other, according to each node's own output."""
 
     nodes: tuple[str, str]
     quorate: bool  # neither is known to lack quorum
@@ -36,7 +36,7 @@ class SeparatedNodes(NamedTuple):
 
 @per_cluster
 def separated_nodes(data: ClusterData) -> SeparatedNodes | None:
-    """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
+    """Return two nodes that are up but apart, by each node's last output; None if the outputs agree."""
     separated = _separated_by_status(data) or _separated_by_member_lists(data)
     return separated and separated._replace(refused=_refused_packets(data))
 
@@ -75,12 +75,12 @@ def _refused_packets(data: ClusterData) -> tuple[Event, ...]:
 
 
 def both_run_resources(data: ClusterData, separated: SeparatedNodes) -> bool:
-    """Say whether both parts may run resources: each has quorum, or does not need it."""
+    """Say whether both `separated` nodes may run resources: each has quorum, or quorum is ignored."""
     return separated.quorate or not stops_without_quorum(data)
 
 
 def lacks_quorum_by_split(data: ClusterData) -> bool:
-    """Say whether the last state is a partition without quorum, as its nodes do not see the others."""
+    """Say whether the cluster ends without quorum because of a split that only the nodes' last outputs show."""
     return separated_nodes(data) is not None and not partitions(data) and is_blocked_by_lost_quorum(data)
 
 

@@ -1,4 +1,4 @@
-"""Services that run, but not as they should: a clone that lacks instances, and a resource that fails again and again."""
+"""Finds services that run badly: a clone that lacks instances, and a resource that fails again and again."""
 
 from bisect import bisect_right
 from collections.abc import Iterator
@@ -30,7 +30,7 @@ _QUIET_INTERVALS = 3  # flapping has ended after this many average intervals wit
 
 
 class Degraded(NamedTuple):
-    """A clone that runs on fewer nodes than it should."""
+    """A clone that has fewer running instances than intended."""
 
     name: str
     running: int
@@ -47,7 +47,7 @@ class Flapping(NamedTuple):
 
 
 def degraded_clones(data: ClusterData) -> tuple[Degraded, ...]:
-    """Return the clones that run, but are missing on a node that is ready for them."""
+    """Return the clones that run, but lack an instance on a node that could run one."""
     by_clone: dict[str, Degraded] = {}
     for name in sorted(multi_node_resources(data)):
         running = len(final_resources(data).location(name).running)
@@ -65,7 +65,7 @@ def degraded_clones(data: ClusterData) -> tuple[Degraded, ...]:
 
 
 def _nodes_missing_instance(data: ClusterData, name: str) -> Iterator[str]:
-    """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
+    """Yield the online nodes on which the clone `name` failed, or is stopped with no known reason to stay away."""
     ready = {node.name: node for node in data.nodes if node.state == "online" and is_node_up(data, node.name)}
     failed = {failed.node for failed in failed_by_resource(data).get(name, ())}
     may_run_anywhere = _may_run_everywhere(data, name)
@@ -79,7 +79,10 @@ def _nodes_missing_instance(data: ClusterData, name: str) -> Iterator[str]:
 
 
 def _may_run_everywhere(data: ClusterData, name: str) -> bool:
-    """Say whether a clone is meant for all nodes: by its configuration, else by a status that lists a stopped instance."""
+    """Say whether the clone of `name` is meant for all nodes.
+
+    The configuration decides. Without one, a status that lists a stopped instance counts.
+    """
     parents = parents_of(data, name)
     if not parents:
         rows = states_of(data, name)

@@ -1,4 +1,4 @@
-"""Finds what proves that a resource was running when the logs begin, which is often months after its start.
+"""Finds proof that a resource was already running when the logs begin, which is often months after the start.
 
 The cluster stops and monitors only what it has started, and the scheduler's plan names the node that a resource leaves.
 """
@@ -34,7 +34,7 @@ SCHEDULERS = ("pacemaker-schedulerd", "pengine")  # crm_simulate prints plans, t
 
 
 class LostResource(NamedTuple):
-    """The scheduler's word that a resource was on a lost node.  It counts where nothing else shows its state there."""
+    """The scheduler's report that a resource was on a lost node; used only if nothing else shows the state there."""
 
     observation: Observation
 
@@ -62,7 +62,9 @@ def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> I
 
 
 def _last_counts_on_node(data: ClusterData, name: str, departure: Departure) -> list[Event]:
-    """Return the fail counts of monitors and stops on a lost node, if they are the last sign of where a resource ran.
+    """Return the last raised fail counts of the resource `name` on the node of `departure`.
+
+    Only counts of recurring monitors and of stops qualify, and only if they are the last sign of where it ran.
 
     If the lost node was the DC, the others have logged only these, and the new DC plans a plain "Start".
     """
@@ -82,7 +84,7 @@ def _last_counts_on_node(data: ClusterData, name: str, departure: Departure) -> 
 
 
 def _is_failed_recovery(counts: Sequence[Event]) -> bool:
-    """Say whether the last fail counts are those of a monitor and of the stop that answered it."""
+    """Say whether `counts` end with the fail count of a monitor, and that of the stop that followed."""
     if [count.operation for count in counts[-2:]] != ["monitor", "stop"]:
         return False
     monitor, stop = counts[-2:]
@@ -102,7 +104,7 @@ def _observation_of_failed_check(count: Event) -> Observation:
 
 
 def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
-    """Yield where the scheduler left a resource running, if the logs otherwise show only its probes on other nodes.
+    """Yield where the scheduler left a resource running, if `results` have only probes on other nodes.
 
     Source: `rsc_action_default()` of lib/pacemaker/pcmk_output.c.  An unmanaged resource has "unmanaged" for its node.
     """
@@ -130,7 +132,7 @@ def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Itera
 
 
 def fenced_while_cut_off_us(departure: Departure, periods: Sequence[NodePeriod]) -> int | None:
-    """Return when a node was fenced whose own log shows that it had kept running apart from the others."""
+    """Return when the cut-off node of `departure` was fenced, if that node had kept logging after the split."""
     if departure.kind != "cut off" or all(event.writer != departure.node for event in departure.proof):
         return None
     first = bisect_left(periods, departure.time_us, key=begin_order)

@@ -12,7 +12,10 @@ from ha_report.history.run_intervals import run_intervals_of
 
 
 def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
-    """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
+    """Return the first failure of `resource` since the last stable run before `failed_us`.
+
+    What people did after that time was an attempt at repair.
+    """
     starts, failures = _starts_and_failures(data, resource)
     index = bisect_left(starts, failed_us)
     previous_start_us = starts[index - 1] if index else START_OF_TIME
@@ -22,7 +25,7 @@ def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
 
 @per_cluster
 def _starts_and_failures(data: ClusterData, resource: str) -> tuple[list[int], list[int]]:
-    """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
+    """Return the sorted start times of the stable runs of `resource`, and the sorted times of the failures."""
     runs = run_intervals_of(data, resource)
     starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > SERVICE_STARTUP)
     failed = (failure for failure in failures_of_resource(data, resource) if not failure.is_probe)

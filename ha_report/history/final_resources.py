@@ -50,7 +50,7 @@ class ResourceLocation(NamedTuple):
 
     @property
     def nowhere(self) -> bool:
-        """Whether it is proved that the resource runs on no node."""
+        """Whether the resource is proved to run on no node."""
         return self.every_node_known and not (self.runs or self.possibly or self.unknown)
 
 
@@ -58,11 +58,11 @@ class FinalResources:
     """What the history says of each resource at the end of the files."""
 
     def __init__(self, data: ClusterData) -> None:
-        """Each answer is computed when it is first asked for."""
+        """Compute nothing yet: each answer is computed on first use."""
         self._data = data
 
     def location(self, resource: str) -> ResourceLocation:
-        """Return where a resource, whatever its instance number, runs, may run, and is known not to run."""
+        """Return where `resource` runs, may run, and is known not to run.  An instance number is ignored."""
         return _location(self._data, resource)
 
     def promoted_nodes(self, resource: str) -> list[str]:
@@ -71,7 +71,7 @@ class FinalResources:
         return [node for node, period in last.items() if node != ANY_NODE and period.state is State.PROMOTED]
 
     def last_promoted_node(self, resource: str) -> str | None:
-        """Return the node on which a resource is promoted, or else on which it was last promoted."""
+        """Return the node on which `resource` is promoted, or else was last promoted."""
         if promoted := self.promoted_nodes(resource):
             return promoted[0]
         by_node = history_of(self._data).periods.get(base_name(resource), {})
@@ -100,7 +100,7 @@ class FinalResources:
         return True if self._is_idle_elsewhere(resource) else None
 
     def is_stopped(self, resource: str) -> bool | None:
-        """Like `is_down`, but None while a node may have remains of the resource.  Ask this before acting on it."""
+        """Like `is_down`, but None while a node may have remains of `resource`.  Ask this before proposing an action."""
         location = self.location(resource)
         if location.runs:
             return False
@@ -109,7 +109,10 @@ class FinalResources:
         return True
 
     def _is_idle_elsewhere(self, resource: str) -> bool:
-        """Say whether a resource can be active only where the files show it.  An unknown node must be away for that."""
+        """Say whether `resource` cannot be active on any node other than where the files show.
+
+        A node on which its state is unknown must be away for that.
+        """
         location = self.location(resource)
         if not (location.every_node_known and all(is_away_at_end(self._data, node) for node in location.unknown)):
             return False
@@ -149,7 +152,7 @@ class FinalResources:
 
     @cached_property
     def stopped(self) -> list[str]:
-        """The configured resources that are stopped wherever their state is known, or that failed to start there."""
+        """The configured resources that are stopped, or failed to start, on each node where the state is known."""
         history = history_of(self._data)
         names = dict.fromkeys(base_name(instance.id) for instance in self._data.resources)
         stopped = []
@@ -163,7 +166,7 @@ class FinalResources:
 
     @cached_property
     def promoted_nowhere(self) -> set[str]:
-        """The resources that have an unpromoted instance and no promoted one, although they could have one."""
+        """The promotable resources that have an unpromoted instance and no promoted one."""
         shown = [snapshot for snapshot in self._data.snapshots if snapshot.shows_state]
         if shown and all(snapshot.lacks_nodes for snapshot in shown):
             return set()
@@ -178,7 +181,7 @@ class FinalResources:
 
     @cached_property
     def promoted_but_failed(self) -> list[str]:
-        """The resources whose only promoted instance is shown as failed: other instances do not replace it."""
+        """The resources whose promoted instances are all shown as failed.  Unpromoted ones are no substitute."""
         promoted = [instance for instance in self._data.resources if instance.role in PROMOTED]
         healthy = {base_name(instance.id) for instance in promoted if not instance.failed}
         names = dict.fromkeys(base_name(instance.id) for instance in promoted)
@@ -186,7 +189,7 @@ class FinalResources:
 
     @cached_property
     def impaired(self) -> frozenset[str]:
-        """The resources that are not known to run, and those that run but have no healthy promoted instance."""
+        """The resources that are down, or that run without a healthy promoted instance."""
         return self.down | {*self.unpromoted, *self.promoted_but_failed}
 
     @cached_property
@@ -213,7 +216,7 @@ class FinalResources:
         )
 
     def _was_ever_active(self, name: str) -> bool:
-        """Say whether a resource ever ran or was stopped; a probe that did not find it does not count."""
+        """Say whether the resource `name` ever ran or was stopped; a probe that found nothing does not count."""
         periods_by_node = history_of(self._data).periods.get(name, {}).values()
         return any(
             period.state in POSSIBLY_ACTIVE_STATES or period.operation != "monitor"
@@ -223,7 +226,7 @@ class FinalResources:
 
 
 def _may_be_active(period: ResourcePeriod) -> bool:
-    """Say whether an instance runs, ran until it failed, or may be running since an unknown time.
+    """Say whether the instance runs in `period`, ran until a failure, or may be running since an unknown time.
 
     A failed start in a log is none of these: the instance never had a role, and the time of the failure is known.
     """
@@ -233,7 +236,7 @@ def _may_be_active(period: ResourcePeriod) -> bool:
 
 
 def _was_found_dead(periods: Sequence[ResourcePeriod]) -> bool:
-    """Say whether a monitor found an instance not running, and only its failed stop has followed."""
+    """Say whether `periods` end with a monitor that found the instance not running, and then a failed stop."""
     if len(periods) <= 1 or (periods[-1].operation, periods[-1].cause) != ("stop", PeriodCause.FAILURE):
         return False
     found = periods[-2]
@@ -241,7 +244,7 @@ def _was_found_dead(periods: Sequence[ResourcePeriod]) -> bool:
 
 
 def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
-    """Say whether the own log of a lost node shows that it crashed or froze, and nothing has been heard of it since."""
+    """Say whether the period `last` began when the node crashed or froze, by that node's log, with no return since."""
     if last.cause is not PeriodCause.LOST_NODE or not last.is_exact:
         return False
     if data.snapshots:
@@ -257,7 +260,10 @@ def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
 
 
 def _was_taken_over(data: ClusterData, last: ResourcePeriod) -> bool:
-    """Say whether the cluster has started a resource elsewhere since it lost a node.  From then on, that copy counts."""
+    """Say whether the resource has started elsewhere since the node loss that began the period `last`.
+
+    From then on, only the new copy counts.
+    """
     if last.cause is not PeriodCause.LOST_NODE or last.begin_us is None or is_node_up(data, last.node):
         return False
     if last.resource in multi_node_resources(data):
@@ -268,7 +274,7 @@ def _was_taken_over(data: ClusterData, last: ResourcePeriod) -> bool:
 
 @per_cluster
 def final_resources(data: ClusterData) -> FinalResources:
-    """Return the resources of a cluster at the end of its files."""
+    """Return the state of the cluster's resources at the end of the files."""
     return FinalResources(data)
 
 

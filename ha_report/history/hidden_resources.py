@@ -1,4 +1,4 @@
-"""Resources that a status leaves out: without --inactive, crm_mon lists only what runs, and counts the others in its summary.
+"""Finds the resources that a status leaves out: without --inactive, crm_mon only counts what does not run.
 
 Sources: `print_simple_status()` and "Active Resources" of tools/crm_mon*.c; `pe__cluster_counts` of lib/pengine/pe_output.c.
 The counts were wrong until Pacemaker's pull request 1934; the versions that count "resource instances" are trusted.
@@ -20,7 +20,7 @@ _BUNDLE = "ontainer bundle"  # "Container" or "container"; a bundle's members ar
 
 
 class HiddenResources(NamedTuple):
-    """How many resource instances a status leaves out, as they do not run or their lines were not copied."""
+    """The number of resource instances that a status leaves out: inactive ones, or lines that were not pasted."""
 
     missing: int
     configured: int
@@ -32,12 +32,15 @@ class HiddenResources(NamedTuple):
 
 @per_cluster
 def hidden_resources(data: ClusterData) -> HiddenResources | None:
-    """Return the resources that the last status leaves out; None if it lists all, or if failures or another file name them."""
+    """Return how many resources the last status leaves out.
+
+    Return None if the status lists them all, or if failures or another file name them.
+    """
     return None if data.failed_operations else _count_hidden(data)
 
 
 def add_failed_and_inactive(data: ClusterData) -> None:
-    """Add to the last status, as stopped, the resources that it leaves out but that other lines name."""
+    """Add stopped rows to the last status for the unlisted resources that failures or other files name."""
     statuses = [each for each in data.snapshots if each.shows_state and not each.lacks_resources]
     if {each.format for each in statuses} != {"crm_mon-text"}:
         return
@@ -65,7 +68,7 @@ def add_failed_and_inactive(data: ClusterData) -> None:
 
 
 def _lists_each_instance(status: Snapshot, hidden: HiddenResources) -> bool:
-    """Say whether all that a status leaves out are whole resources that should run, and no instances of its clones."""
+    """Say whether the `hidden` instances of `status` are whole resources that should run, and not clone instances."""
     if not hidden.is_exact or hidden.disabled or status.is_cut_off or status.unread_resources:
         return False
     return all(row.agent and row.id == base_name(row.id) for row in status.resources)
@@ -79,7 +82,10 @@ def _group_of_only_hidden(status: Snapshot, hidden: HiddenResources) -> str | No
 
 
 def add_disabled_and_inactive(data: ClusterData) -> None:
-    """Add to each status, as disabled, the resources that other lines name, if it counts all that it leaves out as disabled."""
+    """Add disabled rows to each status for the unlisted resources that other lines name.
+
+    This applies only if the status counts as many disabled resources as it leaves out.
+    """
     if any(snapshot.format != "crm_mon-text" for snapshot in data.snapshots if snapshot.shows_state):
         return
     for status in data.snapshots:
@@ -99,7 +105,7 @@ def add_disabled_and_inactive(data: ClusterData) -> None:
 
 
 def _resources_known_before(data: ClusterData, status: Snapshot) -> set[str]:
-    """Return the primitives that are configured, that a status lists as failed, or that had an operation before it.
+    """Return the primitives that are configured, are listed as failed in `status`, or had an earlier operation.
 
     Only operations since the last edit of the configuration count, as that edit may have deleted the resource.
     """
@@ -114,7 +120,7 @@ def _resources_known_before(data: ClusterData, status: Snapshot) -> set[str]:
 
 
 def add_stopped_of_cib(data: ClusterData) -> None:
-    """Add to each status what it leaves out and the last CIB shows as stopped, if both have the same configuration.
+    """Add to each status the unlisted resources that the last CIB shows as stopped, if the configurations match.
 
     crm_report collects such a pair on each node.  Its scheduler inputs show the past.
     """

@@ -71,7 +71,7 @@ def has_stopped_cluster(data: ClusterData, node: str) -> bool:
 
 
 def current_away_periods(data: ClusterData, node: str) -> list[NodePeriod]:
-    """Return the periods since a node was last a member; none if it is not known to be away."""
+    """Return the periods since `node` was last a member; none unless the node is known to be away at the end."""
     periods = () if node in nodes_being_started(data) else reversed(history_of(data).nodes.get(node, ()))
     return [*takewhile(lambda period: period.state in AWAY_STATES, periods)][::-1]
 
@@ -93,7 +93,7 @@ def has_node_list(data: ClusterData) -> bool:
 
 
 def is_stopped_on_all_nodes(data: ClusterData) -> bool:
-    """Say whether the cluster was shut down on each of several nodes, or a collector found it stopped there."""
+    """Say whether there are several nodes, and the cluster was shut down or found stopped on each."""
     absences = {node: current_away_periods(data, node) for node in known_nodes(data)}
     are_stopped = all(
         away and (away[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(data, node))
@@ -103,7 +103,7 @@ def is_stopped_on_all_nodes(data: ClusterData) -> bool:
 
 
 def is_disabled_or_unmanaged(data: ClusterData, resource: str) -> bool:
-    """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
+    """Say whether `resource` is disabled, deleted or unmanaged, and so will not be started by the cluster."""
     return (
         history_of(data).disabled_or_removed(resource) is not None
         or any(state.managed is False for state in states_of(data, resource))

@@ -1,4 +1,4 @@
-"""Decides whether an error message is obsolete, because the cluster recovered after it or was still being set up."""
+"""Decides whether an error message is obsolete, because the cluster recovered later or was still being set up."""
 
 from typing import NamedTuple
 
@@ -53,7 +53,7 @@ def cluster_recovered_after_finding(data: ClusterData, finding: Finding) -> bool
 
 
 def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
-    """Say whether the other node that a message is about came back after it, or was shut down on request."""
+    """Say whether the peer that `event` is about came back afterwards, or was shut down on request."""
     nodes = history_of(data).nodes
     if event.time_us is None:
         return False
@@ -91,7 +91,7 @@ def _fencing_settled_us(data: ClusterData) -> int | None:
 
 
 def is_about_unnamed_dc(event: Event) -> bool:
-    """Say whether a node reports that the DC is gone, without its name; the event then has the name of its writer."""
+    """Say whether `event` reports the loss of the DC without naming the DC; `event.node` may then be the writer."""
     return event.kind == "dc-dead" and event.node in (None, event.writer)
 
 

@@ -39,7 +39,7 @@ def _corrected_times(data: ClusterData) -> dict[tuple[str, int], int]:
 
 
 def _corrections(data: ClusterData) -> Iterator[tuple[tuple[str, int], int]]:
-    """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
+    """Yield ((file, line), estimated true time) for each event that was logged with a wrong clock."""
     if not events_of(data, _STACK_START):
         return
     for departure in departures(data):
@@ -56,7 +56,7 @@ def _corrections(data: ClusterData) -> Iterator[tuple[tuple[str, int], int]]:
 
 
 def _corrections_before_rejoin(data: ClusterData, departure: Departure) -> Iterator[tuple[TimedEvent, int]]:
-    """Yield what a node logged before the others saw it again, if its clock was some seconds behind theirs.
+    """Yield corrected times for the events that the node of `departure` logged on rejoining with a slow clock.
 
     The offset comes from a membership that both sides logged.  This needs a restart of the node, as the sides of a
     split number their memberships independently.
@@ -83,7 +83,7 @@ def _corrections_before_rejoin(data: ClusterData, departure: Departure) -> Itera
 
 
 def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iterator[tuple[TimedEvent, int]]:
-    """Yield the events of one log that have a wrong time; `events` are in the order of their lines."""
+    """Yield each of `events` that has a wrong time, with the corrected time.  `events` are one log's, in line order."""
     boot: int | None = None
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
@@ -99,7 +99,10 @@ def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iter
 
 
 def _is_same_process(since_boot: Sequence[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether the controller that logs `event` also ran before it: otherwise two logs were joined in the wrong order."""
+    """Say whether the controller that logs `event` also wrote in `since_boot`.
+
+    If not, time goes backwards because two logs were joined in the wrong order.
+    """
     return any(earlier.pid == event.pid and earlier.kind in CONTROLLER_EVENTS for earlier in since_boot)
 
 

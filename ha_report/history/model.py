@@ -77,7 +77,7 @@ class ResourcePeriod(NamedTuple):
 
 
 class TimedResourcePeriod(ResourcePeriod):
-    """A period whose begin has a time.  For annotations only: `has_begin` and `has_exact_begin` narrow to it."""
+    """A period with a known `begin_us`.  Only for annotations: the type guards below narrow to this class."""
 
     __slots__ = ()
     begin_us: int
@@ -140,9 +140,9 @@ class Span(NamedTuple):
 
     @property
     def lasts(self) -> bool:
-        """Whether it lasts at the end of the files."""
+        """Whether the span lasts at the end of the files."""
         return self.end_us == END_OF_TIME
 
     def covers(self, begin_us: int, end_us: int) -> bool:
-        """Say whether it lasted throughout a period."""
+        """Say whether the span includes all the time from `begin_us` to `end_us`."""
         return self.begin_us <= begin_us and end_us <= self.end_us

@@ -20,7 +20,10 @@ from ha_report.history.model import Observation, State
 def overdue_starts(
     data: ClusterData, results: Sequence[Observation], nodes: Collection[str], coverage: Coverage
 ) -> Iterator[Observation]:
-    """Yield such a resource as stopped on the nodes that never ran it, if their logs go on well after the plan."""
+    """Yield a resource whose planned start never came as stopped on each of `nodes` that has no result.
+
+    The node's log must go on well after the plan.
+    """
     if data.snapshots:
         return
     for name, own in grouped(results, lambda result: result.resource).items():

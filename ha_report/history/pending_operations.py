@@ -20,7 +20,7 @@ OPERATIONS_BY_ROLE: dict[str | None, str] = {
 
 @per_cluster
 def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
-    """Return the line that began each, and how long it had run by then."""
+    """Return the request line of each operation pending in the last status, with the time run so far."""
     status = last_status(data)
     if status is None or status.time_us is None or not (pending := _shown_as_pending(data, status.time_us)):
         return []
@@ -38,7 +38,10 @@ def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
 
 
 def _shown_as_pending(data: ClusterData, time_us: int) -> set[tuple[str, str | None, str | None]]:
-    """During a recovery, crm_mon's text says only FAILED, so the other outputs of that time are asked too."""
+    """Return (resource, node, operation) for each operation that a status shows as pending at about `time_us`.
+
+    During a recovery, crm_mon's text says only FAILED, so the other outputs of that time are used too.
+    """
     recent = (each.snapshot for each in statuses(data) if each.order_us >= time_us - ONE_COLLECTION)
     rows = (row for snapshot in recent if snapshot.input_name is None for row in snapshot.resources if row.failed)
     return {
@@ -49,7 +52,10 @@ def _shown_as_pending(data: ClusterData, time_us: int) -> set[tuple[str, str | N
 
 
 def with_ends_of_timeouts(failed: Sequence[FailedOperation], snapshots: Sequence[Snapshot]) -> list[FailedOperation]:
-    """Date a timeout by its end, if a status still shows it under way.  Without a log line, it has the time of its begin."""
+    """Return `failed`, redating to the end of the run each timeout that one of `snapshots` shows as pending.
+
+    A timeout that only a CIB records has the time at which the operation began.
+    """
     pending_us: dict[tuple[str, str | None, str], int] = {
         (base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role]): snapshot.time_us
         for snapshot in snapshots

@@ -115,13 +115,16 @@ class PeriodRecorder:
             self._mark_other_nodes_unknown(result)
 
     def _has_changed_unseen(self, last: ResourcePeriod, result: Observation) -> bool:
-        """Say whether a start or stop after a gap in the logs leads to the state that was last seen before it."""
+        """Say whether `result` is a start or stop that, after a gap in the logs, repeats the state of the period `last`."""
         if result.operation not in ("start", "stop") or result.state != last.state:
             return False
         return self._coverage.has_long_gap(last.confirmed_us or END_OF_TIME, result.time_us or START_OF_TIME)
 
     def _mark_other_nodes_unknown(self, result: Observation) -> None:
-        """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
+        """Set the resource that `result` shows running to unknown on other nodes without a log.
+
+        The cluster probably stopped it there first.
+        """
         time_us = result.time_us
         if time_us is None:
             return
@@ -179,7 +182,7 @@ class PeriodRecorder:
             self._end_unlisted(status, node, shown)
 
     def _end_unlisted(self, status: ClusterStatus, node: str, shown: Container[str]) -> None:
-        """End the periods of resources that a status no longer lists on a node; it lists all that are active."""
+        """End the periods of the resources that `status` no longer lists on `node`.  A status lists all active ones."""
         for name in list(self._active[node]):
             unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
             if node not in status.unobserved_nodes and name not in shown:
@@ -215,7 +218,10 @@ class PeriodRecorder:
                 self._observe(observation)
 
     def _date_first_run(self, status: ClusterStatus, observation: Observation) -> None:
-        """Begin a run at its start in the CIB, if the logs show only a later monitor, as after maintenance mode."""
+        """Move the begin of a first run back to the start recorded in `status`, if the logs show only a later monitor.
+
+        That happens after maintenance mode, for example.
+        """
         periods = self.periods[observation.resource][observation.node]
         run = periods[0]
         if len(periods) > 1 or (run.state, run.operation, run.cause) != (State.RUNNING, "monitor", None):
@@ -227,7 +233,10 @@ class PeriodRecorder:
             )
 
     def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
-        """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""
+        """Say whether `last` is a healthy period on a remote node that reconnected just before `status`.
+
+        Resources there are shown as stopped until they are probed.
+        """
         if last.node not in self.periods:
             return False
         connections = (periods[-1] for periods in self.periods[last.node].values())
@@ -310,7 +319,7 @@ class PeriodRecorder:
             self._active[node].pop(name, None)
 
     def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
-        """Return a period with its end; if the time of the change is not known, an unknown period follows."""
+        """Return `period` ended at `time_us`; if that time is not exact, ended earlier and followed by an unknown period."""
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
         logged_us = self._coverage.logged_until(period.node, period.confirmed_us)
@@ -337,7 +346,7 @@ class PeriodRecorder:
 
 
 def _role_after(before: ResourcePeriod | None, observation: Observation) -> str | None:
-    """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
+    """Return the role after `observation`.  A resource that may have survived a failure keeps the role of `before`."""
     old_role = before.role if before is not None else None
     if observation.state == State.POSSIBLY_RUNNING:
         if observation.cause == PeriodCause.FAILURE:

@@ -112,7 +112,10 @@ def _timed_evidence(
     nodes: Mapping[str, Sequence[NodePeriod]],
     disabled_spans: Mapping[str, Sequence[Span]],
 ) -> Iterator[tuple[int, int, StateEvidence]]:
-    """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
+    """Yield (time, order within that instant, evidence) for all evidence.
+
+    A line without a time precedes the last status.
+    """
     all_statuses = statuses(data)
     last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
     status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
@@ -145,7 +148,7 @@ def _all_lost_resources(data: ClusterData, nodes: Mapping[str, Sequence[NodePeri
 
 
 def _node_changes(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:
-    """Yield each period of a node that has an exact begin, with the time from which it affects the node's resources."""
+    """Yield (time from which the node's resources are affected, period) for each exactly dated period in `nodes`."""
     lost = {
         (departure.node, departure.time_us): departure
         for departure in departures(data)
@@ -165,7 +168,10 @@ def _node_changes(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) 
 
 
 def _stopped_answering_us(data: ClusterData, departure: Departure) -> int:
-    """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
+    """Return from when the services on the node of `departure` count as down.
+
+    A node is silent long before the cluster declares it lost.
+    """
     last = last_sign_of_life(data, departure.node, departure.time_us)
     silent_us = silent_since(data, departure)
     if last and has_time(last):

@@ -1,4 +1,4 @@
-"""Failures that are so recent that the last status cannot show their outcome yet."""
+"""Finds failures that are too recent for the last status to show the outcome."""
 
 from typing import NamedTuple
 
@@ -49,7 +49,7 @@ def services_in_doubt(data: ClusterData, now_us: int | None) -> tuple[InDoubt, .
 
 
 def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
-    """Return how old the last failure was at the last status, if the cluster may still have been recovering from it.
+    """Return the age of the latest failure at the last status, if the recovery may still have been under way.
 
     A CIB or a later log line shows what the cluster did next, so only a status by itself leaves this open.
     """
@@ -68,7 +68,7 @@ def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
 
 
 def _can_recover(status: ClusterStatus, failures: list[FailedOperation]) -> bool:
-    """Say whether `failures` leave a node of `status` to run their resource.  A failed stop or a fatal error leaves none."""
+    """Say whether `failures` leave an online node in `status` for the resource; a failed stop or fatal error does not."""
     if any(failure.operation == "stop" or failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
         return False
     failed_to_start = {failure.node for failure in failures if failure.operation == "start"}
@@ -92,6 +92,9 @@ def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation
 
 
 def _was_provoked(data: ClusterData, failure: FailedOperation) -> bool:
-    """Say whether somebody had just killed it or taken its address away, so that there is no reason for it to recur."""
+    """Say whether a typed command killed the service or removed the address just before `failure`.
+
+    Such a failure has no reason to recur.
+    """
     effect = Effect.NETWORK if agent_type(failure.agent) in ADDRESS_AGENTS else Effect.KILL
     return typed_interference(data, failure, effect) is not None

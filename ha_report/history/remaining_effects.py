@@ -1,4 +1,4 @@
-"""Finds what remains of a failure at the end of the files: whether it is over, and whether the cluster still records it."""
+"""Finds what remains of a failure at the end of the files: whether the failure is over, and is still on record."""
 
 from bisect import bisect_right
 from collections.abc import Hashable, Sequence
@@ -45,7 +45,7 @@ _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Me
 
 
 def may_still_run(data: ClusterData, failure: Failure) -> bool:
-    """Say whether nothing has settled the state of a resource on a node since it failed there."""
+    """Say whether the state of the resource on the node of `failure` has remained unsettled since."""
     location = final_resources(data).location(failure.resource)
     periods = history_of(data).nodes.get(failure.node or "", ())
     fenced_us = last_of(*(period.begin_us for period in periods if period.state is Membership.FENCED))
@@ -97,7 +97,7 @@ def was_cleared_in_session(data: ClusterData, failure: Failure) -> bool:
 
 
 def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | None:
-    """Return when failures were over: they are cleaned up, and their resource has started again.
+    """Return when `failures` were over, which takes a clean-up and a new start of the resource; else None.
 
     After a failed monitor, a start on any node counts.  Other operations must have worked again on their own node,
     unless new parameters have cured the same failed start on another.
@@ -116,7 +116,7 @@ def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | Non
 
 
 def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
-    """Return when one failure was over, by the rules of `end_of_failures`; None if it is not."""
+    """Return when `failure` was over, by the rules of `end_of_failures`; None if not over."""
     last = failure.operations[-1].time
     if last is None or not is_cleaned_up(data, failure):
         return None
@@ -144,7 +144,7 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
 
 
 def _was_lost_with_node(data: ClusterData, resource: str, failed_us: int) -> bool:
-    """Say whether a resource started again after a failure, and ran until its node was lost."""
+    """Say whether `resource` started again after `failed_us`, and ran until the node was lost."""
     runs = run_intervals_of(data, resource)
     if not runs:
         return False
@@ -154,7 +154,7 @@ def _was_lost_with_node(data: ClusterData, resource: str, failed_us: int) -> boo
 
 @per_cluster
 def _starts_after_corrections(data: ClusterData, resource: str) -> dict[Hashable, set[int]]:
-    """Return when a resource started with new parameters where it had failed to, by the circumstances of that failure."""
+    """Return when `resource` started with new parameters after a failed start, by that failure's circumstances."""
     starts: dict[Hashable, set[int]] = {}
     for failure in failures_of_resource(data, resource):
         if failure.operation == "start" and failure.time_us is not None:
@@ -182,7 +182,7 @@ def _flapping_names(data: ClusterData) -> frozenset[str]:
 
 
 def membership_after(data: ClusterData, node: str | None, time_us: int | None) -> NodePeriod | None:
-    """Return a node's final period as a member, if that began after `time_us` or a later status confirms it.
+    """Return the final online period of `node`, if begun after `time_us` or confirmed by a later status.
 
     None unless the cluster is whole: an isolated node is a member, too, of its own partition.
     """
@@ -217,7 +217,7 @@ def rejoined_after_boot(data: ClusterData, node: str | None, time_us: int | None
 
 
 class NodeOutsideCluster(NamedTuple):
-    """A machine that is up, and has not started Pacemaker since it booted."""
+    """A machine that is up, and has not started Pacemaker since the last boot."""
 
     boot: Boot | None  # None: it is older than the logs
     disabled: tuple[UnitFile, ...]  # the units that keep the cluster from starting at boot
@@ -227,7 +227,7 @@ class NodeOutsideCluster(NamedTuple):
 
 @per_cluster
 def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
-    """Return why a node is outside the cluster at the end, if its machine is known to be up."""
+    """Return why `node` is outside the cluster at the end, if the machine is known to be up."""
     boot = next(reversed(boots_by_node(data).get(node, ())), None)
     if is_node_up(data, node) or not (boot or has_stopped_cluster(data, node)):
         return None
@@ -254,7 +254,7 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
 
 
 def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
-    """Say whether a machine still ran, without being a member, when it was collected or a status was taken."""
+    """Say whether the machine was still up after `boot`, but no member, at the collection or the last status."""
     if has_stopped_cluster(data, boot.node):
         return True
     status, periods = last_status(data), history_of(data).nodes.get(boot.node, ())
@@ -266,11 +266,11 @@ def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
 
 @per_cluster
 def starts_under_way(data: ClusterData) -> list[tuple[Event, int]]:
-    """Return the line that began each start which the last status shows as pending, and how long it had run by then."""
+    """Return the request line of each start pending in the last status, with the time run so far."""
     return [(request, length_us) for request, length_us in operations_under_way(data) if request.operation == "start"]
 
 
 def was_reconfigured(data: ClusterData, failure: Failure) -> bool:
-    """Say whether the parameters of a resource are known to have changed since it failed."""
+    """Say whether the resource's parameters are known to have changed since `failure`."""
     then, now = parameters_at(data, failure.resource, failure.time_us), parameters_of(data, failure.resource)
     return then is not None and now is not None and then != now

@@ -61,7 +61,10 @@ _FINISHED_TRANSITION = ("Complete", "Stopped")  # how a transition ends in which
 
 
 def result_observations(data: ClusterData, coverage: Coverage) -> list[Observation]:
-    """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
+    """Return the resource states that operation results show.
+
+    A node's own log comes first; other reports only fill its gaps.
+    """
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
     found_running = filter(_is_probe_that_found_run, distinct_events(events_of(data, "action-failed")))
@@ -109,7 +112,7 @@ def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -
 
 
 def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_LoggedResults") -> bool:
-    """Say whether the DC's line about an operation shows what the log of its node does not."""
+    """Say whether the DC's line `event` shows a result that the executing node's own log lacks."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
     if event.node is None:
@@ -120,7 +123,7 @@ def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_Lo
 
 
 def _precedes_first_start(data: ClusterData, result: Event) -> bool:
-    """Say whether a node ran an operation before the start with which its cluster lines begin, so that its log has a hole."""
+    """Say whether `result` is older than the cluster start with which the node's log begins, so that lines are missing."""
     first = next(iter(written_by(data, result.node, ("stack-started", *CONTROLLER_EVENTS))), None)
     if first is None or first.kind != "stack-started" or result.time_us is None:
         return False
@@ -128,7 +131,7 @@ def _precedes_first_start(data: ClusterData, result: Event) -> bool:
 
 
 def _is_result(result: Event | FailedOperation) -> bool:
-    """Say whether this is a finished operation that reveals its resource's state; a notification does not."""
+    """Say whether `result` is of a finished operation that shows the resource's state, unlike a notification."""
     has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
     return bool(result.resource and result.node) and has_ended and result.operation in _STATE_OPERATIONS
 
@@ -253,7 +256,10 @@ class _LoggedResults:
 
 
 def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
-    """Say whether a failure is missing from the node's own log; without call and time it may be an old one."""
+    """Say whether the record `failed` is missing from the `logged` results of the node.
+
+    A record without a call and a time may be old, and counts only if the node logged no result for the resource.
+    """
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
         return False
     if logged.has_failure_in_same_second(failed):  # the log's time is more precise
@@ -263,7 +269,7 @@ def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
 
 
 def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
-    """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
+    """Yield the results that the DC logged, and the results implied by the DC's requests; syslog has only requests."""
     pending: dict[tuple[str | None, str, str | None], Event] = {}
     for event in distinct_events(events_of(data, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
         action = event.writer, event.base_resource, event.node
@@ -289,7 +295,10 @@ def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
 
 
 def _leaves_state_open(data: ClusterData, request: Event) -> bool:
-    """Say whether a request without a result puts its resource in doubt: a start, or a stop that may be over by now."""
+    """Say whether the unanswered `request` leaves the resource's state in doubt.
+
+    A start does, and so does a stop that may be over by now.
+    """
     if request.operation not in _STOPPING_OPERATIONS:
         return True
     is_overdue = is_later(data.window_us[1], time_or_end(request) + ROUND_TRIP)
@@ -297,7 +306,7 @@ def _leaves_state_open(data: ClusterData, request: Event) -> bool:
 
 
 def _is_probe_that_found_run(event: Event) -> bool:
-    """Say whether the DC reports that a resource runs where the cluster has not started it."""
+    """Say whether `event` is the DC's report that a probe found a resource running unexpectedly."""
     is_probe = event.kind == "action-failed" and event.operation == "monitor" and not event.interval_ms
     return is_probe and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 
@@ -311,6 +320,6 @@ def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> 
 
 
 def _as_success(request: Event, proof: Event) -> Event:
-    """Return a successful result for a request; a stop is dated by the request, and a start by its `proof`."""
+    """Return `request` as a successful result.  A stop keeps the request's time, and a start takes that of `proof`."""
     time_us = request.time_us if request.operation in _STOPPING_OPERATIONS else proof.time_us
     return request._replace(rc=OcfRc.OK.value, time_us=time_us)

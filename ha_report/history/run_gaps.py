@@ -1,4 +1,4 @@
-"""Finds the gaps between the runs of each resource.  The outage facts give them bounds; no output reads them."""
+"""Finds the gaps between the runs of each resource.  Outputs use the outage facts built on the gaps instead."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -47,12 +47,12 @@ class RunGap(NamedTuple):
 
 
 def gaps_of(data: ClusterData, resource: str) -> list[RunGap]:
-    """Return the gaps of a service in order, including those of zero length in logs with whole seconds."""
+    """Return the gaps of `resource` in order; in a log with whole seconds, a gap can have zero length."""
     return _gaps_by_resource(data).get(resource, [])
 
 
 def meant_to_run_until(data: ClusterData, gap: RunGap) -> int | None:
-    """Return until when a resource was surely meant to run, in a gap that ends with its being disabled.
+    """Return until when the resource was surely meant to run, for a `gap` that ends when the resource is disabled.
 
     A system log lacks that change, which may have come at any time after the last attempt to start the resource.
     """
@@ -68,7 +68,7 @@ def meant_to_run_until(data: ClusterData, gap: RunGap) -> int | None:
 
 
 def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
-    """Say whether later events make what happened to a resource at `time_us` irrelevant to its being stopped now.
+    """Say whether what happened to `resource` at `time_us` no longer explains why the resource is stopped.
 
     It was deleted since, or it ran again and then stopped for another reason than a failure.
     """
@@ -140,7 +140,10 @@ def _begins_after(interval: RunInterval, after: TimedResourcePeriod) -> bool:
 
 
 def _first_sign_of_outage(data: ClusterData, name: str, before_us: int) -> TimedResourcePeriod | None:
-    """Return the failure or stop that shows a resource down before its first known run: the logs may begin after its start."""
+    """Return the first failure or stop that shows the resource `name` down before `before_us`, the first known run.
+
+    The logs may begin after the resource was started.
+    """
     signs = [
         period
         for periods in history_of(data).periods[name].values()
@@ -166,7 +169,7 @@ def _ends_of_earlier_runs(data: ClusterData, name: str) -> Iterator[TimedResourc
 
 
 def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
-    """Say whether a period shows the resource down.  Before its first run, only a failed start or a stop does."""
+    """Say whether `period` shows the resource down.  If the resource `will_run`, only a failed start or a stop does."""
     if period.cause == PeriodCause.FAILURE:
         return period.operation == "start" or not will_run
     return period.operation == "stop" and period.state == State.STOPPED
@@ -175,7 +178,10 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 def _gap_until_run(
     data: ClusterData, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[RunGap]:
-    """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
+    """Yield the gap from the period `first` to the run `interval`.
+
+    Yield nothing if the gap's end is unknown, or the resource turned out to have kept running.
+    """
     name, begin_us = first.resource, first.begin_us
     if interval is None:
         is_down = final_resources(data).is_down(name)
@@ -207,7 +213,7 @@ def _gap_until_run(
 
 
 def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Span]) -> Iterator[RunGap]:
-    """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
+    """Yield `gap` split into the parts in which the resource was meant to run, and the parts in `disabled_spans`.
 
     The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
     """

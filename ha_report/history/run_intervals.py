@@ -1,4 +1,4 @@
-"""Finds where and when each resource ran, when it moved, and when it ran on two nodes at once."""
+"""Finds where and when each resource ran, moved, or ran on two nodes at once."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
@@ -44,17 +44,17 @@ class RunInterval(NamedTuple):
 
     @property
     def begin(self) -> datetime | None:
-        """Return when it began."""
+        """Return when the run began."""
         return utc(self.begin_us)
 
     @property
     def end(self) -> datetime | None:
-        """Return when it ended; None if it had not."""
+        """Return when the run ended; None if the resource is still running."""
         return utc(self.end_us)
 
     @property
     def has_exact_end(self) -> bool:
-        """Whether a line shows when it ended."""
+        """Whether a line shows when the run ended."""
         return self.after is not None and self.after.is_exact
 
 
@@ -85,7 +85,7 @@ def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
 
 
 def _intervals_on_node(data: ClusterData, periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
-    """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
+    """Yield the run intervals in one node's `periods`.  Not a failure, but the following stop, ends an interval."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
         first = run[0]

@@ -1,4 +1,4 @@
-"""Divides the scheduler's planned actions into its runs.  Each run plans one transition."""
+"""Groups the scheduler's planned actions by scheduler run.  Each run plans one transition."""
 
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ from ha_report.cluster.time_tolerances import ROUNDING
 
 
 class SchedulerRun(NamedTuple):
-    """What one run of the scheduler planned, as one log tells it."""
+    """What one run of the scheduler planned, according to one log."""
 
     begin_us: int
     end_us: int

@@ -28,7 +28,7 @@ class _Sighting(NamedTuple):
 
 
 def runs_seen_by_scheduler(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
-    """Yield where the scheduler shows a failed resource as running, after its last result and its last planned action.
+    """Yield where the scheduler shows a failed resource as running, later than all results and planned actions.
 
     Yields nothing if there is a status, which shows that better.
     """
@@ -58,7 +58,10 @@ def _only_failed(results: Sequence[Observation]) -> bool:
 
 
 def _sightings(data: ClusterData, name: str) -> list[_Sighting]:
-    """Return, in order of time, the scheduler's decisions to leave a resource alone, and its first and last listing."""
+    """Return where the scheduler saw the resource `name`, in order of time.
+
+    The sources are the decisions to leave the resource alone, and the first and last listing.
+    """
     sightings = []
     for time_us, left in with_times(events_about(data, [name], "action-left")):
         role, _, node = left.value_text.partition(" ")

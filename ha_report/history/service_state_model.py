@@ -13,7 +13,7 @@ OutageKind = Literal["down", "runs twice", "not promoted", "not monitored", "uns
 
 
 class Outage(NamedTuple):
-    """A service that does not run as it should at the end of the files."""
+    """A service that is down, or otherwise not running properly, at the end of the files."""
 
     name: str  # of a resource, or of the group whose members all have the same trouble
     trouble: OutageKind
@@ -39,7 +39,7 @@ class FailingDaemon(NamedTuple):
 
 
 class AilingInstance(NamedTuple):
-    """An instance whose monitor passes, although its node shows a fault."""
+    """An instance whose monitor passes, although the node's files show a fault."""
 
     resource: str
     node: str
@@ -77,7 +77,7 @@ class ServiceState(NamedTuple):
 
     @property
     def has_trouble(self) -> bool:
-        """Whether a service or a node is not as it should be."""
+        """Whether any service or node is in trouble."""
         return bool(
             self.outages
             or self.members.down

@@ -52,23 +52,26 @@ class ClusterStatus(NamedTuple):
 
     @property
     def source(self) -> Source:
-        """The file, or its place in a pasted session, as proof."""
+        """The status's file and first line, to cite as proof."""
         return Source(self.snapshot.file, self.snapshot.line)
 
     @property
     def order_us(self) -> int:
-        """Its sort key among log lines: the end of its second, as its time has no fraction."""
+        """The sort key among log lines: the end of the status's second, as a status has no fractions."""
         if self.time_us is None:
             return END_OF_TIME
         return self.time_us if self.time_us % SECOND else self.time_us + SECOND - 1
 
     @property
     def is_cib(self) -> bool:
-        """Whether it is a CIB or a scheduler input."""
+        """Whether the status is a CIB or a scheduler input."""
         return self.snapshot.format == "cib"
 
     def was_read_before(self, node: str, result_us: int) -> bool:
-        """Say whether it may be older than a result on a member: a CIB that has no time is dated by its collection."""
+        """Say whether this CIB may predate a result on `node` at `result_us`.
+
+        A CIB without a time of its own is dated by its collection, and so may be a little older.
+        """
         is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
         lacks_result = not is_later(self.snapshot.last_operation_us, result_us - ROUNDING)
         is_member = self.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
@@ -77,7 +80,7 @@ class ClusterStatus(NamedTuple):
 
 @per_cluster
 def statuses(data: ClusterData) -> tuple[ClusterStatus, ...]:
-    """Return the statuses in order of time, those without a time last."""
+    """Return the statuses in order of time, undated ones last."""
     input_events = _events_by_input_name(data)
     collected = _times_of_collection(data)
     all_statuses = [
@@ -122,7 +125,7 @@ def _folder(file: str) -> str:
 
 
 def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
-    """Return when each file was collected.  A CIB without a time must not overrule the outputs collected with it."""
+    """Return when each file was collected, dating a CIB without a time so as not to overrule the outputs alongside."""
     times = {file.file: file.time_us for file in data.facts}
     outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
     for cib in data.snapshots:
@@ -144,7 +147,7 @@ def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
 
 
 def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
-    """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
+    """Return the sort key of `status`: within a second, the best format and the latest scheduler input come last."""
     snapshot = status.snapshot
     number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
     rank = _FORMATS_WORST_FIRST.index(snapshot.format) if snapshot.format in _FORMATS_WORST_FIRST else 0
@@ -152,7 +155,7 @@ def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
 
 
 def _events_by_input_name(data: ClusterData) -> dict[str, list[TimedEvent]]:
-    """Return the lines in which the scheduler names each of its inputs."""
+    """Return the lines that name a scheduler input, by the input's name."""
     by_input: dict[str, list[TimedEvent]] = defaultdict(list)
     for event in timed_events_of(data, "transition-calculated"):
         if name := SCHEDULER_INPUT.search(event.text):
@@ -199,7 +202,7 @@ def _build_status(
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
-    """Return the last view that shows the same members as a status: a node's folder has its status in several forms.
+    """Return the one of `views` that has the same members as `snapshot`; a node's folder has several formats.
 
     The quiet output of crm_simulate has no list of members, so the status in the same folder is used.
     """
@@ -215,7 +218,7 @@ def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
 
 
 def _overrules(self_view: View, other: View) -> bool:
-    """Say whether a node's view of itself overrules `other`: they contradict each other, or `other` is not newer."""
+    """Say whether a node's `self_view` overrules `other`: the two conflict, or `other` is not newer."""
     self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
     if not self_view.shows_itself_as_member or self_view is other:
         return False
@@ -268,7 +271,7 @@ def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
 
 
 def _state_of_instance(instance: ResourceState, node_state: str) -> tuple[State, str | None, PeriodCause | None]:
-    """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
+    """Return state, role and cause of the active `instance`.  On a node in maintenance mode, nothing is monitored."""
     if instance.role in PROMOTED:
         role = "Promoted"
     elif instance.role in UNPROMOTED:
@@ -288,7 +291,10 @@ def _state_of_instance(instance: ResourceState, node_state: str) -> tuple[State,
 
 
 def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int | None) -> Observation:
-    """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
+    """Return `observation` with the time and line of the operation that the CIB `status` records as the cause.
+
+    The observation is unchanged unless that operation came after `after_us`.
+    """
     action = status.snapshot.last_actions.get((observation.resource, observation.node))
     if action is None or STATE_AFTER_SUCCESS[action.operation][0] != observation.state:
         return observation
@@ -301,7 +307,7 @@ def with_recorded_begin(status: ClusterStatus, observation: Observation, after_u
 
 @per_cluster
 def recorded_operation_times(data: ClusterData) -> dict[Source | None, Bounds]:
-    """Return by its line in a CIB when each start, stop or change of role took effect."""
+    """Return when each start, stop or change of role took effect, by the CIB line that records the operation."""
     actions = (action for status in statuses(data) for action in status.snapshot.last_actions.values())
     return {action.source: _time_of_effect(action) for action in actions if action}
 
@@ -315,7 +321,10 @@ def _time_of_effect(action: LastAction) -> Bounds:
 
 
 def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
-    """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
+    """Yield the last operations that the CIB `status` records on lost nodes.
+
+    If the logs of those nodes are missing, nothing else may show the operations.
+    """
     if not status.unobserved_nodes:
         return
     for (name, node), action in status.snapshot.last_actions.items():

@@ -36,7 +36,7 @@ class StopCauses:
         self._modes = _indexed_by_time(modes)
 
     def cause_of_stop(self, resource: str, node: str, running_since_us: int | None, time_us: int) -> PeriodCause | None:
-        """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
+        """Return why the healthy `resource` was stopped or demoted on `node` at `time_us`; None if unknown."""
         begin_us = last_of(time_us - longest_stop_us(self._data, resource), running_since_us)
         for index in (self._disabled_spans.get(resource), self._modes.get(node)):
             # Disabling, deleting and standby stop a resource; maintenance mode does not.
@@ -67,7 +67,10 @@ def _indexed_by_time(spans_by_name: Mapping[str, Sequence[Span]]) -> dict[str, T
 
 
 def _follows_last_edit(data: ClusterData, planned_us: int) -> bool:
-    """Say whether the scheduler ran at once after the "Last change" of a status.  Syslog does not say why it ran."""
+    """Say whether the scheduler's run at `planned_us` directly followed the "Last change" of a status.
+
+    Syslog does not say why the scheduler ran.
+    """
     return any_between(_edit_times(data), planned_us - CLOCK_SKEW, planned_us)
 
 
@@ -77,7 +80,7 @@ def _edit_times(data: ClusterData) -> list[int]:
 
 
 def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | None:
-    """Return when a node was first asked for the shutdown that it completed at `left_us`; None if no line shows that."""
+    """Return when the shutdown that `node` completed at `left_us` was first requested; None if no line shows that."""
     since_us = left_us - LONG_TRANSITION
     if starts := logged_by(data, node, since_us, left_us - ROUNDING, "stack-started"):
         since_us = starts[-1].time_us
@@ -86,7 +89,10 @@ def shutdown_request_us(data: ClusterData, node: str, left_us: int) -> int | Non
 
 
 def was_decided_before(data: ClusterData, resource: str | None, stopped_us: int, request_us: int) -> bool:
-    """Say whether a stop was planned, or already over, before a request, which then cannot have caused it."""
+    """Say whether the stop of `resource` at `stopped_us` was planned, or over, before the request at `request_us`.
+
+    If so, the request cannot have caused the stop.
+    """
     decision = decision_to_stop(data, resource, stopped_us)
     return (decision.time_us if decision else stopped_us) + ROUNDING < request_us
 

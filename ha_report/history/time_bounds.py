@@ -1,4 +1,4 @@
-"""`Bounds`: an uncertain time, given as its earliest and latest possible values."""
+"""`Bounds`: an uncertain time, given as the earliest and the latest possible value."""
 
 from collections.abc import Sequence
 from typing import NamedTuple, overload
@@ -12,7 +12,7 @@ class Bounds(NamedTuple):
 
     @property
     def time_us(self) -> int | None:
-        """A single time for lists and charts: the upper bound if it is known, else the lower one."""
+        """A single time for lists and charts: the upper bound if known, else the lower one."""
         return self.earliest_us if self.latest_us is None else self.latest_us
 
     @property
@@ -60,7 +60,7 @@ def last_of(known_us: int, /, *times_us: int | None) -> int: ...
 @overload
 def last_of(*times_us: int | None) -> int | None: ...
 def last_of(*times_us: int | None) -> int | None:
-    """Return the last of the times that are known.  If one is always known, pass it first."""
+    """Return the latest of `times_us` that is not None.  Pass a time that is always known first, for the type checker."""
     last = None
     for time_us in times_us:
         if time_us is not None and (last is None or time_us > last):

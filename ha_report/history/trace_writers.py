@@ -63,7 +63,7 @@ def _writers(data: ClusterData, holder: str | None, path: str) -> list[_Writer]:
 
 
 def _owners(data: ClusterData, path: str) -> list[str]:
-    """Return the resources that write a trace file, except those that run on several nodes."""
+    """Return the resources that write the trace file `path`, except resources that run on several nodes."""
     owners = []
     for resource in configured_resources(data):
         writes_trace = is_trace_of(agent_type(resource.agent), resource.parameters, path)

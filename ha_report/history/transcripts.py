@@ -1,4 +1,4 @@
-"""The changes that people typed in a pasted session, and what its order proves."""
+"""The changes that people typed in a pasted session, and what the order of commands and statuses proves."""
 
 from collections import deque
 
@@ -15,7 +15,7 @@ _MAX_EARLIER_COMMANDS = 50  # that may have caused a failure
 
 @per_cluster
 def transcripts_of(data: ClusterData) -> dict[str, Transcript]:
-    """Return the pasted sessions by their files."""
+    """Return the pasted sessions by file."""
     return {file.file: file.facts for file in data.facts if isinstance(file.facts, Transcript)}
 
 
@@ -25,7 +25,7 @@ def typed_commands(data: ClusterData) -> list[TypedCommand]:
 
 
 def change_by(command: TypedCommand) -> Change:
-    """Return a command as a change.  Its time is only the latest possible; `END_OF_TIME` if nothing bounds it."""
+    """Return `command` as a change, dated at the latest possible time; `END_OF_TIME` if there is no limit."""
     return Change(
         command.latest_us or END_OF_TIME,
         COMMAND,
@@ -79,7 +79,7 @@ def ends_without_time(data: ClusterData) -> bool:
 
 @per_cluster
 def open_commands(data: ClusterData) -> list[TypedCommand]:
-    """Return the commands in `data` that follow the last status of their session: no output shows their result."""
+    """Return the commands that follow the last status of a session, so that no output shows the result."""
     commands: list[TypedCommand] = []
     for file, transcript in transcripts_of(data).items():
         lines = [status.source.line for status in transcript.statuses]
@@ -102,7 +102,7 @@ def nodes_being_started(data: ClusterData) -> frozenset[str]:
 
 
 def ends_with_interruption(data: ClusterData) -> bool:
-    """Say whether a session in `data` may have taken a node or a service down after its last status, or has none."""
+    """Say whether a session may have taken a node or a service down with no later status to show the effect."""
     without_status = (each for each in transcripts_of(data).values() if not each.statuses and not data.snapshots)
     commands = [*open_commands(data), *(command for transcript in without_status for command in transcript.commands)]
     return any(command.interrupts for command in commands)
@@ -131,14 +131,14 @@ def departure_command(data: ClusterData, snapshot: Snapshot, node: str) -> Typed
 
 
 def was_shut_down(data: ClusterData, snapshot: Snapshot, node: str) -> bool:
-    """Say whether a node is offline in a status because somebody stopped its cluster or rebooted it."""
+    """Say whether `node` is offline in `snapshot` because of a typed cluster stop or reboot."""
     command = departure_command(data, snapshot, node)
     return command is not None and command.effect in SHUTDOWNS
 
 
 @per_cluster
 def commands_before_failures(data: ClusterData) -> dict[Source, tuple[TypedCommand, ...]]:
-    """Return for the line of each failed action in `data` the last commands above its status, the latest first."""
+    """Return, by the line of each failed action, the last commands typed above that status, the latest first."""
     by_line: dict[Source, tuple[TypedCommand, ...]] = {}
     for transcript in transcripts_of(data).values():
         commands: deque[TypedCommand] = deque(maxlen=_MAX_EARLIER_COMMANDS)

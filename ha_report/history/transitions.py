@@ -1,4 +1,4 @@
-"""Reads Pacemaker's own record of why it stopped a resource: the scheduler's plan, and what aborted the transition before.
+"""Reads why Pacemaker stopped a resource: the scheduler's plan, and what aborted the previous transition.
 
 A plan is repeated after each abort until it is carried out, so the first of a row counts.  Only the detail log has the
 aborts of an idle cluster.  The controller discards a plan whose input has changed meanwhile, so the next has its reasons.
@@ -54,7 +54,7 @@ class StopDecision(NamedTuple):
 
 
 def origin_of(plan: Event) -> str | None:
-    """Return the node on which a plan finds its resource active: red for "Started red -> blue"."""
+    """Return the node on which the resource of `plan` is active: red for "Started red -> blue"."""
     if plan.operation not in STOPPING_ACTIONS:
         return None
     return next((word for word in plan.value_text.split() if word not in (*_ROLES, "->")), None)

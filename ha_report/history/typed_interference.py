@@ -1,4 +1,4 @@
-"""Finds the command in a pasted session that killed a service, unmounted it or removed its address behind the cluster's back."""
+"""Finds the typed command that killed a service, unmounted a file system or removed an address outside the cluster."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -30,7 +30,7 @@ class Interference(NamedTuple):
 
 
 def typed_interference(data: ClusterData, failure: FailedOperation, effect: Effect) -> Interference | None:
-    """Return the command on the node of a failure, just before it is first listed, unless it names something else."""
+    """Return the command with `effect` that was typed on the node of `failure` and may be the cause."""
     possible = None
     time_us = microseconds(failure.time) if failure.time else None
     is_last_change = True  # only commands that bypass the cluster, too, have followed it
@@ -79,7 +79,7 @@ def _names_service(data: ClusterData, failure: FailedOperation, command: TypedCo
 
 
 def _names_address(parameters: Mapping[str, str], command: TypedCommand) -> bool | None:
-    """Say whether a command takes away the address that failed, or its device; None if that is not known."""
+    """Say whether `command` removes the address or the interface in `parameters`; None if that is not known."""
     if _FIREWALL.match(command.text):
         return False
     if removal := _REMOVED_ADDRESS.search(command.text):

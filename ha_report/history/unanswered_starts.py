@@ -14,7 +14,7 @@ _RESULT_KINDS = ("operation-result", "action-confirmed", "action-failed")
 
 
 def unanswered_start_us(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return when the last start in a period was requested, if the period has no result for it."""
+    """Return when the last start of `resource` between `begin_us` and `end_us` was requested, if no result followed."""
     lines_of_starts = _lines_of_starts(data, resource)
     index = bisect_right(lines_of_starts, end_us, key=time_or_end)
     last = lines_of_starts[index - 1] if index else None

@@ -1,4 +1,4 @@
-"""Finds the stops that a node began, and whose result it never logged because it went down first."""
+"""Finds the stops whose result a node never logged, because the node went down first."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -36,7 +36,7 @@ class _UnansweredStop(NamedTuple):
 
 
 def stops_seen_by_systemd(data: ClusterData) -> Iterator[Observation]:
-    """Yield the unanswered stops that systemd completed.  Pacemaker asks it for the result only every two seconds."""
+    """Yield the unanswered stops that systemd completed.  Pacemaker polls systemd only every two seconds."""
     for stop in _unanswered_stops(data):
         configured = resource_of(data, stop.resource)
         unit = unit_name(configured.agent) if configured else None
@@ -45,7 +45,10 @@ def stops_seen_by_systemd(data: ClusterData) -> Iterator[Observation]:
 
 
 def unanswered_stop_us(data: ClusterData, running: ResourcePeriod, until_us: int | None) -> int | None:
-    """Return when the node of a run began a stop that has no result.  It may have taken effect at once."""
+    """Return when a stop without a result was requested during the period `running`, up to `until_us`.
+
+    The stop may have taken effect at once.
+    """
     stops = _stops_by_instance(data).get((running.resource, running.node))
     if stops is None or until_us is None:
         return None
@@ -53,7 +56,10 @@ def unanswered_stop_us(data: ClusterData, running: ResourcePeriod, until_us: int
 
 
 def _stop_of_unit(data: ClusterData, stop: _UnansweredStop, unit: str) -> Observation | None:
-    """Search below the request in its own log.  The reader of all logs is not ready yet, as it needs the history."""
+    """Return systemd's report that `unit` stopped, from the lines below the request for `stop`.
+
+    Only that one log is searched: the reader of all logs needs the history, which is still being built.
+    """
     begin_us, end_us = stop.period.begin_us, stop.period.end_us
     words = f"Stopped {unit}", f"{unit}: Deactivated successfully"
     lines = lines_from(data, stop.request, _MAX_LINES_READ)

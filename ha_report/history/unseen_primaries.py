@@ -12,7 +12,7 @@ from ha_report.history.unlogged_operations import absence_spans
 
 
 def may_have_unseen_primary(data: ClusterData, resource: str, time_us: int) -> bool:
-    """Say whether `resource` may have several primaries, and its role at `time_us` is unknown on some member."""
+    """Say whether `resource` may have several primaries, and the role at `time_us` is unknown on some member."""
     if promotes_several(data, resource) is False:
         return False
     periods_by_node = history_of(data).periods.get(resource, {})

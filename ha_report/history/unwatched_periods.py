@@ -13,12 +13,12 @@ from ha_report.history.settings.model import Kind, Origin, SettingKey
 
 
 def has_unwatched_periods(data: ClusterData) -> bool:
-    """Say whether any resource in `data` may have such a period."""
+    """Say whether any resource may have been in maintenance mode or unmanaged."""
     return any(any(fold_of(data, kind).periods.values()) for kind in (Kind.MAINTENANCE, Kind.UNMANAGED))
 
 
 def unwatched_periods(data: ClusterData, resource: str, node: str) -> list[Window]:
-    """Return the periods of `resource` on `node`, in order of time and without overlaps."""
+    """Return when `resource` was in maintenance mode or unmanaged on `node`, in order and without overlaps."""
     unmanaged = periods_of(data, SettingKey(Kind.UNMANAGED, resource))
     switched = [*cluster_maintenance(data), *(period for period in unmanaged if period.first.origin is Origin.LOG)]
     begins = [(period.begin.earliest_us or START_OF_TIME, period) for period in switched]
@@ -32,7 +32,7 @@ def unwatched_periods(data: ClusterData, resource: str, node: str) -> list[Windo
 
 
 def left_resources_running(data: ClusterData, shutdown: NodePeriod) -> bool:
-    """Say whether a node's cluster ended at `shutdown` without stopping its resources, as in maintenance mode."""
+    """Say whether the cluster ended at `shutdown` without stopping the node's resources, as in maintenance mode."""
     time_us = shutdown.begin_us
     if time_us is None:
         return False

@@ -12,7 +12,7 @@ from ha_report.history.operations.folded_failures import failures
 
 
 def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
-    """Return the stopped resources that wait for no other, each with the edges of the resources that wait for it."""
+    """Return each of the `stopped` resources that waits for no other, with the edges of the waiting dependents."""
     needs = _blocking_edges(data, stopped)
     root_cache: dict[str, str] = {}
     roots: dict[str, list[ConstraintEdge]] = {}
@@ -25,7 +25,7 @@ def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[Cons
 
 
 def _end_of_chain(name: str, needs: dict[str, ConstraintEdge], root_cache: dict[str, str]) -> str:
-    """Return the end of the dependency chain from `name`; in a cycle, the last resource before it closes."""
+    """Return the end of the dependency chain from `name`; in a cycle, the last resource before the repeat."""
     chain = dict.fromkeys([name])
     last = name
     while last not in root_cache and last in needs and needs[last].needed not in chain:
@@ -37,7 +37,7 @@ def _end_of_chain(name: str, needs: dict[str, ConstraintEdge], root_cache: dict[
 
 
 def waiting_for(data: ClusterData, name: str) -> list[ConstraintEdge]:
-    """Return the resources that are down because they wait for `name`, directly or through others."""
+    """Return an edge for each resource that is down and waiting for `name`, directly or through others."""
     waiting = _dependents_by_resource(data)
     edges: dict[str, ConstraintEdge] = {}
     names = [name]
@@ -51,7 +51,7 @@ def waiting_for(data: ClusterData, name: str) -> list[ConstraintEdge]:
 
 @per_cluster
 def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]]:
-    """Return for each resource that is not known to run the resources that are down and need it directly."""
+    """Return, for each failed or stopped resource, the edges of the direct dependents that are down."""
     failed = {failure.resource for failure in failures(data)}
     failed |= {base_name(state.id) for state in data.resources if state.failed}
     final = final_resources(data)
@@ -65,7 +65,10 @@ def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]
 
 @per_cluster
 def _groups_in_status(data: ClusterData) -> list[list[str]]:
-    """Return in order the members of each group that only a status in `data` shows.  A bundle's begin with its name."""
+    """Return the members, in order, of each group that only a status shows.
+
+    Bundles are left out; their members are recognised by names that begin with the bundle's name.
+    """
     groups: dict[str, list[str]] = defaultdict(list)
     for row in data.resources:
         if row.parent and row.agent and row.id not in multi_node_resources(data) and resource_of(data, row.id) is None:
@@ -74,7 +77,7 @@ def _groups_in_status(data: ClusterData) -> list[list[str]]:
 
 
 def _blocking_edges(data: ClusterData, stopped: list[str]) -> dict[str, ConstraintEdge]:
-    """Return for each stopped resource its edge to the first other stopped one that it needs."""
+    """Return for each of the `stopped` resources the edge to the first stopped resource on which that one depends."""
     by_alias: dict[str, list[str]] = defaultdict(list)  # by each name that constraints may use
     for name in stopped:
         for alias in name_and_parent_names(data, name):

@@ -8,7 +8,7 @@ from ha_report.history.coverage.spans import SpanUs
 
 @per_cluster
 def lone_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return the periods from a report by `node` of having no quorum until quorum returned or a peer saw `node` join."""
+    """Return the periods from when `node` reported no quorum until quorum returned or a peer saw `node` join."""
     reports = written_by(data, node, ("quorum", "quorum-waiting", "no-quorum"))
     changes = [
         (report.time_us, report.kind != "quorum" or report.value in NO_QUORUM_VALUES)

@@ -115,7 +115,7 @@ def _previous_result(data: ClusterData, operation: FailedOperation, report: Sour
 
 @per_cluster
 def _local_steps(data: ClusterData, resource: str) -> dict[tuple[str | None, str], list[Event]]:
-    """Return the requests and results of `resource` from the executing node's own log, by node and file, in line order."""
+    """Return the requests and results of `resource` in each node's own log, by node and file, in line order."""
     local = (event for event in events_about(data, [resource], *_RUN_EVENTS) if event.writer == event.node)
     return grouped(sorted(local, key=_LINE), attrgetter("node", "file"))
 

@@ -24,7 +24,7 @@ def is_agent_trace(path: str) -> bool:
 
 
 def trace_of(data: ClusterData, failure: Failure) -> str | None:
-    """Return the path of the trace for `failure`: the last trace of that operation that began shortly before the result."""
+    """Return the path of the trace for `failure`: that operation's last one to begin shortly before the result."""
     if failure.time_us is None:
         return None
     earliest, latest = (

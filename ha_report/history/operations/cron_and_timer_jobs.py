@@ -28,14 +28,14 @@ def is_recurring_monitor(failure: Failure) -> bool:
 
 @per_cluster
 def jobs_before(data: ClusterData, failure: Failure) -> list[list[ScheduledJob]]:
-    """For each of the first failed runs of the monitor `failure`, return the jobs that started since the previous run."""
+    """For each of the first runs of the monitor `failure`, return the jobs that started since the run before."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
     runs = (scheduled_jobs(data, failure.node, _time_of_fault(data, failure, time_us)) for time_us in failure_times)
     return [[job for job in jobs if not _SYSSTAT.search(job.name)] for jobs in runs]
 
 
 def _time_of_fault(data: ClusterData, failure: Failure, failed_us: int) -> TimeRange:
-    """Return the period from the previous monitor, or a later successful start, to the monitor failing at `failed_us`."""
+    """Return the period from the previous monitor, or a later successful start, to the failure at `failed_us`."""
     checked_us = failed_us - _detection_us(failure)
     # In a log with whole seconds, the restart after a failure can have the time of that failure.
     results = timed_between(results_of(data, failure.resource), checked_us, failed_us - 1)

@@ -257,7 +257,7 @@ def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterato
 
 
 def _event_from_output(result: Event, text: str, number: int) -> Event | None:
-    """Return `text`, printed on line `number` below `result`, as an agent's event; None for shell traces and progress."""
+    """Return `text`, printed on line `number` below `result`, as an event; None for shell traces and progress."""
     line = result._replace(kind="agent-output", program=None, reason=None, value=text, text=text, line=number, rc=None)
     if text.startswith(_EXIT_REASON):
         reason = text.removeprefix(_EXIT_REASON).strip()

@@ -76,7 +76,7 @@ def failed_scripts(data: ClusterData) -> list[FailedScript]:
 
 
 def script_failures(data: ClusterData) -> Iterator[FailedOperation]:
-    """Yield the failed starts of scripts whose resource the log names.  The node is None in a log without host names."""
+    """Yield the failed starts of scripts whose resource the log names.  A log without host names gives no node."""
     for script in failed_scripts(data):
         result = next((event for event in script.results if event.rc is not None), None)
         if result and script.request and script.request.operation == "start":

@@ -66,7 +66,7 @@ class Failure:
 
     @cached_property
     def is_fence_device(self) -> bool:
-        """Say whether the resource is a fence device: by the agent, or else by the fencer's log or the resource's name."""
+        """Say whether the resource is a fence device: by the agent, else by the fencer's log or by name."""
         if self.agent is not None:
             return self.agent.startswith("stonith:")
         return self.is_named_by_fencer or looks_like_fence_device(self.resource)

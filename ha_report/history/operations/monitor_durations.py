@@ -43,7 +43,7 @@ def monitor_delay_us(
 
 
 def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:
-    """Return how long the monitor that failed at `failed_us` ran; 0 if neither Pacemaker nor the agent recorded that."""
+    """Return how long the monitor that failed at `failed_us` ran; 0 if Pacemaker and the agent do not say."""
     if _has_vendor_agent(data, resource) and (logged_us := monitor_run_us(data, resource, node, failed_us)):
         return logged_us
     recorded = [run.exec_ms for run in _failed_at(data, resource, node, failed_us) if run.exec_ms]

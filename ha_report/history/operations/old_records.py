@@ -48,14 +48,14 @@ def is_old_repeat(data: ClusterData, failed: FailedOperation) -> bool:
 
 
 def is_dated_by_repeat(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether the time of `failed` is only that of the scheduler's repeat, so that the failure may be of any age."""
+    """Say whether the time of `failed` is only that of the scheduler's repeat.  The failure may be of any age."""
     if failed.time is None or not failed.sources or not _undated_records(data).issuperset(failed.sources):
         return False
     return not _has_planned_action(data, failed, microseconds(failed.time))
 
 
 def shutdown_beside_repeat(data: ClusterData, failed: FailedOperation) -> Event | None:
-    """Return the shutdown that the scheduler planned in the first run that repeats `failed`, if `failed` has no time."""
+    """Return the shutdown that the scheduler planned in the first run that repeats the undated `failed`."""
     if failed.time is not None:
         return None
     times = _times_of_records(data)

@@ -21,7 +21,7 @@ def logged_with_result(data: ClusterData, failure: Failure, *kinds: str) -> list
 
 
 def logged_for_run(data: ClusterData, failure: Failure, *kinds: str) -> list[TimedEvent]:
-    """Return the events of `kinds` that the node logged during the run of `failure`, or in adjacent periodic reports."""
+    """Return the events of `kinds` that the node logged during `failure`, or in adjacent periodic reports."""
     if (period := period_of(data, failure)) is None:
         return []
     return logged_by(data, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)

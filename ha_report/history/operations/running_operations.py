@@ -1,4 +1,4 @@
-"""Finds the operations that were running on a node when a line was logged, from the same file's requests and results."""
+"""Finds the operations that were running on a node when a line was logged, from that file's requests and results."""
 
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
