@@ -3,6 +3,7 @@
 
 import re
 import sys
+from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,7 +18,7 @@ HEAD = """# Messages
 
 The log messages that ha-report understands, by version of each program. An example is a line of a real log, or is made from the
 program's format string. `make docs` writes this page from `ha_report/knowledge/data/events/`: change the rows there, not this page. Errors that
-match no row are kept as well, and shown as unexplained.
+match no row are kept as well, and shown as unexplained. A version is Pacemaker's, unless another program is named.
 """
 # At least one version for each wording of the messages.
 VERSIONS = ("1.0.12", "1.1.7", "1.1.12", "1.1.16", "1.1.24", "2.0.5", "2.1.5", "3.0.2")
@@ -59,26 +60,25 @@ def page() -> str:
 
 
 def _by_version(rows: list[Pattern]) -> Iterator[str]:
-    """Yield the table of kinds that Pacemaker's daemons write, by version."""
-    yield "## By version of Pacemaker\n"
-    yield "| kind | " + " | ".join(VERSIONS) + " |\n|---|" + "---|" * len(VERSIONS)
+    """Yield the table of the kinds that Pacemaker's daemons write, grouped by the versions that have them."""
     ours = [row for row in rows if program_of(row) == "Pacemaker"]
+    kinds_by_versions = defaultdict(list)
     for kind in sorted({row.kind for row in ours}):
-        marks = (
-            "yes" if any(row.kind == kind and covers(row, version) for row in ours) else "" for version in VERSIONS
-        )
-        yield f"| {kind} | " + " | ".join(marks) + " |"
+        of_kind = [row for row in ours if row.kind == kind]
+        versions = tuple(version for version in VERSIONS if any(covers(row, version) for row in of_kind))
+        kinds_by_versions[versions].append(kind)
+    yield "## By version of Pacemaker\n\n| known in | kinds |\n|---|---|"
+    for versions in sorted(kinds_by_versions, key=len, reverse=True):
+        yield f"| {', '.join(versions) or 'other versions'} | {', '.join(kinds_by_versions[versions])} |"
     yield ""
 
 
 def _by_topic(topics: list[tuple[str, tuple[Pattern, ...]]]) -> Iterator[str]:
     """Yield a table of rows for each topic, with an example each."""
     for topic, rows in topics:
-        yield f"## {topic.rstrip('.')}\n\n| kind | program | versions | example |\n|---|---|---|---|"
+        yield f"## {topic.rstrip('.')}\n\n| kind | versions | example |\n|---|---|---|"
         for row in rows:
-            program = program_of(row)
-            versions = row.era.removeprefix(program).strip(" ,")
-            yield f"| {row.kind} | {program} | {versions} | {_code(row.example)} |"
+            yield f"| {row.kind} | {row.era} | {_code(row.example)} |"
         yield ""
 
 

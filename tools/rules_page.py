@@ -2,6 +2,8 @@
 # ruff: noqa: INP001 - a script, no package
 
 import sys
+from collections import defaultdict
+from collections.abc import Iterator
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
@@ -10,14 +12,14 @@ from ha_report.commands.rules import TRIED, agents_of, capitalized, rule_details
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.rule_summaries import generic_text, summary
 from ha_report.knowledge.base import daemon_symptoms, symptoms
-from ha_report.knowledge.model import Symptom
+from ha_report.knowledge.model import PACEMAKER_DAEMONS, Symptom
 from ha_report.knowledge.toml_files import rule_texts
 from ha_report.knowledge.tried_cures import tried_cures
 
 PAGE = Path(__file__).resolve().parents[1] / "docs/reference/rules.md"
 HEAD = """# Rules
 
-What ha-report can find, and how. `ha-report rules` lists the same, and `ha-report rules RULE` explains one rule. `make docs` writes
+What ha-report can find, with an example of each. `ha-report rules RULE` also says what a rule looks at. `make docs` writes
 this page from the rules in `ha_report/diagnosis/` and the symptoms in `ha_report/knowledge/`: change these, not this page.
 
 A finding is **certain** if its evidence proves it, **likely** if everything known agrees with it, and **possible** if it is the first
@@ -32,10 +34,7 @@ SYMPTOMS = """# Symptoms
 
 Messages of agents that explain a failed operation, and messages of cluster daemons that explain an outage. The finding then has the
 title, cause and remedy of the symptom, and `report.json` its name as `symptom`. Words in capitals stand for names from the log or the
-configuration. `ha-report rules SYMPTOM` shows its messages, cause and remedy.
-
-| symptom | what it says | who reports it | cure |
-|---|---|---|---|
+configuration. `ha-report rules SYMPTOM` shows its messages, cause and remedy. They are listed by who reports them.
 """
 
 
@@ -45,20 +44,29 @@ def page() -> str:
     for rule in sorted(rules(), key=lambda row: row.id):
         more = f"\n\n{rule_details(rule)}" if rule_details(rule) else ""
         more += f"\n\n{TRIED}" if rule.id in tried_cures() else ""
-        looks_at = "\n".join(f"- {line}" for line in rule_texts()[rule.id]["looks_at"])
         example = rule_texts()[rule.id]["example"]
-        parts.append(
-            f"## {rule.id}\n\n{capitalized(summary(rule))}.{more}\n\nLooks at:\n\n{looks_at}\n\n```text\n{example}\n```\n"
-        )
-    rows = sorted((*symptoms(), *daemon_symptoms()), key=lambda row: row.id)
-    return "\n".join(parts) + "\n" + SYMPTOMS + "".join(map(line, rows))
+        parts.append(f"## {rule.id}\n\n{capitalized(summary(rule))}.{more}\n\n```text\n{example}\n```\n")
+    return "\n".join([*parts, SYMPTOMS, *symptom_sections()])
+
+
+def symptom_sections() -> Iterator[str]:
+    """Yield a list of symptoms for each set of agents or programs."""
+    by_reporters = defaultdict(list)
+    for row in sorted((*symptoms(), *daemon_symptoms()), key=lambda row: row.id):
+        by_reporters[reporters_of(row)].append(row)
+    for reporters in sorted(by_reporters, key=str.lower):
+        yield f"**{reporters}**\n\n" + "".join(map(line, by_reporters[reporters]))
+
+
+def reporters_of(row: Symptom) -> str:
+    """Return the agents or programs of `row`, with Pacemaker's daemons as one."""
+    return agents_of(row).replace(", ".join(PACEMAKER_DAEMONS), "Pacemaker's daemons").replace("*", "\\*")
 
 
 def line(row: Symptom) -> str:
-    """Return the row of the table for a symptom."""
-    cells = (f"`{row.id}`", capitalized(generic_text(row.title)), agents_of(row).replace("*", "\\*"))
-    cells += ("tried" if row.id in tried_cures() else "",)
-    return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |\n"
+    """Return the list item for the symptom `row`."""
+    tried = " (cure tried)" if row.id in tried_cures() else ""
+    return f"- `{row.id}`: {capitalized(generic_text(row.title))}{tried}\n"
 
 
 if __name__ == "__main__":
