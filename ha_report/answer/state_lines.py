@@ -206,11 +206,12 @@ def _partitioned_nodes(splits: Sequence[Fact]) -> set[str]:
 
 
 def absent_nodes_by_label(nodes: Sequence[NodeOutage]) -> list[tuple[str, list[str]]]:
-    """Return the nodes that are down, those that are lost, and those of which nothing shows how they left."""
+    """Return the nodes that are down, lost, offline for no known reason, or not seen by a node that started alone."""
     return [
         (Phrase("Node down"), [node.name for node in nodes if node.is_confirmed_down]),
         (Phrase("Node lost"), [node.name for node in nodes if node.is_lost]),
         (Phrase("Node offline"), [node.name for node in nodes if node.is_merely_offline]),
+        (Phrase("Node not seen"), [node.name for node in nodes if node.is_unseen]),
     ]
 
 
@@ -468,7 +469,7 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
     if members.is_split:
         text = Phrase("{count} of {all} nodes up", **nodes)
-    elif members.online + len(members.down) < members.total:
+    elif members.online + sum(not node.is_unseen for node in members.down) < members.total:
         text = Phrase("{count} of {all} nodes known to be online", **nodes)
     else:
         text = Phrase("{count} of {all} nodes online", **nodes)

@@ -29,6 +29,7 @@ from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_sta
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, statuses
 from ha_report.history.time_bounds import is_later
+from ha_report.history.unlogged_operations import lone_starter_missing
 
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
@@ -167,11 +168,12 @@ class NodeOutage(NamedTuple):
     is_confirmed_down: bool  # False: it may still run
     since_us: int | None
     is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
+    is_unseen: bool = False  # only a node that started alone misses it, so it may be a member of the others
 
     @property
     def is_lost(self) -> bool:
         """Whether a status or a log shows that the other nodes lost it, and it may still run."""
-        return not (self.is_confirmed_down or self.is_merely_offline)
+        return not (self.is_confirmed_down or self.is_merely_offline or self.is_unseen)
 
 
 class Members(NamedTuple):
@@ -239,6 +241,8 @@ def _node_outage(data: ClusterData, name: str) -> NodeOutage:
     periods = current_away_periods(data, name)
     since_us = periods[0].begin_us if periods[0].is_exact else None
     is_down = is_node_up(data, name) is False
+    if not is_down and lone_starter_missing(data, name):
+        return NodeOutage(name, is_confirmed_down=False, since_us=None, is_unseen=True)
     is_reason_unknown = all(period.state is Membership.OFFLINE for period in periods)
     return NodeOutage(name, is_down, since_us, is_merely_offline=is_reason_unknown and not is_down)
 

@@ -15,6 +15,7 @@ from ha_report.cluster.event_lookups import (
     TimeIndex,
     between,
     events_of,
+    logged_by,
     time_or_end,
     written_by,
 )
@@ -24,7 +25,7 @@ from ha_report.cluster.time_tolerances import (
     ROUND_TRIP,
     SETTLED,
 )
-from ha_report.history.coverage.lone_views import lone_spans
+from ha_report.history.coverage.lone_views import alone_until_us, lone_spans
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.last_state import (
@@ -180,6 +181,17 @@ def _is_merely_unseen(absence: Absence) -> bool:
     """Say whether a node is unclean at the end of the files, and nobody saw it leave."""
     is_only_unclean = all(period.state is Membership.UNCLEAN for period in absence.periods)
     return is_only_unclean and absence.onset is Onset.UNKNOWN and absence.end is None
+
+
+def lone_starter_missing(data: ClusterData, node: str) -> str | None:
+    """Return the node that started without quorum and has not seen `node` since, if nothing else shows `node` away."""
+    if not (any(map(_is_merely_unseen, absences_of(data, node)[-1:])) and is_blocked_by_lost_quorum(data)):
+        return None
+    for viewer in coverage_of(data).nodes:
+        starts = logged_by(data, viewer, START_OF_TIME, END_OF_TIME, "stack-started", "quorum-waiting")
+        if viewer != node and starts and alone_until_us(data, viewer, starts[-1].time_us + SETTLED) == END_OF_TIME:
+            return viewer
+    return None
 
 
 def is_away_at_end(data: ClusterData, node: str) -> bool:

@@ -3,19 +3,25 @@
 import pytest
 
 from ha_report.answer.remaining_risks import remaining_risk_lines
+from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.segments.model import Served
 from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.incidents.service_state import service_state
+from ha_report.views.build_summary import build_summary
 from tests.support.excerpts import (
     back,
     controller,
+    corosync,
     fenced,
     line,
     lost,
     result,
     row,
+    scheduler,
     seconds,
+    stack_started,
+    stack_stopped,
     start,
     status,
     stop,
@@ -30,12 +36,32 @@ version: 8.4.11 (api:1/proto:86-101)
 """
 
 
+def state_lines(data):
+    return [each.full_text for each in build_summary(data, findings_of(data), version="1").state_lines]
+
+
 def downtime_begins(data):
     return [int(seconds(each.begin_us)) for each in resource_segments(data, "web") if each.served is Served.NO]
 
 
 def request(second, operation, resource="web"):
     return controller(second, "red", f"Requesting local execution of {operation} operation for {resource} on red")
+
+
+@pytest.mark.parametrize(("loss", "label"), [("", "Node not seen"), (lost(40, "blue"), "Node lost")])
+def test_a_node_that_started_alone_has_not_lost_its_peer(read, loss, label):
+    lone_start = (
+        stack_started(100, "red")
+        + corosync(101, "red", "[VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2")
+        + back(102, "red")
+        + scheduler(105, "Node blue is unclean but cannot be fenced")
+        + scheduler(105, "Fencing and resource management disabled due to lack of quorum")
+    )
+    data = read(back(0, "blue"), start(1), loss, stop(49), stack_stopped(50, "red"), lone_start, LATER)
+    assert any(text.startswith(f"{label}: blue") for text in state_lines(data))
+    titles = [finding.title for finding in findings_of(data)]
+    assert "blue is offline" not in titles
+    assert ("red started alone and has not seen blue, which may be running" in titles) is (not loss)
 
 
 def test_a_resource_may_have_recovered_unseen_between_its_failure_and_a_status(read):

@@ -46,6 +46,7 @@ from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import change_by, departure_command, present_departure
+from ha_report.history.unlogged_operations import lone_starter_missing
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import (
@@ -234,8 +235,15 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
         offers.append(state_cause(clause, CAUSE_UNKNOWN, details))
     if lost:
         offers.append(state_cause(headline(loss), LIKELY, basis=Basis.NONE))
-    offers.append(inferred_cause(offline_clause(data, [name]), POSSIBLE, basis=Basis.NONE))
+    offers.append(inferred_cause(_absence_clause(data, name), POSSIBLE, basis=Basis.NONE))
     return decided_finding(data, trouble, draft, *offers)
+
+
+def _absence_clause(data: ClusterData, name: str) -> Phrase:
+    """Return that the node `name` is offline, or only that a node which started alone has not seen it."""
+    if viewer := lone_starter_missing(data, name):
+        return Phrase("{viewer} started alone and has not seen {name}, which may be running", viewer=viewer, name=name)
+    return offline_clause(data, [name])
 
 
 def _depth_and_severity(*, was_stopped: bool, left_uncleanly: bool) -> tuple[Depth, str]:
