@@ -20,7 +20,7 @@ from ha_report.results.finding import Finding, Topic
 
 
 def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
-    """Return a finding's resources, the resources lost with its node, and their dependents."""
+    """Return the resources of `finding`, the resources lost with the finding's node, and all dependents of both."""
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     if finding.claim.topic in (Topic.LOST_NODE, Topic.FENCING) and finding.node is not None:
         names |= _resources_lost_with(data, finding.node)
@@ -28,7 +28,7 @@ def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
 
 
 def with_dependents(data: ClusterData, resources: Iterable[str]) -> frozenset[str]:
-    """Return resources together with those that wait for them."""
+    """Return the base names of `resources`, and of every resource that waits for one of `resources`."""
     names = set(map(base_name, resources))
     dependents: set[str] = set()
     for name in names:
@@ -53,7 +53,7 @@ def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
 
 
 def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a finding is about the loss of a node, or a fencing followed from the facts that it explains."""
+    """Say whether `finding` is about the loss of a node, or explains facts that led to a fencing."""
     claim = finding.claim
     context = () if claim.topic is Topic.MESSAGE else claim.links.placed_by  # a daemon may only complain of the loss
     return _involve_node_loss(data, claim.facts, context)
@@ -76,7 +76,7 @@ def _is_node_loss(fact: Fact) -> bool:
 
 
 def explained_failures(data: ClusterData, finding: Finding) -> list[Failure]:
-    """Return the failures that a finding carries, in order.  Only an error counts as their explanation."""
+    """Return the failures that `finding` explains, in order; none unless the finding's severity is "error"."""
     if finding.severity != "error":
         return []
     positions = _positions_of_failures(data)
@@ -91,7 +91,7 @@ def _positions_of_failures(data: ClusterData) -> dict[str, int]:
 
 
 def has_only_notices(data: ClusterData, findings: Iterable[Finding]) -> bool:
-    """Say whether no finding explains anything: they are notices, or say only that a status command got no answer.
+    """Say whether all `findings` are notices, or report only that a status command got no answer.
 
     Without a status output, configuration risks count as notices too.
     """

@@ -33,7 +33,7 @@ _INFINITE_SCORES = ("INFINITY", "+INFINITY", "1000000")
 
 
 class ClientService(NamedTuple):
-    """What clients use.  It is down while any of its resources is, or lacks its promoted instance."""
+    """Resources that clients use as one.  The service is down while any part is down or lacks its promoted instance."""
 
     name: str  # of its main resource, or of the group or clone that holds that
     resources: tuple[str, ...]  # primitives
@@ -52,7 +52,7 @@ def services_of(data: ClusterData) -> list[ClientService]:
 
 
 def service_of(data: ClusterData, resource: str) -> ClientService | None:
-    """Return the service that a primitive is a part of; None if it serves only the cluster."""
+    """Return the service that the primitive `resource` is part of; None if the resource serves only the cluster."""
     return _services_by_resource(data).get(resource)
 
 
@@ -68,7 +68,7 @@ def may_be_parent(data: ClusterData, name: str | None) -> bool:
 
 @per_cluster
 def known_names(data: ClusterData) -> set[str]:
-    """Return the primitives that a status or a result in `data` shows, and the groups and clones known to hold them."""
+    """Return the names of the primitives that a status or a result shows, and of the enclosing groups and clones."""
     primitives = {base_name(row.id) for row in data.resources}
     primitives.update(result.resource for result in history_of(data).results)
     return primitives | {top_of(data, name) for name in primitives}
@@ -76,7 +76,7 @@ def known_names(data: ClusterData) -> set[str]:
 
 @per_cluster
 def family_of(data: ClusterData, resource: str) -> str:
-    """Return a key that `resource` shares with all that a group or a constraint is known to connect it with.
+    """Return a key that is equal for `resource` and all resources connected to that one by groups or constraints.
 
     Without a configuration, only a status and the logs tell.  Other resources may then be connected, too.
     """
@@ -130,7 +130,10 @@ def _ends(data: ClusterData, edge: ConstraintEdge) -> tuple[str, str]:
 
 
 def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
-    """Yield the pairs that belong to one service.  A clone that several services rest on is a service of its own."""
+    """Yield the pairs of top-level resources that a colocation binds into one service.
+
+    A clone that several services rest on is a service of its own.
+    """
     direct, on_clones = [], []
     for edge in filter(_binds, constraint_edges(data)):
         dependent, needed = _ends(data, edge)

@@ -37,14 +37,14 @@ _REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|r
 
 
 def course_of(data: ClusterData, incident: Incident) -> RecoveryCourse:
-    """Return the course of an incident's longest outage, as far as the logs show it."""
+    """Return the recovery course of the longest outage of `incident`, as far as the logs show."""
     outage = incident.main_outage
     course = _course_of_outage(data, incident, outage) if outage else RecoveryCourse()
     return course._replace(race=tuple(race_statements(data, incident)), replication=_replication(data, incident))
 
 
 def with_trigger(data: ClusterData, incident: Incident, course: RecoveryCourse, trigger_us: int) -> RecoveryCourse:
-    """Recompute the course if the change that triggered a failure came after the last good check."""
+    """Return `course`, recomputed if the triggering change at `trigger_us` came after the last good monitor."""
     outage, begin_us = incident.main_outage, course.begin.earliest_us
     if not (outage and begin_us):
         return course

@@ -19,7 +19,10 @@ def trouble_of_finding(data: ClusterData, finding: Finding) -> Trouble | None:
 
 
 def as_decided(data: ClusterData, finding: Finding, trouble: Trouble) -> tuple[ClusterData, Trouble]:
-    """Return the data on which a finding's cause was decided, and its trouble there.  That may be an earlier bundle."""
+    """Return the data on which the cause of `finding` was decided, and the version of `trouble` in that data.
+
+    The data may be that of an earlier bundle.
+    """
     earlier = finding.claim.reasoning.earlier
     if earlier is None or earlier.trouble_id is None:
         return data, trouble

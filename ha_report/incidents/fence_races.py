@@ -23,7 +23,7 @@ _DELAY_PARTS = lazy_compile(r"(?:requested_delay=(\d{1,9})s,? )?base=(\d{1,9})m?
 
 
 def delay_statement(line: Event, fact: Fact) -> Statement:
-    """Say how long a node waited before it fenced, and which settings made it wait."""
+    """Return a statement on the fence delay that `line` logs: the length, and the settings responsible."""
     settings = []
     match = _DELAY_PARTS.search(line.text)
     if match:
@@ -38,7 +38,7 @@ def delay_statement(line: Event, fact: Fact) -> Statement:
 
 
 def watchdog_statement(line: Event, fencing: Fact) -> Statement:
-    """Say how long the cluster waited for a node to reset itself, from the fencer's line that began the wait."""
+    """Return a statement on the wait for the watchdog, from the fencer's `line` until `fencing`."""
     text = Phrase(
         "The cluster waited {length} for the watchdog to reset {node} (stonith-watchdog-timeout)",
         length=duration_text((order_of(fencing) - time_or_end(line)) / SECOND),
@@ -54,7 +54,7 @@ def delays_between(data: ClusterData, begin_us: int, end_us: int) -> dict[str | 
 
 
 def _rival_of(node: str | None, requests: Collection[tuple[str | None, str | None]]) -> str | None:
-    """Return the first node that `node` asked to fence, and that asked to fence it in turn."""
+    """Return the first node that `node` asked to fence and that asked the same in return, by `requests`."""
     for asker, target in requests:
         if asker == node and (target, asker) in requests:
             return target
@@ -62,7 +62,7 @@ def _rival_of(node: str | None, requests: Collection[tuple[str | None, str | Non
 
 
 def race_statements(data: ClusterData, incident: Incident) -> Iterator[Statement]:
-    """Yield that two nodes asked to fence each other before either had succeeded, and what chose the winner."""
+    """Yield statements on a fence race in `incident`: which two nodes raced, and what decided the winner."""
     fenced = of_kind(incident.troubles, FactKind.FENCED)
     if not fenced:
         return

@@ -32,13 +32,16 @@ def request_of(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
 
 
 def began_unseen(group: Sequence[TroublePiece]) -> bool:
-    """Say whether a service may have been down already, so that a request may as well have been its repair."""
+    """Say whether the first outage of `group` may have begun in a gap of the logs.
+
+    A request at that time may then have been the repair, rather than the cause.
+    """
     outage = group[0].outage
     return outage is not None and outage.seen_from_us is not None and not is_intended(group[0])
 
 
 def _first_stop(group: Sequence[TroublePiece]) -> Fact | None:
-    """Return the stop of a healthy resource with which a group began: its outage, or else its failure."""
+    """Return the stop of a healthy resource with which `group` began: an orderly stop, or else a failed one."""
     outage = group[0].outage.facts[0] if group[0].outage else None
     first = min(troubles_in(group), key=cause_first, default=None)
     if outage and _began_as_orderly_stop(outage, first):
@@ -57,7 +60,7 @@ def _began_as_orderly_stop(outage: Fact, first_trouble: Fact | None) -> bool:
 
 
 def is_intended(piece: TroublePiece) -> bool:
-    """Say whether it is the outage of something that was disabled or deleted."""
+    """Say whether `piece` is the outage of a resource that was disabled or deleted."""
     return piece.outage is not None and piece.outage.is_intended
 
 
@@ -67,7 +70,7 @@ class _CausalOrder(NamedTuple):
 
 
 def cause_first(trouble: Fact) -> _CausalOrder:
-    """Return the key that sorts troubles by time, causes first.  A fencing sorts after the troubles close to it."""
+    """Return the key that sorts `trouble` by time, causes first.  A fencing sorts after nearby troubles."""
     time_us = order_of(trouble)
     if trouble.kind is FactKind.FENCING_REQUESTED:
         return _CausalOrder(time_us + CLOCK_SKEW, rank=2)

@@ -58,7 +58,7 @@ def groups_of(data: ClusterData) -> list[Group]:
 
 
 def grouping_decisions(data: ClusterData) -> list[GroupingDecision]:
-    """Return what each rule did: first the joining rules, and then those that divide their groups again."""
+    """Return the decisions of the joining rules, followed by the decisions of the splitting rules."""
     return _grouping(data).decisions
 
 

@@ -16,7 +16,7 @@ _PRESENT_FINDERS: tuple[Finder, ...] = (ailment_lapses, unreachable_lapses)
 
 @per_cluster
 def lapses_of(data: ClusterData) -> list[Lapse]:
-    """Return the lapses of all resources, in order of time.  They may overlap."""
+    """Return the lapses (outages that the cluster did not notice) in order of time.  Lapses may overlap."""
     lapses: list[Lapse] = []
     for find in _FINDERS:
         lapses += find(data)

@@ -12,9 +12,10 @@ from ha_report.incidents.client_services import service_of
 
 
 def is_stop_of_leftover(data: ClusterData, outage: Fact) -> bool:
-    """Say whether probes found a part active without the rest, and the cluster restarted it to bring all up in order.
+    """Say whether `outage` is only the restart of a part that probes found active without the rest of the service.
 
-    That interrupts nothing: the service was not running there, and the files do not show since when.
+    The cluster restarts such a part to bring all up in order.  That interrupts nothing: the service was not running
+    there, and the files do not show since when.
     """
     name = str(outage.resource)
     service = service_of(data, name)
@@ -40,7 +41,7 @@ def _first_probed_state(data: ClusterData, name: str, outage: Fact) -> State | N
 
 
 def _first_ran_during(data: ClusterData, name: str, outage: Fact) -> bool:
-    """Say whether the first known run of a resource began during an outage, although it was no new resource."""
+    """Say whether the first known run of the resource `name` began during `outage`, unless `name` was newly added."""
     runs = facts_of_resource(data, name, FactKind.RAN)
     if not runs or events_about(data, [name], "resource-added"):
         return False

@@ -8,7 +8,7 @@ _Item = TypeVar("_Item", bound=Hashable)
 
 
 def representatives(items: Iterable[_Item], links: Iterable[tuple[_Item, _Item]]) -> dict[_Item, _Item]:
-    """Map each item to the first of the items that `links` connect it with, directly or not."""
+    """Map each of `items` to the first item of the same connected component, given the edges in `links`."""
     neighbours = defaultdict(list)
     for one, other in links:
         neighbours[one].append(other)

@@ -18,7 +18,7 @@ _NEEDED = lazy_compile(r"(?:required|unrunnable|unmanaged|unmigrateable|colocati
 
 
 def logged_dependencies(data: ClusterData) -> Iterator[tuple[str, str]]:
-    """Yield the pairs that the scheduler names in a reason or a complaint, and those of logged constraints and groups."""
+    """Yield the pairs of resources tied by a scheduler's reason or complaint, or by a logged constraint or group."""
     for plan in events_of(data, "action-planned"):
         needed = _NEEDED.match(plan.reason_text)
         if needed:
@@ -36,7 +36,7 @@ def logged_dependencies(data: ClusterData) -> Iterator[tuple[str, str]]:
 
 
 def _starts_that_follow_recovery(data: ClusterData) -> Iterator[tuple[str, str]]:
-    """Yield each failed resource with those whose pending start the scheduler moved to its new node along with it."""
+    """Yield (dependent, failed resource) where a pending start followed the failed resource to a new node."""
     targets: dict[str, str] = {}  # of the starts that are planned, by resource
     recovery = None
     for plan in events_of(data, "action-planned", "transition-calculated"):

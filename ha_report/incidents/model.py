@@ -33,18 +33,18 @@ class ServiceOutage(NamedTuple):
 
     @property
     def span(self) -> tuple[int, int]:
-        """The longest period that it may have covered."""
+        """The longest period that this outage may have covered."""
         end_us = self.end.latest_us if self.end else None
         return self.begin.earliest_us or START_OF_TIME, end_us or END_OF_TIME
 
     @property
     def has_logged_end(self) -> bool:
-        """Whether it is over, and cannot have ended in a long gap of the logs."""
+        """Whether this outage is over, and cannot have ended in a long gap of the logs."""
         return self.end is not None and self.seen_until_us is None
 
     @property
     def may_have_begun_unnoticed(self) -> bool:
-        """Whether it follows a gap in the logs, or a running service was found dead."""
+        """Whether this outage follows a gap in the logs, or began when a running service was found dead."""
         first = self.facts[0]
         return self.seen_from_us is not None or (first.node is not None and first.stop_cause is StopCause.FAILURE)
 
@@ -65,7 +65,7 @@ class Incident(NamedTuple):
 
     @property
     def is_planned(self) -> bool:
-        """Whether nothing failed, and the cluster did as it was asked or configured to."""
+        """Whether this is planned work: nothing failed, and the cluster did as asked or configured."""
         return self.number is None
 
     @property
@@ -79,13 +79,13 @@ class Incident(NamedTuple):
 
     @property
     def span(self) -> tuple[int, int]:
-        """The longest period that it may have covered."""
+        """The longest period that this incident may have covered."""
         begin_us = self.begin.earliest_us or self.begin.latest_us
         return begin_us or END_OF_TIME, self.end_us or END_OF_TIME
 
     @property
     def widest_begin(self) -> Bounds:
-        """Its beginning, allowing for an outage that may have begun long before it was noticed."""
+        """The bounds of the beginning, widened for any outage that may have gone unnoticed for a long time."""
         unseen_us = [outage.begin.earliest_us for outage in self.outages if outage.may_have_begun_unnoticed]
         if not all(unseen_us):
             return self.begin._replace(earliest_us=None)
@@ -93,7 +93,7 @@ class Incident(NamedTuple):
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest outage, or the longest of those that are not over."""
+        """The longest ongoing outage, or else the longest outage of all."""
         ongoing = [outage for outage in self.outages if outage.end is None]
         return max(ongoing or self.outages, key=_comparable_length_us, default=None)
 
@@ -112,7 +112,7 @@ class Incident(NamedTuple):
 
 
 def of_kind(facts: Iterable[Fact], *kinds: FactKind) -> list[Fact]:
-    """Return the facts that have one of the kinds, in their order."""
+    """Return the `facts` that have one of `kinds`, keeping the order."""
     return [fact for fact in facts if fact.kind in kinds]
 
 
@@ -143,7 +143,7 @@ def _comparable_length_us(outage: ServiceOutage) -> int:
 
 
 def outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
-    """Drop the outages that lie within another of their service, as that of a disabled part does."""
+    """Return `outages` without any that lies within another of the same service, as a disabled part's may."""
     # In order of time.  Of those that begin together, the longest comes first.
     ordered = sorted(outages, key=last_end_us, reverse=True)
     ordered.sort(key=lambda outage: order_of(outage.facts[0]))
@@ -164,7 +164,7 @@ def is_deletion(outage: Fact) -> bool:
 
 
 def total_length(lengths: Iterable[Bounds]) -> Bounds:
-    """Add up lengths.  The sum has an upper bound only if each of them has."""
+    """Return the sum of `lengths`, which has an upper bound only if every length has one."""
     least_us, most_us, is_bounded = 0, 0, True
     for length in lengths:
         least_us += length.earliest_us or 0
@@ -176,7 +176,7 @@ def total_length(lengths: Iterable[Bounds]) -> Bounds:
 
 
 def without_overlaps(total: Bounds, outages: Sequence[ServiceOutage]) -> Bounds:
-    """Return the total of a service's outages so that a gap in the logs counts once, however many reach into it."""
+    """Return `total`, the summed length of `outages`, capped so that a gap in the logs counts only once."""
     if total.latest_us is None or not any(outage.seen_until_us for outage in outages):
         return total
     spans = merge_spans(outage.span for outage in outages)
@@ -184,6 +184,6 @@ def without_overlaps(total: Bounds, outages: Sequence[ServiceOutage]) -> Bounds:
 
 
 def likely_length_us(length: Bounds) -> int:
-    """Return the middle of an uncertain length, for comparing it with others."""
+    """Return the midpoint of the uncertain `length`, for comparisons."""
     least_us = length.earliest_us or 0
     return (least_us + (length.latest_us or least_us)) // 2

@@ -19,7 +19,7 @@ from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def split_at_new_faults(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
-    """Divide a group wherever all its services were running, and a new fault took one of them down again."""
+    """Divide `group` wherever all services were running again, and a new fault then took one down."""
     first, *later = _spells(data, group)
     parts = [first]
     recovered = _recovered_services(data, first)
@@ -97,7 +97,10 @@ def _was_left_stopped(data: ClusterData, outage: ServiceOutage) -> bool:
 
 
 def _recovered_services(data: ClusterData, spell: Sequence[TroublePiece]) -> set[str]:
-    """Return the services that ran again.  Without its node's log, a restart in place shows only as a failed monitor."""
+    """Return the services that ran again after `spell`.
+
+    Without the node's own log, a restart in place shows only as a failed monitor.
+    """
     outages = [piece.outage for piece in spell if piece.outage]
     if outages:
         return {outage.service for outage in outages if outage.has_logged_end}

@@ -48,7 +48,7 @@ def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[S
 
 
 def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Fact]:
-    """Return the bans, standbys and the like in the middle of `span`, provided that they left no node."""
+    """Return the bans, standbys and the like that left `outage` no node in the middle of `span`; else nothing."""
     time_us = sum(span) // 2
     names: set[str] = set()
     for part in _down_at(outage, time_us):
@@ -139,7 +139,7 @@ def _failure_ban_text(data: ClusterData, ban: Fact) -> Phrase:
 
 
 def _reasons_of_scheduler(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
-    """Yield the root causes in the scheduler's input of that time, each with the change that brought it about."""
+    """Yield the scheduler's root reasons for `outage` in the middle of `span`, each with any causing change."""
     time_us = sum(span) // 2
     saved = state_at(data, time_us)
     parts = _down_at(outage, time_us)
@@ -176,12 +176,15 @@ def _last_change_to(data: ClusterData, element: str | None, until_us: int) -> Fa
 
 
 def _is_input_for(saved_us: int | None, outage: ServiceOutage) -> bool:
-    """Say whether a pe-input is recent enough.  The one that ordered a stop precedes it, and no other need follow."""
+    """Say whether a pe-input saved at `saved_us` is recent enough to explain `outage`.
+
+    The input that ordered a stop precedes the outage, and no later input need exist.
+    """
     return saved_us is not None and saved_us >= onset_us(outage.begin) - SETTLED
 
 
 def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
-    """Yield the change after which the scheduler stopped a service, if it then had nothing left to do."""
+    """Yield the change after which the scheduler stopped the service of `outage`, if the DC then fell idle."""
     time_us, first = sum(span) // 2, outage.facts[0]
     request = request_before(data, outage.facts[0])
     if request is None or request.kind is not FactKind.CHANGED:
@@ -202,7 +205,7 @@ def _reasons_in_logs(data: ClusterData, outage: ServiceOutage, span: _Span) -> I
 
 
 def _as_of_then(reason: str, outage: ServiceOutage) -> Phrase:
-    """Mark a reason, which is in the present tense, as one of the past if the outage is over."""
+    """Return `reason`, which is in the present tense, with "at that time" added if `outage` is over."""
     if outage.end is None:
         return Phrase.joined([reason])
     return Phrase("{what} (at that time)", what=reason)

@@ -46,7 +46,7 @@ class PhaseStretch(NamedTuple):
 
     @property
     def length_us(self) -> int:
-        """How long it took."""
+        """The length of this stretch."""
         return self.end_us - self.begin_us
 
 
@@ -69,9 +69,9 @@ def phase_weight_us(kind: PhaseKind, length: Bounds) -> int:
 
 
 def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[OutagePhase]:
-    """Return the phases in the order in which they began; none if the logs do not show the outage.
+    """Return the phases of `outage` in order of beginning; none if the logs do not show the outage.
 
-    They fill the outage: the bounds of their lengths add up to those of its length.
+    The phases fill the outage: the bounds of their lengths add up to the bounds of the outage's length.
     """
     begin_us = first_of(*outage.begin)
     end_us = _end_of_phases_us(data, outage)
@@ -122,7 +122,7 @@ def _end_of_phases_us(data: ClusterData, outage: ServiceOutage) -> int | None:
 
 
 def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
-    """Say whether an outage began behind the cluster's back, rather than with a stop or a fencing that it ordered."""
+    """Say whether the cluster had to detect `trouble`, rather than beginning `outage` with a stop or a fencing."""
     if trouble.kind is FactKind.FAILED:
         return trouble.operation in (None, Operation.MONITOR)
     is_ordered = trouble.onset in (Onset.FENCED, Onset.REQUEST)
@@ -130,7 +130,7 @@ def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
 
 
 def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, Bounds]:
-    """Share the outage's certain downtime among its stretches.
+    """Return the bounds of the downtime in each of `stretches`, sharing out the certain downtime of `outage`.
 
     A service goes down at some moment of its stop, and comes back at some moment of its start.
     """
@@ -150,7 +150,10 @@ def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> d
 
 
 def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, int]:
-    """Measure each stretch from the outage's beginning, so that a step of the clock counts in only one of them."""
+    """Return the greatest possible length of each of `stretches`.
+
+    Each is measured from the beginning of the first, so that a step of the clock counts in only one stretch.
+    """
     lengths = {}
     reached_us = 0
     for part in stretches:
@@ -210,7 +213,7 @@ def _noticed_us(data: ClusterData, trouble: Fact, work: Sequence[PhaseStretch], 
 
 
 def _later_losses(data: ClusterData, outage: ServiceOutage) -> Iterator[PhaseStretch]:
-    """Yield the time that it took to detect the crash of a further node that ran parts of the service."""
+    """Yield a detection stretch for each further node that crashed while running a part of the service."""
     for fact_id in dict.fromkeys(fact.follows for fact in outage.facts if fact.follows):
         cause = fact_with_id(data, fact_id)
         if cause.onset is Onset.ABRUPT and fact_id != outage.facts[0].follows:
@@ -218,7 +221,10 @@ def _later_losses(data: ClusterData, outage: ServiceOutage) -> Iterator[PhaseStr
 
 
 def _fencings(data: ClusterData, incident: Incident) -> Iterator[PhaseStretch]:
-    """Yield the times from each request to its success.  The loser of a fence race never gets an answer."""
+    """Yield a stretch from each fencing request in `incident` to the result.
+
+    The loser of a fence race never gets an answer, so its request has no stretch.
+    """
     requested: dict[str | None, int] = {}
     for fact in incident.troubles:
         if fact.kind is FactKind.FENCING_REQUESTED:
@@ -257,7 +263,7 @@ def _operations(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us:
 
 
 def _slow_notifications(data: ClusterData, work: Sequence[PhaseStretch], end_us: int) -> Iterator[PhaseStretch]:
-    """Yield the long notifications that directly follow a demotion: the recovery waits for them."""
+    """Yield a stretch for each slow notify operation right after a demotion in `work`, as the recovery must wait."""
     for part in work:
         if part.result is None or part.result.operation != "demote":
             continue
@@ -277,7 +283,7 @@ def _slow_notifications(data: ClusterData, work: Sequence[PhaseStretch], end_us:
 
 
 def _is_still_starting(data: ClusterData, outage: ServiceOutage, resource: str, requested_us: int) -> bool:
-    """Say whether the files end during a start, rather than lack its result."""
+    """Say whether the files end during the start of `resource`, rather than merely lacking the result."""
     if outage.end is None and any(state.role == "Starting" for state in states_of(data, resource)):
         return True
     is_open = any(fact.resource == resource and fact.end == Bounds(requested_us, None) for fact in outage.facts)
@@ -299,7 +305,10 @@ def _operation_events(data: ClusterData, resource: str) -> list[Event]:
 def _in_sequence(
     data: ClusterData, outage: ServiceOutage, work: Sequence[PhaseStretch], begin_us: int, end_us: int
 ) -> Iterator[PhaseStretch]:
-    """Yield stretches that cover a period without overlaps.  A short pause belongs to the work after it."""
+    """Yield `work` and the pauses as stretches that cover `begin_us` to `end_us` without overlaps.
+
+    A short pause belongs to the work after it.
+    """
     reached_us = begin_us
     for stretch in sorted(work, key=attrgetter("begin_us")):
         if min(stretch.end_us, end_us) <= reached_us or stretch.begin_us > end_us:
@@ -314,7 +323,10 @@ def _in_sequence(
 
 
 def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: int) -> bool:
-    """Say whether a pause is more than a run of the scheduler: it is long, or lasted until an obstacle was lifted."""
+    """Say whether the pause from `begin_us` to `end_us` is long, or lasted until an obstacle was lifted.
+
+    Any other pause is only a run of the scheduler.
+    """
     pause_us = outage.stopwatch.least_us(begin_us, end_us)
     if pause_us > SCHEDULER_RUN:
         return True

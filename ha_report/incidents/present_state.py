@@ -59,12 +59,12 @@ class PresentState(FinalResources):
 
     @cached_property
     def unreachable(self) -> frozenset[str]:
-        """The resources that run, but that no client can reach.  They are down to clients, but need no start."""
+        """The resources that run and so need no start, but that no client can reach."""
         return frozenset(cuts_of(self._data)) - self.down
 
     @cached_property
     def running_twice(self) -> list[str]:
-        """The resources that run on several nodes, though the configuration shows that they are not clones."""
+        """The resources that run on several nodes without being configured as clones."""
         names = {base_name(instance.id) for instance in self._data.resources} - multi_node_resources(self._data)
         running_twice = []
         for name in names:
@@ -91,7 +91,7 @@ class PresentState(FinalResources):
 
     @cached_property
     def undated_outages(self) -> tuple[Outage, ...]:
-        """The outages, the most severe first.  They have no times, since those would need all facts to be built."""
+        """The outages, the most severe first, without times, which would need all facts to be built."""
         out_of_reach = set(with_whole_groups(self._data, self.unreachable))
         down = list(out_of_reach)
         unsure = list(self.promoted_but_failed)
@@ -117,14 +117,14 @@ class PresentState(FinalResources):
 
     @cached_property
     def outages(self) -> tuple[Outage, ...]:
-        """The outages with their times, those of each kind in order of time."""
+        """The outages with times, the most severe kind first, and in order of time within each kind."""
         dated: list[Outage] = []
         for _, alike in groupby(self.undated_outages, attrgetter("trouble")):
             dated += sorted(map(self._dated, alike), key=lambda outage: outage.since_us or END_OF_TIME)
         return tuple(dated)
 
     def down_since_us(self, names: Sequence[str]) -> int | None:
-        """Return when the first of the resources stopped; None if no log shows it."""
+        """Return when the first of the resources in `names` stopped; None if no log shows a stop."""
         begins_us = []
         for name in names:
             if name in multi_node_resources(self._data):
@@ -144,7 +144,7 @@ class PresentState(FinalResources):
         return [fact for fact in facts_of_resource(self._data, name, *kinds) if fact.lasts]
 
     def facts_of_services(self, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
-        """Return the facts of `kinds` about the named resources, or their members, that are still true."""
+        """Return the facts of `kinds` that are still true of the resources in `names`, or of any member."""
         return [fact for fact in facts_of_services(self._data, names, *kinds) if fact.lasts]
 
     def facts_of_nodes(self, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
@@ -181,7 +181,7 @@ class PresentState(FinalResources):
         return min(times_us, default=None)
 
     def _dated(self, outage: Outage) -> Outage:
-        """Date the outage of a service by the first of its members that was affected."""
+        """Return `outage` with the time and cause of the first member that was affected."""
         members = primitives_in(self._data, outage.name)
         if outage.trouble == "runs twice":
             return outage._replace(since_us=self._second_run_us(members))
@@ -204,7 +204,7 @@ class PresentState(FinalResources):
 
 @per_cluster
 def present_state(data: ClusterData) -> PresentState:
-    """Return the state of a cluster at the end of its files."""
+    """Return the state of the cluster at the end of the files in `data`."""
     return PresentState(data)
 
 
@@ -214,7 +214,7 @@ def _lasting_facts(data: ClusterData, kinds: tuple[FactKind, ...]) -> list[Fact]
 
 
 def _first_lasting_period(data: ClusterData, members: Iterable[str]) -> OutagePeriod | None:
-    """Return the earliest ongoing outage of the primitives, preferring those that had run before."""
+    """Return the earliest ongoing outage of the primitives in `members`, preferring any that had run before."""
     periods = []
     for member in members:
         period = _lasting_period(data, member)
@@ -225,7 +225,7 @@ def _first_lasting_period(data: ClusterData, members: Iterable[str]) -> OutagePe
 
 
 def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
-    """Return the period since a resource was last known to run, unless only the end of the files dates it."""
+    """Return the period since the resource `name` last ran; None if only the end of the files gives a time."""
     periods = outage_periods(data).get(name)
     if not periods:
         return None

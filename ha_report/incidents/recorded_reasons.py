@@ -42,7 +42,10 @@ def was_planned_for_change(data: ClusterData, stop: Fact) -> bool:
 
 
 def decision_to_strand(data: ClusterData, stop: Fact) -> StopDecision | None:
-    """Return the decision to stop a resource because no node could take it.  Instances of clones stop so routinely."""
+    """Return the scheduler's decision behind `stop`, if the reason was that no node could take the resource.
+
+    Clones are left out, as their instances routinely stop for that reason.
+    """
     decision = decision_to_stop(data, stop.resource, stop.time_us)
     if decision is None or stop.resource in multi_node_resources(data):
         return None

@@ -15,7 +15,10 @@ from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 
 
 def recoveries_of(data: ClusterData) -> tuple[Recovery, ...]:
-    """Return the services that run again, each with its longest interruption; a group is out while a member is."""
+    """Return the services that are running again, each with the longest interruption.
+
+    A group counts as interrupted while any member is.
+    """
     present = present_state(data)
     still_down = {_group_or_self(data, name) for name in present.down}
     ended = {}

@@ -15,7 +15,7 @@ from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
-    """Divide a group wherever a node had been back for a while, with no service known to be down, before it was lost again."""
+    """Divide `group` between two losses of a node, if the node was back for a while with no service down."""
     returns_us = sorted(_returns_before_losses(group))
     if not returns_us:
         return [group]

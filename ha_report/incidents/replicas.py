@@ -102,7 +102,7 @@ def _is_unregistered(data: ClusterData, resource: str, node: str, time_us: int) 
 
 
 def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
-    """Describe what is specific to HANA: its registration, and its choice between a takeover and a restart."""
+    """Return a sentence on what is specific to HANA for `copy`: registration, and takeover versus restart."""
     resource, lost_us = str(outage.resource), order_of(outage)
     preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
     words = {"node": copy.node, "former": outage.node, "state": copy_label(data, copy), "value": preference}

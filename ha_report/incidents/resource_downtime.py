@@ -32,12 +32,12 @@ class OutagePeriod(NamedTuple):
 
     @property
     def seconds(self) -> float | None:
-        """Its length, which allows for steps of the clock."""
+        """The length in seconds, allowing for steps of the clock; None while the period lasts."""
         return None if self.end_us is None else self.fact.stopwatch.least_us(self.begin_us, self.end_us) / SECOND
 
     @property
     def is_downtime(self) -> bool:
-        """Whether the resource was certainly down, although it had run before and was meant to run."""
+        """Whether the resource was certainly down, despite having run before and being meant to run."""
         return self.has_run and self.fact.kind is FactKind.DOWN and not self.fact.is_intended
 
 
@@ -50,7 +50,7 @@ class _Outage(NamedTuple):
 
 @per_cluster
 def outage_periods(data: ClusterData) -> dict[str, list[OutagePeriod]]:
-    """Return for each resource of a service when it ran nowhere or is not known to have run, in order."""
+    """Return, by resource of a service, the periods in which the resource was down or unseen, in order."""
     names = dict.fromkeys([*history_of(data).periods, *(base_name(row.id) for row in data.resources)])
     outages = {}
     for name in names:
@@ -64,7 +64,7 @@ def outage_periods(data: ClusterData) -> dict[str, list[OutagePeriod]]:
 
 
 def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
-    """Return when resources ran nowhere after they had run, in order.  Clones and intended stops are left out."""
+    """Return a row for each time that a resource went down after running, omitting clones and intended stops."""
     rows = []
     for name, periods in outage_periods(data).items():
         if name in multi_node_resources(data):
@@ -77,7 +77,7 @@ def downtime_rows(data: ClusterData) -> list[DowntimeRow]:
 
 
 def _outages_of(data: ClusterData, name: str) -> list[_Outage]:
-    """Return the segments in which a resource ran nowhere or is not known to have run, by their fact and in order."""
+    """Return each DOWN or UNSEEN fact of the resource `name` with the segments that rest on that fact, in order."""
     by_id: dict[str, list[Segment]] = {}
     for segment in run_segments(data, name):
         if segment.fact and segment.fact.kind in STOPS:
@@ -119,7 +119,10 @@ def _periods_of(data: ClusterData, name: str, outages: Sequence[_Outage]) -> Ite
 
 
 def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], run_ends: Sequence[int]) -> int | None:
-    """Return the end of the last run within the outage's bounds, so that the two adjoin; or else its latest beginning."""
+    """Return one time for the beginning of `outage`: the last of `run_ends` within bounds, or the latest bound.
+
+    Using the end of the run makes the run and the outage adjoin.
+    """
     down_us = None
     for segment in segments:
         if segment.served is Served.NO:

@@ -10,7 +10,7 @@ from ha_report.wording.statements import WordedFact, all_facts
 
 
 def facts_in_window(data: ClusterData) -> tuple[WordedFact, ...]:
-    """Return the facts that touch the window or an incident in it, and those that they follow from."""
+    """Return the facts that touch the window or one of the window's incidents, and the causes of such facts."""
     worded = all_facts(data)
     if data.whole is None:
         return worded

@@ -33,7 +33,7 @@ class _Sighting(NamedTuple):
 
 
 def lapses_in_all_bundles(data: ClusterData, finders: Sequence[Finder]) -> Iterator[Lapse]:
-    """Yield the lapses that `finders` see at the end of any bundle, bounded by the bundles that do not show them."""
+    """Yield the lapses that `finders` see at the end of any bundle, bounded by the bundles without that lapse."""
     if not data.series.earlier:
         for find in finders:
             yield from find(data)
@@ -72,7 +72,7 @@ def _identity(lapse: Lapse) -> tuple[str, str | None, str]:
 
 
 def _bounded(data: ClusterData, bundles: Sequence[_Bundle], sightings: Sequence[_Sighting]) -> Lapse:
-    """Join the sightings of one lapse.  It lies within the run of its resource, and between the bundles that lack it."""
+    """Join the `sightings` into one lapse, bounded by the resource's run and by the `bundles` without the lapse."""
     first, last = sightings[0], sightings[-1]
     lapse = first.lapse
     well_before_us = _nearest_bundle_us(bundles, range(first.position - 1, -1, -1), lapse)

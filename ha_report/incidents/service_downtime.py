@@ -51,7 +51,7 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
 
 
 def with_planned_stop(data: ClusterData, outage: ServiceOutage) -> ServiceOutage:
-    """Return an outage as clients saw it: if the service did not come back from a planned stop, from that stop on."""
+    """Return `outage`, extended back to a planned stop from which the service did not come back, if any."""
     stop = planned_stop_before(data, outage.facts[0])
     if stop is None:
         return outage
@@ -96,7 +96,7 @@ def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
 def _service_outage(
     data: ClusterData, service: str, facts: Sequence[Fact], before: Sequence[Fact], after: Sequence[Fact]
 ) -> ServiceOutage:
-    """Return the outage that some facts make up, given those of the outages next to it."""
+    """Return the outage of `service` made up of `facts`; `before` and `after` are the adjacent outages' facts."""
     counted = as_counted(data, facts)
     down_by_us = first_of(*(fact.begin.latest_us for fact in counted))
     begin = within(spanning_outage(counted).begin.earliest_us, down_by_us)
@@ -109,7 +109,10 @@ def _service_outage(
 
 
 def _with_unproven_end(data: ClusterData, outage: Fact, unproven_us: int, next_us: int | None) -> Fact:
-    """Extend an outage's latest end by the time in which its restart is unproven; to no limit if the files end first."""
+    """Return `outage` with the latest end moved `unproven_us` later, but not past `next_us`.
+
+    The restart is unproven for that long.  If the files end first, the end has no upper bound.
+    """
     if outage.end is None or outage.end.latest_us is None:
         return outage
     proven_us = min(outage.end.latest_us + unproven_us, next_us or END_OF_TIME)
@@ -120,7 +123,7 @@ def _with_unproven_end(data: ClusterData, outage: Fact, unproven_us: int, next_u
 
 
 def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple[Fact, Bounds]:
-    """Return an outage with bounds that allow for gaps in the logs, and the ends of the long gaps around it."""
+    """Return `whole` with bounds widened for gaps in the logs, and the inner ends of the long gaps on either side."""
     first = facts[0]
     if first.time_us is None or not coverage_of(data).has_any_log:
         return whole, Bounds()
@@ -210,7 +213,7 @@ def _candidate_segments(counted: Sequence[Fact], whole: Fact, seen: Bounds) -> I
 
 
 def services_without_downtime(data: ClusterData, incident: Incident) -> list[str]:
-    """Return the services whose only instance failed its monitor, although the files show no outage."""
+    """Return the services whose only instance failed a monitor in `incident`, although the files show no outage."""
     measured = {outage.service for outage in incident.outages}
     names = []
     for fact in incident.troubles:

@@ -34,7 +34,7 @@ def service_state(data: ClusterData) -> ServiceState:
 
 
 def undated_service_state(data: ClusterData) -> ServiceState:
-    """Return the part of `service_state` that is quick to compute: it lacks times, recoveries and stale replicas."""
+    """Return the quick part of `service_state`, without times, recoveries and stale replicas."""
     history = history_of(data)
     present = present_state(data)
     known = {base_name(instance.id) for instance in data.resources} | present.down | set(present.fence_devices_down)
@@ -102,7 +102,7 @@ def _end_of_files_us(data: ClusterData) -> int | None:
 
 
 def _confirmed_us(data: ClusterData) -> int | None:
-    """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
+    """Return the time of the newest status, or of any later change of a resource or node in the logs."""
     times_us = []
     for status in statuses(data):
         if status.is_cib or status.snapshot.file in data.series.outdated:

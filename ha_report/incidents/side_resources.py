@@ -13,7 +13,10 @@ from ha_report.incidents.recorded_reasons import decision_to_strand
 
 
 def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> bool:
-    """Say whether a past stop is of a resource that only then joined the service, or whose disabling stranded it."""
+    """Say whether the past, orderly `stop` of a colocated resource adds nothing to the downtime of `service`.
+
+    Either the resource only then joined the service, or disabling it left the service's main part with nowhere to run.
+    """
     top = outermost_resource(data, str(stop.resource))
     is_past_and_orderly = not (stop.lasts or stop.follows)
     if top == service.name or not is_past_and_orderly:
@@ -31,7 +34,7 @@ def is_beside_service(data: ClusterData, service: ClientService, stop: Fact) -> 
 
 
 def _ran_apart(data: ClusterData, service: ClientService, top: str, stop: Fact) -> bool:
-    """Say whether `service` ran on another node than `stop`, which proves that its colocation with `top` came later."""
+    """Say whether `service` ran on another node than `stop`, proving that the colocation with `top` came later."""
     main = primitives_in(data, service.name)
     if stop.node is None or not multi_node_resources(data).isdisjoint([stop.resource, *main]):
         return False
@@ -48,7 +51,10 @@ def _colocated_pairs(data: ClusterData) -> set[frozenset[str]]:
 
 
 def _has_stranded(data: ClusterData, service: ClientService, stop: Fact) -> bool:
-    """Say whether the main part went down with it.  That outage then has the downtime, which must not count twice."""
+    """Say whether the main part of `service` went down with `stop`.
+
+    That part's outage then has the downtime, which must not count twice.
+    """
     for outage in facts_during(data, stop.span, FactKind.DOWN):
         if outage.is_intended or outermost_resource(data, str(outage.resource)) != service.name:
             continue

@@ -12,7 +12,7 @@ from ha_report.results.finding import Finding, Topic
 
 
 def was_survived(data: ClusterData, finding: Finding) -> bool:
-    """Say whether every resource that a finding keeps down has run since its trouble."""
+    """Say whether every resource that `finding` keeps down has run again since the finding's trouble."""
     return have_run_since(data, finding.claim.outages, finding)
 
 
@@ -31,7 +31,7 @@ def have_run_since(data: ClusterData, resources: Collection[str], finding: Findi
 
 
 def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
-    """Return the time of a finding's last failure or absence; None if it has none, or if one of them has no time."""
+    """Return the time of the last failure or absence in `finding`; None if there is none, or any is undated."""
     times_us = []
     for fact_id in (*finding.claim.failures, *finding.claim.facts):
         fact = fact_with_id(data, fact_id)
@@ -45,7 +45,10 @@ def _last_trouble_us(data: ClusterData, finding: Finding) -> int | None:
 
 
 def _last_start_us(data: ClusterData, resource: str) -> int:
-    """Return the time of the last start or promotion; 0 if none is logged, or for a plain clone, where it proves nothing."""
+    """Return the time of the last start or promotion of `resource`; 0 if none is logged.
+
+    It is also 0 for a plain clone, where the start of one instance proves nothing.
+    """
     kind = FactKind.RAN
     if resource in multi_node_resources(data):
         if not is_promotable(data, resource):

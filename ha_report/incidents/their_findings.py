@@ -11,7 +11,7 @@ from ha_report.results.finding import Finding, Topic
 
 
 def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:
-    """Return the incidents that a finding carries, in order of time, except those that a window hides."""
+    """Return the incidents that `finding` belongs to, in order of time, omitting any outside the window."""
     by_number = _incidents_by_number(data)
     return [by_number[number] for number in finding.claim.links.incidents if number in by_number]
 
@@ -27,7 +27,7 @@ def _incidents_by_number(data: ClusterData) -> dict[int | None, Incident]:
 
 
 def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
-    """Say whether the asked window holds a finding, or touches its incident."""
+    """Say whether the window that the user asked for contains `finding`, or overlaps the finding's incident."""
     incidents = incidents_about(whole, finding)
     if incidents:
         return any(is_in_window(whole, incident) for incident in incidents)
@@ -35,10 +35,11 @@ def is_asked_for(whole: ClusterData, finding: Finding) -> bool:
 
 
 def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
-    """Return the findings of each incident in their order, and their causes; under None, those of no incident.
+    """Group `findings` by incident number, with None as the key for findings outside any incident.
 
-    An outage that has neither a trouble nor a finding of its own gets the findings that keep its services down,
-    unless these have run since.
+    Each incident's findings keep their order, and are followed by the findings that caused them.  An outage that has
+    neither a trouble nor a finding of its own gets the findings that keep its services down, unless the services have
+    run since.
     """
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
@@ -77,7 +78,7 @@ def _findings_that_keep_down(data: ClusterData, findings: Sequence[Finding], inc
 
 
 def _outside_causes(findings: Sequence[Finding]) -> list[int]:
-    """Return the numbers of the findings that caused some findings, and are not among them."""
+    """Return the numbers of the findings that caused one of `findings`, but are not among `findings`."""
     own = {finding.number for finding in findings}
     causes = set()
     for finding in findings:

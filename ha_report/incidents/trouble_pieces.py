@@ -56,7 +56,7 @@ class TroublePiece(NamedTuple):
 
 
 def troubles_in(pieces: Iterable[TroublePiece]) -> list[Fact]:
-    """Return the troubles among some pieces, in their order."""
+    """Return the troubles among `pieces`, keeping the order."""
     return [piece.trouble for piece in pieces if piece.trouble]
 
 
@@ -99,9 +99,9 @@ def _lost_before_gap_us(data: ClusterData, outage: ServiceOutage) -> int | None:
 
 
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:
-    """Link a stop of corosync under Pacemaker to the outages of what it left running, however much later they begin.
+    """Link each stop of corosync under Pacemaker to the outages, however late, of the resources left running.
 
-    The node's absence looks like a requested shutdown, so it is not a trouble, and cannot link them itself.
+    The node's absence looks like a requested shutdown, so it is not a trouble, and cannot provide the link.
     """
     stops: dict[str, int] = {}  # by the id of the absence
     for position, piece in enumerate(pieces):
@@ -171,7 +171,10 @@ def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
 
 
 def is_sign_of_outage(data: ClusterData, unseen: Fact) -> bool:
-    """Say whether an UNSEEN fact is more than a gap in the logs: it began with a trouble, or its service then failed."""
+    """Say whether the fact `unseen` is more than a gap in the logs.
+
+    It is if a trouble began it, or if its service then failed a start or a stop.
+    """
     if unseen.follows or unseen.lasts:
         return unseen.follows is not None
     service = service_of(data, str(unseen.resource))
@@ -194,7 +197,7 @@ def _is_trouble(fact: Fact) -> bool:
 
 
 def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
-    """Return the piece for a trouble of nodes.  It shares the subjects of what failed on them at that time."""
+    """Return the piece for `fact`, a trouble of nodes, sharing the subjects of the `failures` there at that time."""
     begin_us = onset_us(fact.begin)
     if fact.kind in _FENCINGS and long_gaps(data, begin_us, order_of(fact)):
         begin_us = order_of(fact)  # its request is in no file
@@ -248,7 +251,10 @@ def _is_stall_without_pause(fact: Fact) -> bool:
 
 
 def _is_from_fencing_history(data: ClusterData, fact: Fact) -> bool:
-    """Say whether only a status dates a fencing.  Its history spans months, but omits the node's returns in between."""
+    """Say whether `fact` is a fencing that only a status dates.
+
+    The fencing history of a status spans months, but omits the node's returns in between.
+    """
     return bool(fact.sources) and fact.sources[0] in _fencing_history(data)
 
 

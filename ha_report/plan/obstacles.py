@@ -151,7 +151,7 @@ class Removals:
         return any(cause.kind == "node-attribute" and cause.name in setters for cause in reason.because)
 
     def _relabelling(self, reason: Reason) -> Steps:
-        """Return the step that gives a node the attribute that a rule expects, unless that rule is to be undone."""
+        """Return the steps that set the node attribute that the rule in `reason` needs, unless the rule is undone."""
         is_undone = any(action.name == reason.element for step in self._undoing for action in step.actions)
         if is_undone or not any(cause.wanted for cause in reason.because):
             return ()

@@ -36,7 +36,7 @@ class TroubleRoles:
         self._fencing_settled_us = max((fact.span[1] for fact in results), default=None)
 
     def of(self, trouble: Fact) -> LinkRole:
-        """Return a trouble's role: an obstacle if a service was waiting for what failed, a fault if it is new."""
+        """Return the role of `trouble`, such as obstacle if a service was waiting for what failed, or fault if new."""
         if trouble.kind is FactKind.FENCING_FAILED:
             return LinkRole.OBSTACLE
         if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE) or self._is_of_idle_device(trouble):

@@ -20,9 +20,10 @@ from ha_report.incidents.client_services import service_of
 
 
 def unlogged_gaps(data: ClusterData, first: Fact, until_us: int) -> tuple[list[SpanUs], list[SpanUs]]:
-    """Return the gaps in which an outage may have begun, and the gaps that overlap it and follow a stop of any part.
+    """Return two lists of gaps in the logs around the outage that is seen from `first` until `until_us`.
 
-    The logs show the outage from its `first` fact until `until_us`.
+    In the gaps of the first list, the outage may have begun.  Those of the second overlap the outage, and follow a stop
+    of any part of the service.
     """
     service = service_of(data, str(first.resource))
     lacks_logs = nodes_with_blind_spans(data) or _follows_start_before_logs(data, first)
@@ -53,7 +54,7 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
 
 
 def _follows_start_before_logs(data: ClusterData, stop: Fact) -> bool:
-    """Say whether the logs begin between a failed start, which the scheduler repeats, and the stop that follows it."""
+    """Say whether the logs begin between a failed start, which the scheduler repeats, and the `stop` that follows."""
     since_us = order_of(stop) - SETTLED
     logged_us = coverage_of(data).begin_us
     if since_us >= logged_us:
@@ -103,7 +104,7 @@ def _times_without_run(data: ClusterData, name: str) -> Iterator[SpanUs]:
 
 @per_cluster
 def configured_after_us(data: ClusterData, name: str) -> int:
-    """Return until when the files show that a resource did not exist yet; START_OF_TIME if they do not."""
+    """Return the last time at which the resource `name` is known not to have existed yet; else START_OF_TIME."""
     times_us = []
     for status in statuses(data):
         if not (status.is_cib and status.snapshot.revision):
@@ -122,7 +123,7 @@ def configured_after_us(data: ClusterData, name: str) -> int:
 
 
 def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: Sequence[Fact], begin: Bounds) -> int:
-    """Return for how long after the restart that ends an outage the service may still have hung; 0 if it did not.
+    """Return how long the service may still have hung after the restart that ends the outage in `facts`, or 0.
 
     If a service hung again right after the restart that ended the outage `before`, it is known to work only once
     another monitor has had the time to run into its timeout.
@@ -141,7 +142,7 @@ def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: 
 
 
 def _restarted_hang(data: ClusterData, outages: Sequence[Fact]) -> Fact | None:
-    """Return the monitor that timed out, if it caused an outage that ended with a restart in place."""
+    """Return the monitor whose timeout caused one of `outages` that ended with a restart in place, or None."""
     for fact in sorted(outages, key=order_of):
         cause = _hung_monitors(data).get(fact.follows)
         if cause and facts_following(data, fact, FactKind.RESTARTED):

@@ -65,7 +65,7 @@ class Segment(NamedTuple):
 
     @property
     def span(self) -> SpanUs:
-        """Its beginning and end."""
+        """The beginning and the end of this segment."""
         return self.begin_us, self.end_us
 
     @property
@@ -93,7 +93,7 @@ def wanted_in(outage: Fact) -> Wanted:
 
 
 def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
-    """Return the period in which something surely held; None if its bounds leave none."""
+    """Return the period in which `evidence` surely held; None if the bounds leave no such period."""
     begin_us = evidence.begin.latest_us
     end_us = evidence.end.earliest_us if evidence.end else END_OF_TIME
     if begin_us is None or end_us is None:

@@ -78,7 +78,10 @@ def _having(segments: list[Segment], served: Served) -> list[Segment]:
 
 
 def _dated_part_of_unseen(candidate: Segment) -> list[Segment]:
-    """Return the segment of an UNSEEN fact from its first known time on.  Before that, another fact may say more."""
+    """Return `candidate` from the first known time of the UNSEEN fact on; nothing for any other kind of fact.
+
+    Before that time, another fact may say more.
+    """
     if candidate.fact is None or candidate.fact.kind is not FactKind.UNSEEN:
         return []
     return clipped([candidate], (first_of(*candidate.fact.begin) or START_OF_TIME, END_OF_TIME))
@@ -86,7 +89,7 @@ def _dated_part_of_unseen(candidate: Segment) -> list[Segment]:
 
 @per_cluster
 def _stop_candidates(data: ClusterData, name: str, kinds: tuple[FactKind, ...]) -> tuple[list[Segment], list[Segment]]:
-    """Return the candidate segments for the facts of `kinds`: those that interrupt a service, and the others."""
+    """Return two lists of candidate segments for the facts of `kinds` on `name`: service outages, and other stops."""
     outages = []
     counted = set()
     for candidate in _outage_candidates(data).get(name, ()):
@@ -137,7 +140,7 @@ def _serving_runs(data: ClusterData, name: str) -> list[Fact]:
 
 
 def _has_promoted_role(data: ClusterData, name: str) -> bool:
-    """Say whether a resource serves only while promoted.  Without a configuration, its operations and roles show that."""
+    """Say whether the resource `name` serves only while promoted, by the configuration or by logged roles."""
     if is_promotable(data, name) or facts_of_resource(data, name, FactKind.NOT_PROMOTED):
         return True
     if resource_of(data, name) is None and name in logged_as_promotable(data):
@@ -150,7 +153,10 @@ def _has_promoted_role(data: ClusterData, name: str) -> bool:
 
 
 def _before_creation(data: ClusterData, name: str) -> Segment:
-    """Return the segment before a resource existed.  A node that joins logs every resource that it missed as added."""
+    """Return the segment before the resource `name` existed.
+
+    After a gap in the logs, that time is unknown: a node that joins logs every resource that it missed as added.
+    """
     created_us = configured_after_us(data, name)
     served = Served.UNKNOWN if unlogged_spans(data, created_us - SETTLED, created_us) else Served.NO
     return Segment(START_OF_TIME, created_us, served, Why.MISSING, name, Wanted.NOT_CONFIGURED)
@@ -180,7 +186,7 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
 
 
 def _may_have_started_unlogged(data: ClusterData, run: Fact, span: SpanUs) -> bool:
-    """Say whether a run may have begun in a period that the logs cover, although they show no start.
+    """Say whether `run` may have begun during `span`, although the logs cover that period and show no start.
 
     Its node was away, or the resource was in another state there, or the first sign of it is a probe.
     """
@@ -227,7 +233,10 @@ def _lapses(data: ClusterData) -> dict[str, list[Lapse]]:
 
 
 def _lapse_candidates(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
-    """Yield the segments of a lapse.  Without an earliest time, it may have begun with the run in which it was found."""
+    """Yield the candidate segments of `lapse`.
+
+    A lapse without an earliest time may have begun with the run in which it was found.
+    """
     span = certain_span(lapse)
     if lapse.is_certain and span:
         yield Segment(*span, Served.NO, Why.LAPSE, lapse.resource, lapse=lapse)
@@ -273,7 +282,10 @@ def _run_index(data: ClusterData, name: str) -> TimeIndex[Fact]:
 
 
 def _freezes(data: ClusterData, name: str) -> Iterator[Fact]:
-    """Yield when the node of a resource stood still.  The cluster does not notice that if the node is its only member."""
+    """Yield the stalls in which the only node running the resource `name` was paused.
+
+    The cluster does not notice such a pause if the node is its only member.
+    """
     for stall in facts_of(data, FactKind.STALLED):
         is_bounded = bool(stall.begin.earliest_us) and not stall.lasts
         if stall.specifics_as(Stall).sign is StallSign.PAUSED and is_bounded:
@@ -283,7 +295,7 @@ def _freezes(data: ClusterData, name: str) -> Iterator[Fact]:
 
 
 def _unmonitored_spans(data: ClusterData, name: str, runs: list[Fact]) -> Iterator[tuple[SpanUs, Why]]:
-    """Yield when a resource was meant to be running, but no monitor would have noticed that it was not."""
+    """Yield the periods in which the resource `name` was meant to run, but no monitor would have noticed a stop."""
     if not has_unwatched_periods(data):
         return
     unwatched: list[SpanUs] = []

@@ -23,7 +23,7 @@ def service_segments(data: ClusterData, service: ClientService) -> list[Segment]
 
 @per_cluster
 def _segments_without_resource(data: ClusterData) -> dict[str, list[Segment]]:
-    """Return by service the times in which any of its parts may have been down."""
+    """Return, by service, the segments in which some part, not known which, may have been down."""
     by_service: dict[str, list[Segment]] = {}
     for outage in service_outages(data):
         if is_deletion(outage.facts[0]):
@@ -35,7 +35,7 @@ def _segments_without_resource(data: ClusterData) -> dict[str, list[Segment]]:
 
 
 def _precedence(segment: Segment) -> tuple[bool, int, bool, bool]:
-    """Put certain downtime first, and a part that failed before one that was disabled.  One not in use comes last."""
+    """Return the sort key of `segment`: certain downtime first, failed before disabled, and unused parts last."""
     may_have_served = segment.served is not Served.NO
     is_no_downtime = may_have_served or segment.why not in _DOWNTIME
     is_unwanted = segment.wanted is not Wanted.YES

@@ -22,7 +22,7 @@ class Stay(NamedTuple):
 
 @per_cluster
 def stays_of(data: ClusterData) -> dict[str, list[Stay]]:
-    """Return by resource when it was active on each node, from its start to its stop, in order of time."""
+    """Return, by resource, the stays on each node from start to stop, in order of time."""
     by_resource: dict[str, list[Stay]] = {}
     for run in all_run_intervals(data):
         stay = Stay(run.resource, run.node, run.role, run.begin_us, run.end_us or END_OF_TIME, run.source)

@@ -28,7 +28,7 @@ _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
 def fact_steps(data: ClusterData, accounts: Iterable[Sequence[AccountLink]] = ()) -> list[FactStep]:
-    """Return the steps of the story in order of time, those without a time last.  Only neighbours share a sentence."""
+    """Return the steps of the story in order of time, undated ones last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
     for (kind, is_end), run in groupby(ordered_boundaries(data, accounts), attrgetter("fact.kind", "is_end")):
         facts = [boundary.fact for boundary in run]
@@ -78,5 +78,5 @@ def _is_narrow(bounds: Bounds) -> bool:
 
 
 def _without_end(fact: Fact) -> Fact:
-    """Return an outage without its end, which has a step of its own."""
+    """Return `fact` without the end if the fact is an outage, whose end gets a separate step."""
     return fact._replace(end=None) if fact.kind is FactKind.DOWN else fact

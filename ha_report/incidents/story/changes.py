@@ -66,7 +66,7 @@ def change_steps(data: ClusterData) -> list[FactStep]:
 
 
 def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
-    """Yield each change with its sentence; the same change on several nodes at once shares one sentence."""
+    """Yield `changes` in groups with one sentence each, grouping the same change on several nodes at once."""
     for equal_changes in grouped(changes, _key_across_nodes).values():
         for run in in_runs(equal_changes, _is_simultaneous):
             nodes = listed(change.node for change in run if change.node)
@@ -84,7 +84,7 @@ def _is_simultaneous(run: list[Change], change: Change) -> bool:
 
 
 def _facts_of_change(data: ClusterData, change: Change) -> list[Fact]:
-    """Return the fact for a change; for a reboot, its BOOTED fact."""
+    """Return the fact for `change`; for a reboot, the node's BOOTED fact."""
     if change in change_facts(data):
         return [change_facts(data)[change]]
     boots = facts_during(data, (change.time_us, change.time_us), FactKind.BOOTED)

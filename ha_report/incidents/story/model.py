@@ -59,19 +59,19 @@ class FactStep(NamedTuple):
 
     @property
     def node(self) -> str | None:
-        """The node that it is about, if that is a single one."""
+        """The node that this step is about; None unless all facts have the same node."""
         nodes = {fact.node for fact in self.facts}
         return nodes.pop() if len(nodes) == 1 else None
 
     @property
     def source(self) -> Source | None:
-        """A line that shows it."""
+        """The first line that shows this step, if any."""
         sources = self.statement.sources
         return sources[0] if sources else None
 
     @property
     def sentence(self) -> Phrase:
-        """The statement with its reason."""
+        """The text of the statement, followed by any reason in brackets."""
         text = self.statement.text
         if self.reason:
             return Phrase("{what} ({why})", what=text, why=self.reason)

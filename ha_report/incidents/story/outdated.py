@@ -9,7 +9,7 @@ from ha_report.results.finding import Finding
 
 
 def is_older_than_logs(data: ClusterData, time_us: int) -> bool:
-    """Return whether a time is before the first line of all logs, so that only a status output or the CIB records it."""
+    """Return whether `time_us` is before the first line of all logs, where only a status or the CIB has records."""
     begin = _begin_of_logs(data)
     return begin is not None and time_us < begin - begin % SECOND  # records have whole seconds
 

@@ -31,14 +31,14 @@ class FactBoundary(NamedTuple):
 
     @property
     def time(self) -> Bounds:
-        """The bounds of its time."""
+        """The bounds of the time of this start or end."""
         if self.is_end and self.fact.end:
             return self.fact.end
         return displayed_time(self.fact)
 
 
 def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
-    """Return the boundaries that are worth a step whether or not an account has them."""
+    """Return the starts and ends of facts that are worth a step even if no account mentions the fact."""
     facts = list(facts_of(data, *_ALWAYS_INCLUDED))
     facts += filter(_is_notable, facts_of(data, *_OFTEN_ROUTINE))
     boundaries = list(map(FactBoundary, facts))
@@ -91,7 +91,7 @@ def _needs_step(data: ClusterData, outage: Fact) -> bool:
 
 
 def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
-    """Yield the losses and returns of nodes and links.  The fencing of a running node has its own step."""
+    """Yield the losses and returns of nodes and links, except a loss by fencing, which has a separate step."""
     for fact in facts_of(data, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
         is_instant = fact.length.latest_us is not None and fact.length.latest_us < ROUNDING
         if is_instant and fact.onset is Onset.LEFT:
@@ -107,7 +107,7 @@ def _node_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
 
 
 def _ping_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
-    """Yield when a log shows that a node lost its ping target, and reached it again."""
+    """Yield the logged losses of a ping target, and the returns."""
     for fact in facts_of(data, FactKind.PING_LOST):
         if fact.specifics_as(PingLoss).is_logged:
             yield FactBoundary(fact)

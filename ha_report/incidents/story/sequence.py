@@ -33,7 +33,7 @@ class _Position(NamedTuple):
 
 
 def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLink]]) -> list[FactBoundary]:
-    """Return the boundaries in order of time, those without one last.  Within an instant, an account's order holds."""
+    """Return all boundaries in order of time, undated ones last; within an instant, in the order of `accounts`."""
     failure_lines = {}
     for failure in facts_of(data, FactKind.FAILED):
         for source in failure.sources:
@@ -56,7 +56,10 @@ def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLin
 
 
 def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
-    """Return the events of a link.  A state that was merely found is not an event, and changes get their steps later."""
+    """Return the boundaries of the facts of `link`.
+
+    A state that was merely found has none, and changes get their steps later.
+    """
     kinds_with_steps = END_STEP_KINDS if link.is_about_end else _KIND_ORDER
     if link.time.earliest_us is None or link.kind not in kinds_with_steps:
         return []
