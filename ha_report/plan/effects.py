@@ -6,13 +6,11 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE
 from ha_report.history.settings.present import Outcome, Settings
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
-from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.reasons.reason import Reason
 from ha_report.plan.procedures import resumes
 from ha_report.plan.starting_state import down_services, starting_state
@@ -28,7 +26,7 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
     kept: list[Step] = []
     repeated: list[Step] = []
     for index, step in enumerate(steps):
-        outcomes, after = _tried(data, settings, step.actions)
+        outcomes, after = _tried(settings, step.actions)
         is_doubted = any(each in _NEEDLESS for each in outcomes.values())
         if is_doubted and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
             kept.append(step)
@@ -36,18 +34,17 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
             repeated.append(step)
             kept += _reminder(step, kept)
         else:
-            kept += _without_needless_commands(data, settings, step)
+            kept += _without_needless_commands(settings, step)
         settings = after
     may_be_restored = any(action.releases for action in settings.requests) and bool(down_services(data))
     return _with_status_check(data, kept, repeated) if repeated or may_be_restored else tuple(kept)
 
 
-def _tried(data: ClusterData, settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
+def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
     """Return what each of `actions` does in its turn, and the settings after all of them."""
     outcomes = {}
     for action in actions:
-        is_alone = action.verb is Verb.CLEAR_FAILURES and not accepts(data, Form.CLEANUP_OF_WHOLE_GROUP)
-        outcomes[action], settings = settings.tried(action._replace(value="alone") if is_alone else action)
+        outcomes[action], settings = settings.tried(action)
     return outcomes, settings
 
 
@@ -76,15 +73,15 @@ def _is_repair(step: Step) -> bool:
     return step.kind is StepKind.TASK and not resumes(step)
 
 
-def _without_needless_commands(data: ClusterData, settings: Settings, step: Step) -> Iterator[Step]:
+def _without_needless_commands(settings: Settings, step: Step) -> Iterator[Step]:
     """Yield what is left of `step` and its alternatives, if anything."""
-    choices = [each for choice in (step, *step.alternatives) if (each := _needed_part(data, settings, choice))]
+    choices = [each for choice in (step, *step.alternatives) if (each := _needed_part(settings, choice))]
     if choices:
         yield replace(choices[0].in_place_of(step), alternatives=tuple(choices[1:]))
 
 
-def _needed_part(data: ClusterData, settings: Settings, choice: Step) -> Step | None:
-    outcomes, _ = _tried(data, settings, choice.actions)
+def _needed_part(settings: Settings, choice: Step) -> Step | None:
+    outcomes, _ = _tried(settings, choice.actions)
 
     def is_needed(command: Command) -> bool:
         return any(outcomes.get(action) not in _NEEDLESS for action in command.actions)
@@ -95,7 +92,7 @@ def _needed_part(data: ClusterData, settings: Settings, choice: Step) -> Step | 
     if all(command.action.only_reads for command in commands):
         return None
     if choice.is_clean_up:  # its sentence still names the members that the clean-up of another one covers
-        alone = {each: _tried(data, settings, [each.action])[0][each.action] for each in choice.commands}
+        alone = {each: _tried(settings, [each.action])[0][each.action] for each in choice.commands}
         named = (each for each, outcome in alone.items() if outcome not in _NEEDLESS)
         return replace(choice, sentence=advice.clean_up_step(*named).sentence, commands=commands)
     return replace(choice, commands=commands)
@@ -120,7 +117,7 @@ def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Seque
 
 def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
     """Return the step that ends maintenance mode, if it would outlast the `restoring` steps and keep them from working."""
-    _, settings = _tried(data, present_state(data).settings, (action for step in restoring for action in step.actions))
+    _, settings = _tried(present_state(data).settings, (action for step in restoring for action in step.actions))
     waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
     if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):
         return ()

@@ -6,8 +6,8 @@ from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures

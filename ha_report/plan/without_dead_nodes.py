@@ -14,11 +14,12 @@ from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.nodes.drbd_status import drbd_connections, is_connected
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
+from ha_report.cluster.software_versions import package_version
 from ha_report.cluster.time_tolerances import SHUTDOWN_DELAY
 from ha_report.common.numerals import whole_number
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0, package_version, runs_pacemaker
+from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0, runs_pacemaker
 from ha_report.history.last_state import current_away_periods, has_node_list, has_stopped_cluster, is_node_up
 from ha_report.history.model import Membership
 from ha_report.history.nodes.node_views import last_views, separate_memberships, unjoined_nodes

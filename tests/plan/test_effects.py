@@ -4,6 +4,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.nodes import node_command
+from ha_report.history.settings.folds import is_put_in_standby, nodes_in_standby
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.effects import effective_steps
 from ha_report.plan.starting_state import starting_state
@@ -81,6 +82,24 @@ def test_old_versions_need_a_clean_up_for_each_member(tmp_path):
     (tmp_path / "paste.txt").write_text(STATUS.format(banner="", flags="").replace("2.1.5", "1.1.13"))
     with data_of(tmp_path) as data:
         assert effective_steps(data, (clean_up(data, "vip", "web"),)) == (clean_up(data, "vip", "web"),)
+
+
+@pytest.mark.parametrize(("version", "is_needed"), [("1.1.13", True), ("1.1.14", False)])
+def test_a_typed_clean_up_covers_the_other_members_only_in_later_versions(tmp_path, version, is_needed):
+    status = STATUS.format(banner="", flags="").replace("2.1.5", version)
+    (tmp_path / "paste.txt").write_text(status + "[root@red ~]# crm_resource --cleanup --resource vip\n")
+    with data_of(tmp_path) as data:
+        assert (Verb.CLEAR_FAILURES in verbs_in(effective_steps(data, (clean_up(data, "web"),)))) is is_needed
+
+
+@pytest.mark.parametrize(
+    ("state", "is_requested"), [("standby", True), ("OFFLINE (standby)", True), ("standby (on-fail)", False)]
+)
+def test_the_standby_of_on_fail_is_not_one_that_a_request_can_end(tmp_path, state, is_requested):
+    (tmp_path / "paste.txt").write_text(STATUS.format(banner="", flags="").replace("blue: standby", f"blue: {state}"))
+    with data_of(tmp_path) as data:
+        assert nodes_in_standby(data) == {"blue"}
+        assert is_put_in_standby(data, "blue") is is_requested
 
 
 def test_a_standby_that_guards_a_repair_stays_although_it_holds_already(tmp_path):

@@ -8,6 +8,7 @@ name; `SITE_ADVICE_FUNCTIONS` in `ha_report/knowledge/symptom_file.py` lists the
 # Everything that is imported here is exported.
 # mypy: implicit-reexport
 # ruff: noqa: F401
+from ha_report.cluster.software_versions import has_pacemaker, pacemaker_version
 from ha_report.diagnosis.advice.adapt_to_cluster import for_this_cluster
 from ha_report.diagnosis.advice.addresses import (
     correct_address,
@@ -126,5 +127,5 @@ from ha_report.diagnosis.advice.resources import (
     stop,
 )
 from ha_report.diagnosis.advice.small_repairs import close_key, create_log_directory, enable_httpd_module, unmount_below
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0, shells
 from ha_report.diagnosis.advice.wal_archives import catch_up_from_archive

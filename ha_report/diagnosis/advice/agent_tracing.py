@@ -10,9 +10,10 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import accepts, is_heartbeat, shells
+from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat, shells
 from ha_report.history.operations.agent_traces import trace_of
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Action, Tool, Verb

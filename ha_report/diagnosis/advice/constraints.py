@@ -10,10 +10,10 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, is_promotable
 from ha_report.cluster.model.configuration import Constraint
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import cibadmin_text
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib

@@ -25,13 +25,14 @@ from ha_report.cluster.nodes.fence_devices import (
     host_map,
 )
 from ha_report.cluster.nodes.membership_changes import name_if_known
+from ha_report.cluster.software_versions import accepts, pacemaker_version
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of
 from ha_report.diagnosis.advice.exact_settings import cibadmin_text, where_it_is_set
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import set_parameter, show_resource
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import accepts, is_pacemaker_1_0, pacemaker_version
+from ha_report.diagnosis.advice.tools_and_versions import is_pacemaker_1_0
 from ha_report.history.last_state import (
     current_away_periods,
 )

@@ -5,9 +5,9 @@ Sources: lib/common/logging.c and mcp/corosync.c of Pacemaker 1.1 to 3.0; ha.cf(
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.software_versions import has_pacemaker
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice.tools_and_versions import (
-    has_pacemaker,
     has_systemd,
     is_debian,
     is_heartbeat,

@@ -10,6 +10,7 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.devices_in_logs import seems_fence_device
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.cluster.software_versions import accepts
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import BASELINE_LOOK_BACK, CLUSTER_REACTION, TROUBLE_ONSET
 from ha_report.common.phrases import format_time
@@ -19,10 +20,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS, blanks_of
 from ha_report.diagnosis.advice.fixed_commands import cluster_daemons
 from ha_report.diagnosis.advice.log_files import cluster_logs, may_lose_journal, system_log
-from ha_report.diagnosis.advice.tools_and_versions import (
-    accepts,
-    has_systemd,
-)
+from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.nodes.boots import has_booted_since
 from ha_report.incidents.present_state import present_state

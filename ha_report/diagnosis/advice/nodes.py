@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import agent_type, configured_resources, k
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.cluster.nodes.node_network import NodeNetwork
+from ha_report.cluster.software_versions import accepts, has_pacemaker, package_version
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import blanks_of, template_of
@@ -20,15 +21,7 @@ from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
 from ha_report.diagnosis.advice.interfaces import remove_address
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
-from ha_report.diagnosis.advice.tools_and_versions import (
-    accepts,
-    has_pacemaker,
-    has_systemd,
-    is_heartbeat,
-    is_pacemaker_1_0,
-    package_version,
-    shells,
-)
+from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_heartbeat, is_pacemaker_1_0, shells
 from ha_report.history.last_state import is_node_up
 from ha_report.history.settings.model import UNTIL_REBOOT, SettingKey
 from ha_report.history.settings.of_actions import NODE_MODES

@@ -10,6 +10,7 @@ from shlex import quote
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.configuration import ConfiguredOperation
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.bundles import bundle_implying, default_timeout_steps
 from ha_report.diagnosis.advice.resources import show_resource
@@ -20,7 +21,7 @@ from ha_report.diagnosis.advice.shell_syntax import (
     pcs_command_prefix,
     pcs_role,
 )
-from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
+from ha_report.diagnosis.advice.tools_and_versions import shells
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.results.command import Command

@@ -8,10 +8,10 @@ from collections.abc import Callable, Mapping
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, configured_resources, machine_facts
 from ha_report.cluster.nodes.drbd_status import drbd_connections
+from ha_report.cluster.software_versions import accepts
 from ha_report.copies.drbd_health import cluster_resource_of
 from ha_report.diagnosis.advice.log_files import may_lose_journal
 from ha_report.diagnosis.advice.own_addresses import may_remove_address
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.tool_versions import Form
 

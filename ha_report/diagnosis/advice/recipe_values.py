@@ -2,11 +2,11 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of
+from ha_report.cluster.software_versions import package_version
 from ha_report.copies.directories import data_directory
 from ha_report.copies.lock_files import is_locked, lock_file
 from ha_report.copies.postgresql_layout import layout_of
 from ha_report.diagnosis.advice.database_clients import client_values
-from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.results.step import Rejoin
 

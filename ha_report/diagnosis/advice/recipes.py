@@ -6,6 +6,7 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import clone_of, parents_of
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import TABLES
@@ -15,7 +16,6 @@ from ha_report.diagnosis.advice.command_template import plain, template_of
 from ha_report.diagnosis.advice.nodes import node_command, start_cluster
 from ha_report.diagnosis.advice.recipe_values import recipe_values
 from ha_report.diagnosis.advice.shell_syntax import cluster_command
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.history.last_state import is_node_up
 from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import READ, Action, Means, Place, Verb

@@ -17,12 +17,13 @@ from ha_report.cluster.config.lookups import (
     states_of,
 )
 from ha_report.cluster.model.core import TRUE
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_interruption
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell, format_options, pcs_command_prefix
-from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
+from ha_report.diagnosis.advice.tools_and_versions import shells
 from ha_report.knowledge.actions import Action, Effect, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib_at_time import latest_cib

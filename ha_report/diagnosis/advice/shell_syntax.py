@@ -7,9 +7,10 @@ from dataclasses import replace
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis.advice.command_template import blanks_of
 from ha_report.diagnosis.advice.restarts import is_fence_device
-from ha_report.diagnosis.advice.tools_and_versions import accepts, shells
+from ha_report.diagnosis.advice.tools_and_versions import shells
 from ha_report.knowledge.actions import READ, Action, Effect, Place, Tool
 from ha_report.knowledge.tool_versions import Form
 from ha_report.results.command import Command

@@ -1,15 +1,23 @@
-"""Detects a cluster's tools and their versions, which determine the syntax of commands."""
+"""Detects a cluster's shells, distribution and stack, which determine the syntax of commands."""
 
 import re
 from typing import Literal
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.event_lookups import events_of, quotes
+from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.configuration import MachineFacts, VersionFacts
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.software_versions import (
+    has_pacemaker,
+    last_daemon,
+    last_version_by_wording,
+    logging_programs,
+    pacemaker_version,
+    package_version,
+    parse_version,
+)
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.knowledge.tool_versions import Form
 
 Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
@@ -21,21 +29,8 @@ _BEFORE_SYSTEMD = lazy_compile(
     r"\.el[56]|(?:Red Hat|CentOS|Oracle Linux|Scientific)\D*[56]\b|(?:SUSE Linux Enterprise|SLES)\D*1[01]\b"
     r"|Debian\D*[5-7]\b|Ubuntu 1[0-4]\."
 )
-# Pacemaker 2.0 renamed its daemons.
-_VERSION_1_DAEMONS = ("crmd", "pengine", "lrmd", "stonith-ng", "stonithd", "attrd", "cib")
-_VERSION_2_DAEMON_PREFIX = "pacemaker-"
 _NON_PACEMAKER_PROGRAMS = ("corosync", "kernel", "systemd", "pmxcfs")
 _TEXT_STATUS_FORMAT = "crm_mon-text"
-# The last version with a wording: of the executor from cluster-glue, the scheduler, the controller and crm_mon.
-_LAST_VERSION_BY_WORDING = (
-    (
-        lazy_compile(r"\brsc:\S+(?::\d+:| [a-z_]+\[\d+\] \(pid)|Managed \S+:\w+ process|\w:[a-z_]+ process \(PID"),
-        (1, 1, 7),
-    ),
-    (lazy_compile(r"Processing failed op \S+_\d+ on "), (1, 1, 7)),
-    (lazy_compile(r"LRM operation \S+_\d+ \(|_\d+ \(node=\S+, call=\S+, rc="), (1, 1, 11)),
-)
-_KINDS_WITH_WORDING = ("operation-started", "operation-result", "operation-failed", "agent-exited", "agent-timeout")
 # Heartbeat logs these only where it manages the resources itself.
 _KINDS_OF_HARESOURCES = (
     "group-acquiring",
@@ -116,7 +111,7 @@ def has_systemd(data: ClusterData) -> bool:
     """Say whether the nodes run systemd; True unless systemctl denies it, or the software is older than that."""
     if any(isinstance(file.facts, MachineFacts) and file.facts.without_systemd for file in data.facts):
         return False
-    corosync = _parse_version(data.cluster.versions.get("corosync", "")) or package_version(data, "corosync")
+    corosync = parse_version(data.cluster.versions.get("corosync", "")) or package_version(data, "corosync")
     stack = (data.cluster.stack or "").lower()
     return not (
         is_heartbeat(data)
@@ -131,7 +126,9 @@ def has_systemd(data: ClusterData) -> bool:
 
 def _is_old_by_wording_alone(data: ClusterData) -> bool:
     """Say whether only its wording dates Pacemaker.  Few such clusters have systemd, and those have syslog, too."""
-    return not pacemaker_version(data) and bool(_last_version_by_wording(data)) and "systemd" not in _programs(data)
+    return (
+        not pacemaker_version(data) and bool(last_version_by_wording(data)) and "systemd" not in logging_programs(data)
+    )
 
 
 @per_cluster
@@ -142,9 +139,9 @@ def runs_pacemaker(data: ClusterData) -> bool | None:
     """
     if pacemaker_version(data) or data.snapshots or data.failed_operations or any(configurations(data)):
         return True
-    if not _last_daemon(data) and events_of(data, *_KINDS_OF_HARESOURCES):
+    if not last_daemon(data) and events_of(data, *_KINDS_OF_HARESOURCES):
         return False
-    programs = _programs(data)
+    programs = logging_programs(data)
     if not all(program and program.startswith(_NON_PACEMAKER_PROGRAMS) for program in programs):
         return True
     # Pacemaker is not installed, or this is Proxmox VE.
@@ -156,69 +153,11 @@ def runs_pacemaker(data: ClusterData) -> bool | None:
 
 
 @per_cluster
-def _programs(data: ClusterData) -> tuple[str | None, ...]:
-    """Return the programs that logged events, the latest first."""
-    return tuple(dict.fromkeys(event.program for event in reversed(data.event_rows)))
-
-
-def package_version(data: ClusterData, package: str) -> tuple[int, ...]:
-    """Return the version of a package as numbers, such as (0, 10, 8); empty if it is not known."""
-    versions = (file.facts.packages.get(package) for file in data.facts if isinstance(file.facts, VersionFacts))
-    return next((_parse_version(version.version) for version in versions if version is not None), ())
-
-
-def pacemaker_version(data: ClusterData) -> tuple[int, ...]:
-    """Return the version of Pacemaker as numbers, such as (2, 1, 5); empty if it is not known."""
-    return _parse_version(data.cluster.versions.get("pacemaker", "")) or package_version(data, "pacemaker")
-
-
-def has_pacemaker(data: ClusterData, *version: int) -> bool:
-    """Say whether Pacemaker is at least `version`.
-
-    If the version is unknown, assume the latest that fits the daemons' names and their wording.
-    """
-    if installed_version := pacemaker_version(data):
-        return installed_version >= version
-    if last_version := _last_version_by_wording(data):
-        return last_version >= version
-    return _last_daemon(data) not in _VERSION_1_DAEMONS or version < (2,)
-
-
-def accepts(data: ClusterData, form: Form) -> bool:
-    """Say whether the cluster's tools accept a form of a command."""
-    since = form.value
-    if since.package and (installed := package_version(data, since.package)):
-        return installed >= since.release
-    if since.backport and pacemaker_version(data)[:2] == since.backport[:2]:
-        return pacemaker_version(data) >= since.backport
-    return since.pacemaker is not None and has_pacemaker(data, *since.pacemaker)
-
-
-@per_cluster
 def may_be_pacemaker_1(data: ClusterData) -> bool:
     """Say whether only a failed action tells of the version, in the wording that crm_mon had from 1.1 to 2.1."""
-    if pacemaker_version(data) or _last_daemon(data):
+    if pacemaker_version(data) or last_daemon(data):
         return False
     return any(failed.call is not None for failed in data.failed_operations)
-
-
-def _last_daemon(data: ClusterData) -> str | None:
-    """Return the daemon of Pacemaker that logged last."""
-    names = filter(None, _programs(data))
-    return next(
-        (name for name in names if name in _VERSION_1_DAEMONS or name.startswith(_VERSION_2_DAEMON_PREFIX)), None
-    )
-
-
-@per_cluster
-def _last_version_by_wording(data: ClusterData) -> tuple[int, ...]:
-    """Return the latest version that can have written the last report of an operation; empty if any can."""
-    if _last_daemon(data) not in (None, *_VERSION_1_DAEMONS):
-        return ()
-    logged = [event.text for kind in _KINDS_WITH_WORDING for event in events_of(data, kind)[-1:]]
-    listed = [record.source for snapshot in data.snapshots for record in snapshot.operations][-1:]
-    texts = [*logged, *(line.text for line in quotes(data, listed))]
-    return min((last for wording, last in _LAST_VERSION_BY_WORDING if any(map(wording.search, texts))), default=())
 
 
 def is_pacemaker_1_0(data: ClusterData) -> bool:
@@ -230,9 +169,3 @@ def is_heartbeat(data: ClusterData) -> bool:
     """Say whether the cluster stack is Heartbeat."""
     stack = data.cluster.stack
     return stack is not None and stack.lower() == "heartbeat"
-
-
-def _parse_version(version: str) -> tuple[int, ...]:
-    """Return the numbers of a version such as "1:1.1.23-1.el7", without the epoch and the package's release."""
-    match = re.match(r"(?:\d+:)?(\d{1,6}(?:\.\d{1,6})*)", version)
-    return tuple(int(number) for number in match[1].split(".")) if match else ()

@@ -1,7 +1,7 @@
 """Tells a monitor of IPaddr2 that found its link dead from one that lacked a program: both return 5."""
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.diagnosis.advice.tools_and_versions import pacemaker_version, package_version
+from ha_report.cluster.software_versions import pacemaker_version, package_version
 from ha_report.diagnosis.probes.dead_links import dead_link_fault
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.evidence.troubles.from_failures import trouble_of_failure

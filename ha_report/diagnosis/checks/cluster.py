@@ -18,9 +18,9 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.cluster.software_versions import package_version
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
 from ha_report.diagnosis.probes.voters import voting_only_nodes
 from ha_report.placement.cib.options import is_on

@@ -10,9 +10,9 @@ from ha_report.cluster.config.lookups import (
     property_source,
 )
 from ha_report.cluster.model.configuration import ConfiguredResource
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import set_default, set_meta, set_property
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.diagnosis.checks import fencing
 from ha_report.diagnosis.checks.cluster import (
     TWO_NODES,

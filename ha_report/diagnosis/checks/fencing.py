@@ -21,6 +21,7 @@ from ha_report.cluster.nodes.fence_devices import (
     host_map,
     listed_hosts,
 )
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice import (
     add_fence_devices,
@@ -33,7 +34,6 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.advice.fencing import set_fencing_timeout, timeout_parameter
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.diagnosis.checks.cluster import (
     REMOTE_AGENT,
     TWO_NODES,

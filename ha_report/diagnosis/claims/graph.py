@@ -13,10 +13,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.software_versions import has_pacemaker
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, EFFECTS_APART
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor

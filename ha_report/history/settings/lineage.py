@@ -6,15 +6,20 @@ from collections.abc import Collection
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, multi_node_resources
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.software_versions import accepts
 from ha_report.history.transcripts import transcripts_of
+from ha_report.knowledge.tool_versions import Form
 
 
 class Lineage:
     """The parents and members of resources."""
 
-    def __init__(self, parents: dict[str, str], cloned: Collection[str] = ()) -> None:
-        """`parents` has the nearest parent of each resource that has one; the `cloned` primitives run on several nodes."""
-        self._parents, self._cloned = parents, cloned
+    def __init__(self, parents: dict[str, str], cloned: Collection[str] = (), *, cleans_groups: bool = True) -> None:
+        """`parents` has the nearest parent of each resource that has one; the `cloned` primitives run on several nodes.
+
+        `cleans_groups` says whether the clean-up of a member covers its whole group.
+        """
+        self._parents, self._cloned, self._cleans_groups = parents, cloned, cleans_groups
         self._members: dict[str, list[str]] = defaultdict(list)
         for name in parents:
             for ancestor in self.levels(name)[1:]:
@@ -31,6 +36,10 @@ class Lineage:
     def members(self, name: str) -> list[str]:
         """Return `name` and all that this resource holds."""
         return [name, *self._members.get(name, ())]
+
+    def cleaned_with(self, name: str) -> list[str]:
+        """Return the resources whose failures a plain clean-up of `name` clears."""
+        return self.members(self.levels(name)[-1] if self._cleans_groups else name)
 
     def element_of(self, name: str) -> str:
         """Return the clone whose only member is `name`, or else `name`: the tools treat the two as one."""
@@ -54,4 +63,4 @@ def lineage_of(data: ClusterData) -> Lineage:
             parents.pop(resource.id, None)
         for resource in configuration.resources:
             parents |= dict.fromkeys(resource.children, resource.id)
-    return Lineage(parents, multi_node_resources(data))
+    return Lineage(parents, multi_node_resources(data), cleans_groups=accepts(data, Form.CLEANUP_OF_WHOLE_GROUP))

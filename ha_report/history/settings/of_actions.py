@@ -103,11 +103,11 @@ def _released_levels(action: Action, resource: str, levels: list[str], lineage: 
 
 
 def _clean_up_requests(action: Action, lineage: Lineage) -> Iterator[SettingRecord]:
-    """Yield the failures that `action` clears: those of the whole group or clone, unless it is told otherwise."""
+    """Yield the failures that `action` clears: as a rule, those of the whole group or clone."""
     names: list[str | None] = [None]
     if action.resource:
         resource = base_name(action.resource)
-        names = [*lineage.members(resource if action.value == "alone" else lineage.levels(resource)[-1])]
+        names = [*(lineage.members(resource) if action.value == "alone" else lineage.cleaned_with(resource))]
     for name in names:
         yield _request(SettingKey(Kind.FAILURE, name, action.node, action.name), value=False)
 

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
+from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.constraints import move_in_group
 from ha_report.diagnosis.advice.fencing import timeout_parameter
-from ha_report.diagnosis.advice.tools_and_versions import accepts
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.tool_versions import Form
 from ha_report.results.step import commands_in
