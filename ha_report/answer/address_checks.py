@@ -72,7 +72,10 @@ def _passed_checks(data: ClusterData, paths: Sequence[Path]) -> Iterator[str]:
 
 
 def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
-    """Return the main checks in a sentence or two; None if an address is not known to be up, or was tried on request."""
+    """Return the main checks of `paths` in a sentence or two.
+
+    Returns None if an address is not known to be up, or if the user had ARP or a connection tried.
+    """
     held = _count_passed(data, paths, Question.HELD)
     listening = _count_passed(data, paths, Question.LISTENER)
     unblocked = _count_passed(data, paths, Question.FIREWALL)

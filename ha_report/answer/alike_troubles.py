@@ -27,7 +27,7 @@ def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding
 
 
 def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
-    """Group the findings that name the same cause on the same nodes, and large sets that failed in the same way."""
+    """Group the `findings` that name the same cause on the same nodes, and large sets that failed the same way."""
     comparable = filter(_is_comparable, findings)
     groups = []
     for group in grouped(comparable, _cause_key).values():

@@ -1,4 +1,4 @@
-"""Divides an answer into blocks: one for each cause that keeps services down."""
+"""Divides an answer into blocks: one for each cause that keeps services down, with that cause's proof and steps."""
 
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, field
@@ -168,7 +168,7 @@ class _Division:
         return self._existing_or_new(finding, _Draft(headline_on(finding), incident_number))
 
     def _follows_from_headline(self, finding: Finding) -> bool:
-        """Say whether a finding belongs in the headline's block.
+        """Say whether `finding` belongs in the headline's block.
 
         It does if the headline's finding caused it, or if it is a related trouble and the headline explains no outage.
         """
@@ -299,7 +299,7 @@ def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceStat
 
 
 def _is_past_beside_absence(data: ClusterData, state: ServiceState, draft: _Draft) -> bool:
-    """Say whether the headline is on a failure that is over, while a node is down on request.
+    """Say whether the headline of `draft` is on a failure that is over, while a node is down on request.
 
     Such a headline would read as the reason why the node is down.
     """

@@ -188,7 +188,7 @@ def _later_disabling(
 def _earlier_obstacles(
     data: ClusterData, choice: Choice, services: Sequence[ServiceObstacles], others: Sequence[Finding]
 ) -> list[Finding]:
-    """Return the findings outside the incident that keep a service down: a leftover ban, or a failure that bars a node."""
+    """Return the findings from outside the incident that keep one of `services` down, such as a leftover ban."""
     survived = [each for each in others if was_survived(data, each)]
     found = [*survived, *_findings_behind_bans(services), *_findings_on_remaining_outages(data, choice, others)]
     own = {finding.number for finding in choice.subject.findings}
@@ -209,7 +209,7 @@ def _findings_behind_bans(services: Sequence[ServiceObstacles]) -> list[Finding]
 
 
 def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Sequence[Finding]) -> list[Finding]:
-    """Return the findings that restore a service which neither the subject's findings nor the `others` restore."""
+    """Return the findings that restore a service which neither the subject's findings nor `others` restore."""
     found = []
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
@@ -264,7 +264,7 @@ def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
 
 
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
-    """Return the findings of a subject that keep a service down; without any, the first one that is not over."""
+    """Return the findings of `subject` that keep a service down; without any, the first finding that is not over."""
     fault = finding_on_fault(data, subject)
     findings = [fault] if fault else []
     findings += [related.finding for related in related_troubles_of(data, subject, fault)]

@@ -87,7 +87,7 @@ def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: Cause
 
 
 def _with_places(finding: Finding, evidence: TroubleEvidence) -> TroubleEvidence:
-    """Number the chosen clues in the order of display.  Bystanders come last, and displace no other clue."""
+    """Return `evidence` with the chosen clues numbered for display.  Bystanders come last, displacing no other clue."""
 
     def without_bystanders(_section: str, clues: Sequence[Clue]) -> list[Clue]:
         return [clue for clue in clues if not clue.is_bystander]
@@ -176,7 +176,7 @@ def _minor_clues_on_resource(
 
 
 def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
-    """Drop the messages that say no more than the headline, a quotation of the finding, or a better clue."""
+    """Return `clues` without the messages that repeat the cause or a quotation of `finding`, or a better clue."""
     gists = {_gist(part.words) for part in finding.parts if part.words}
     kept = []
     for clue in clues:

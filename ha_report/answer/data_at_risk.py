@@ -39,7 +39,7 @@ def text_beside(headline: Finding | None, warning: DataWarning) -> str:
 
 
 def is_about_promotion_of(warning: DataWarning, finding: Finding | None) -> bool:
-    """Say whether a finding is about the very promotion of an outdated copy that a warning is about."""
+    """Say whether `finding` and `warning` are about the same promotion of an outdated copy."""
     trouble = finding.claim.reasoning.trouble_id if finding else None
     return trouble is not None and (trouble.kind, trouble.time_us) == (TroubleKind.REPLICATION.value, warning.time_us)
 

@@ -303,7 +303,7 @@ class _Table:
         return None
 
     def restate_bans(self, services: Sequence[ServiceObstacles], blocks: Sequence[Block]) -> None:
-        """Rebuild the rows on bans after failures, from all incidents.  Bans that the node lines explain get no row."""
+        """Rebuild the rows on the failure bans of `services`, omitting bans that the node lines of `blocks` explain."""
         on_nodes = _facts_in_node_lines(blocks)
         bans = {}
         for own in services:

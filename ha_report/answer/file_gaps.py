@@ -20,7 +20,7 @@ from ha_report.results.finding import Finding, Topic
 def gaps_for(
     data: ClusterData, causes: Causes, incident: Incident | None, findings: Sequence[Finding]
 ) -> Iterator[str]:
-    """Yield the failures that could not be read, and the titles of the gaps that the answer does not tell otherwise."""
+    """Yield sentences on what the files lack: unreadable failures, unsearched lines, and relevant gaps."""
     if unread := unread_log_failures(data, causes.fault.evidence):
         yield unread
     if causes.fault.is_healthy:

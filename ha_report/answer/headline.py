@@ -51,7 +51,7 @@ def headline_on(finding: Finding) -> Headline:
 
 
 def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = None) -> Statement:
-    """Return the statement of the fault.  For a bare outage or a lost quorum, add what is known about the reason."""
+    """Return the statement of the fault of `account`, adding any known reason for a bare outage or a lost quorum."""
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
     if fault.kind in OUTAGES and has_obstacle:

@@ -116,7 +116,7 @@ def _severity_counts(data: ClusterData) -> Counter[str]:
 
 
 def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
-    """Return whether a status output shows that all is well, and nothing but advice is found besides."""
+    """Return whether `state` shows by a status that all is well, and `findings` hold only notices and advice."""
     shows_running_cluster = state.has_status and state.members.online > 0
     # A status can list all services as started while fencing is broken or a daemon keeps failing.  It can also leave
     # out stopped resources, or come from a node that is cut off from the others.
@@ -152,7 +152,10 @@ def _healthy_headline(
 
 
 def _reminder(data: ClusterData, held: Sequence[Finding], state: ServiceState) -> Finding | None:
-    """Return the setting that may have been forgotten: a standby, or else one on a resource that is not disabled."""
+    """Return the finding in `held` on a setting that may have been forgotten, or None.
+
+    A standby comes first, and then any setting on a resource that is not disabled.
+    """
     for finding in held:
         if finding.node in state.members.standby:
             return finding
@@ -175,7 +178,7 @@ def _session_sentence(data: ClusterData) -> str:
 
 
 def has_dated_messages(data: ClusterData) -> bool:
-    """Return whether the files have lines of a cluster's log, rather than only the messages of commands."""
+    """Return whether the files have dated lines of a cluster's log, rather than only the output of commands."""
     return has_logs(data) and any(event.time_us for event in data.event_rows)
 
 

@@ -52,7 +52,10 @@ def incident_events(
 
 
 def _without_unrelated_repairs(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
-    """If all causes are known, drop the supposed repairs that touch no object of any cause.  Commands are kept."""
+    """Return the links of `account` without supposed repairs that touch no object of any cause.
+
+    Commands are always kept, and nothing is dropped unless all causes are known.
+    """
     if account.fault.finding is None:
         return list(account.explained_links)
     causes = []

@@ -45,7 +45,10 @@ def _first_setback(data: ClusterData, incident: Incident) -> Setback | None:
 
 
 def _headline(data: ClusterData, setback: Setback, warning: DataWarning, findings: Sequence[Finding]) -> Headline:
-    """Return the headline on a loss, which has a finding only while some node may still have the writes."""
+    """Return the headline on the loss of data in `setback`.
+
+    The headline has a finding only while some node may still have the lost writes.
+    """
     for finding in findings:
         if is_about_promotion_of(warning, finding):
             return headline_on(finding)

@@ -144,7 +144,7 @@ def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], u
 def _is_beyond_the_files(
     data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding]
 ) -> bool:
-    """Say whether the files cannot tell what keeps a service off the nodes that have no known obstacle.
+    """Say whether the files cannot tell what keeps the service of `own` off the nodes without a known obstacle.
 
     That is so if another node has a ban and a status lists the fail counts, but neither the scheduler nor a further
     finding gives a reason.
@@ -201,7 +201,7 @@ def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: F
 def _reason_line(
     data: ClusterData, same: Sequence[Reason], findings: Sequence[Finding], headline: Finding | None
 ) -> NodeLine:
-    """Return the line on the nodes for which only the scheduler has a reason.  A failed probe may have a known cause."""
+    """Return one line for the nodes that share the scheduler's reason in `same`, with any cause of a failed probe."""
     first, nodes = same[0], tuple(str(reason.node) for reason in same)
     if first.kind == "probe-failed" and len(nodes) == 1:
         for finding in findings:

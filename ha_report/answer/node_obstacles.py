@@ -48,7 +48,7 @@ class ServiceObstacles(NamedTuple):
     obstacles: tuple[NodeObstacle, ...]  # of all nodes, in the order of `ObstacleKind`
 
     def main_obstacle(self, node: str) -> NodeObstacle | None:
-        """Return the obstacle that counts on a node."""
+        """Return the obstacle on `node` that takes precedence, or None."""
         for obstacle in self.obstacles:
             if obstacle.node == node:
                 return obstacle

@@ -60,7 +60,7 @@ def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[
 
 
 def _is_proven(outage: ServiceOutage) -> bool:
-    """Say whether the files show that the service had been running, and then was not."""
+    """Say whether the files show that the service of `outage` had been running, and then was not."""
     for fact in outage.facts:
         never_ran = fact.follows and not fact.node  # the resource failed its very first start
         if fact.kind is not FactKind.UNSEEN and not never_ran:

@@ -24,7 +24,7 @@ from ha_report.wording.statements import describe_start
 
 
 def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return the latest requests for planned work, and the end of each standby, maintenance or shutdown.
+    """Return links for the latest planned work: each request, and the end of each standby, maintenance or shutdown.
 
     If the `finding` has a known cause, only the work that it refers to, or during which it began, is included.
     """

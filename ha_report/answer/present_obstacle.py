@@ -23,7 +23,7 @@ from reports.summary.answer_data import RelatedTrouble
 
 
 def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
-    """Return the finding that leads instead of the first fault; None if that fault is what keeps the service down."""
+    """Return the finding that leads the answer on `choice` instead of the first fault; None if the fault leads."""
     incident, own = choice.subject
     if incident is None:
         return None
@@ -102,7 +102,7 @@ def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
 
 
 def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:
-    """Return the latest other trouble that came after the repair of a fault, and whose failure is still on record."""
+    """Return the latest trouble among `findings` that followed the repair of `fault`, and is still on record."""
     if fault is None:
         return None
     repaired_us = _repaired_us(data, fault)
@@ -193,7 +193,7 @@ def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> b
 
 
 def _had_recovered(incident: Incident) -> bool:
-    """Say whether what went down first was running again before the present outage began."""
+    """Say whether the first resource to go down in `incident` was running again before the present outage began."""
     facts = _outage_facts(incident)
     if not facts:
         return False

@@ -1,4 +1,4 @@
-"""Chooses what a report is about.  The headline and the plan both follow from this choice."""
+"""Chooses the subject of a report: an incident, or a finding outside any.  The headline and the plan follow from it."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
@@ -335,7 +335,7 @@ class _Candidates:
 
 
 def _has_only_old_failures(data: ClusterData, incident: Incident, old: Sequence[FailedOperation]) -> bool:
-    """Say whether an incident is over, and consists of the `old` failures."""
+    """Say whether `incident` is over, and consists only of the `old` failures."""
     if not old or not incident.troubles:
         return False
     if incident.lasts:
@@ -352,7 +352,11 @@ def _has_only_old_failures(data: ClusterData, incident: Incident, old: Sequence[
 
 
 def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Finding], asked_us: int) -> bool:
-    """Say whether an incident was going on, had a node or a replica missing, or has a failure that is still on record."""
+    """Say whether `incident` still matters at `asked_us`.
+
+    It does if it is going on, if a node is missing, if `findings` show harm to a service or its data, or if a failure
+    is still on record.
+    """
     if incident.lasts or (incident.end_us or 0) >= asked_us:
         return True
     for fact in incident.troubles:
@@ -402,7 +406,7 @@ def _is_outage_unconfirmed(incident: Incident) -> bool:
 
 
 def _is_loss(trouble: Fact) -> bool:
-    """Say whether a node was lost.  One that is simply offline may have been shut down long ago."""
+    """Say whether `trouble` is the loss of a node.  A node that is simply offline may have been shut down long ago."""
     return trouble.kind in _LOSSES and trouble.onset is not Onset.UNKNOWN
 
 
@@ -416,7 +420,7 @@ def _lost_nodes(incident: Incident) -> set[str | None]:
 
 
 def _may_be_harmless(subject: Subject) -> bool:
-    """Say whether no service stopped, no operation failed, and no rule found fault with an incident."""
+    """Say whether the incident of `subject` has no outage, no failed operation and no finding."""
     if subject.incident is None or subject.findings:
         return False
     has_failed_operation = any(fact.kind is FactKind.FAILED for fact in subject.incident.troubles)

@@ -97,7 +97,7 @@ def _has_outage(incident: Incident, outage: ServiceOutage) -> bool:
 def _last_return(
     data: ClusterData, own: ServiceObstacles, incident: Incident, outage: ServiceOutage
 ) -> list[AccountLink]:
-    """Return the service's last start, promotion or move in an incident; nothing if the outage has not ended."""
+    """Return the link on the last start, promotion or move of the service in `incident`; none if `outage` lasts."""
     if not outage.end:
         return []
     returns = list(_responses(data, incident, own.service.resources, RETURNS))

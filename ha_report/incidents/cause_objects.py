@@ -60,7 +60,7 @@ class CauseObjects:
         self._message = _quoted_message(finding)
 
     def shares_clue(self, part: str, clue: Clue) -> bool:
-        """Say whether a clue from one part of the evidence is about an object of the cause, or about what holds one."""
+        """Say whether `clue`, from the evidence section `part`, is about an object of the cause or what holds one."""
         clue = clue._replace(text=without_wording(clue.text))
         if part == "said":  # every message of a service may name the service
             is_only_testimony = not self._message.words and clue.program != "systemd"

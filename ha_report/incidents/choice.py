@@ -23,7 +23,7 @@ class _Distance(NamedTuple):
 
 
 def chosen_incident(data: ClusterData, text: str, zone: tzinfo | None = None) -> Incident:
-    """Return the incident with a number, or the one nearest to a time, which is by default in the zone of the logs."""
+    """Return the incident that `text` names: by number, or by a time in `zone` (by default, the logs' zone)."""
     incidents, text = incidents_of(data), text.strip()
     if not incidents and misses_files(data):
         raise UserError("The files do not cover the period of --from and --to, so no incident can be chosen.")

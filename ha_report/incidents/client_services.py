@@ -153,7 +153,10 @@ def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
 
 
 def _binds(edge: ConstraintEdge) -> bool:
-    """Say whether a colocation is more than a preference.  An address often follows a role with a finite score."""
+    """Say whether `edge` is a colocation that is more than a preference.
+
+    An address often follows a role with only a finite score.
+    """
     if edge.kind != "colocation" or edge.constraint is None:
         return False
     return edge.is_role_specific or edge.constraint.score in _INFINITE_SCORES

@@ -125,7 +125,7 @@ def first_of_kind(facts: Iterable[Fact], *kinds: FactKind) -> Fact | None:
 
 
 def facts_of_outages(outages: Iterable[ServiceOutage]) -> Iterator[Fact]:
-    """Yield the outages of resources that make up some outages of services."""
+    """Yield the resource-level facts that make up the services' `outages`."""
     for outage in outages:
         yield from outage.facts
 

@@ -54,7 +54,7 @@ def _spells(data: ClusterData, group: Sequence[TroublePiece]) -> list[list[Troub
 
 
 def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
-    """Return when a trouble or an outage began.
+    """Return the last time before `piece` at which the service was still well.
 
     The monitor right after a start shows that a service came up.  But if the next one keeps failing, it never really ran.
     """
@@ -70,7 +70,7 @@ def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
 def _is_new_fault(
     data: ClusterData, spell: Sequence[TroublePiece], recovered: set[str], earlier_faults: set[tuple[object, ...]]
 ) -> bool:
-    """Say whether a spell took down a service that had recovered, and is neither a repeat nor an orderly move."""
+    """Say whether `spell` took down a `recovered` service, and is neither an orderly move nor in `earlier_faults`."""
     outages = [piece.outage for piece in spell if piece.outage and piece.outage.service in recovered]
     if not outages:
         return False

@@ -40,7 +40,7 @@ _Span = tuple[int, int]
 
 @per_cluster
 def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Statement]:
-    """Return what kept a service off every node in the middle of `span`; nothing if that is not known for each."""
+    """Return what kept the service of `outage` off every node in the middle of `span`; nothing unless all is known."""
     obstacles = obstacles_during(data, outage, span)
     if obstacles:
         return [_obstacle_statement(data, fact, outage) for fact in obstacles[:_MAX_REASONS]]
@@ -89,7 +89,10 @@ def _had_begun(obstacle: Fact, time_us: int) -> bool:
 
 
 def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
-    """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
+    """Return the configuration change made exactly at `time_us`; of several, the one to `constraint`.
+
+    This finds the edit with which a standby or a ban began or ended.
+    """
     if not time_us:
         return None
     changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)

@@ -336,7 +336,7 @@ def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: in
 
 
 def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
-    """Say whether a service's state was merely unknown, as on a node that was cut off."""
+    """Say whether the state of the service of `outage` was merely unknown in `span`, as on a node that was cut off."""
     middle_us = sum(span) // 2
     for fact in outage.facts:
         has_begun = fact.span[0] <= middle_us
@@ -346,7 +346,7 @@ def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
 
 
 def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
-    """Yield the stretches, with the pauses marked in which the service could run nowhere."""
+    """Yield `stretches`, marking the pauses in which the service of `outage` could run nowhere."""
     pauses = [part for part in stretches if part.kind is PhaseKind.UNKNOWN]
     longest = sorted(pauses, key=attrgetter("length_us"))[-_MAX_PAUSES:]
     for part in stretches:

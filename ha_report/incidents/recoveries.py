@@ -43,7 +43,7 @@ def _group_or_self(data: ClusterData, name: str) -> str:
 
 
 def _longest_interruption(name: str, periods: Sequence[OutagePeriod]) -> Recovery:
-    """Return the longest interruption of a service.  Requested stops count only if there were no others."""
+    """Return the longest interruption of the service `name` in `periods`; requested stops count only if alone."""
     unplanned_begins = sorted(period.begin_us for period in periods if period.fact.stop_cause is not StopCause.REQUEST)
     spans = merge_spans((period.begin_us, period.end_us) for period in periods if period.end_us)
     stopwatches = {period.begin_us: period.fact.stopwatch for period in periods}

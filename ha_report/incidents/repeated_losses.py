@@ -25,7 +25,7 @@ def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[l
 
 
 def split_at_new_partition(_data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
-    """Divide a group that began with a crash where the network first split, if all nodes and services were back by then."""
+    """Divide a `group` that began with a crash at the first network split, if everything had recovered by then."""
     partition = first_of_kind(troubles_in(group), FactKind.SPLIT)
     if partition is None or partition.begin.earliest_us is None:
         return [group]

@@ -1,4 +1,8 @@
-"""Joins what each bundle of a series shows of a lapse that only the nodes' state at the time of collection reveals."""
+"""Joins the sightings of a lapse across a series of bundles.
+
+A lapse is an outage that the cluster did not notice.  Some show only in the nodes' state at the time of collection, so
+each bundle is examined separately.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -94,7 +98,10 @@ def _bounded(data: ClusterData, bundles: Sequence[_Bundle], sightings: Sequence[
 
 
 def _nearest_bundle_us(bundles: Sequence[_Bundle], positions: range, lapse: Lapse) -> int | None:
-    """Return the time of the first of some bundles that has the file in which a lapse shows.  Others prove nothing."""
+    """Return the time of the first bundle at `positions` that has the file in which `lapse` shows.
+
+    A bundle without that file proves nothing.
+    """
     needed = {_item(source.file) for source in lapse.sources[:1]}
     for position in positions:
         if needed <= bundles[position].items:

@@ -81,7 +81,10 @@ def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
 
 
 def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
-    """Join an interruption with the next if that may have begun first, as when an address moves during a demotion."""
+    """Return `parts`, joining each interruption with the next if the next may have begun first.
+
+    That happens when an address moves during a demotion.
+    """
     joined: list[list[Fact]] = []
     for part in parts:
         facts = part

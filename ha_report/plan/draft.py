@@ -139,7 +139,7 @@ class _Planner:
 
     @property
     def _is_service_up(self) -> bool:
-        """Whether the restoring steps, if any are needed, have left something that could use a spare."""
+        """Whether no service is down, or the restoring steps bring one back, so that a spare node is of use."""
         return not self._down or bool(self._ways.restored)
 
     def rejoining(self, services: Sequence[ClientService]) -> Steps:

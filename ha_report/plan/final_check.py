@@ -40,5 +40,5 @@ def _check(findings: Sequence[Finding], plan: Steps) -> Steps:
 
 
 def _tasks_in(steps: Steps) -> set[tuple[Action, ...]]:
-    """Return the actions of each repair.  All work by hand counts as one, without actions."""
+    """Return the actions of each repair in `steps`.  All work by hand counts as one repair, without actions."""
     return {step.actions for step in steps if step.kind is StepKind.TASK and not resumes(step)}

@@ -1,4 +1,7 @@
-"""What is left to do about changes that no node has any more.  While one may have them, the plan saves its copy."""
+"""The step for changes to replicated data that no node has any more.
+
+While a node may still have such changes, the plan saves that node's copy instead.
+"""
 
 from collections.abc import Iterable, Iterator
 

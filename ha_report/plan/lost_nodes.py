@@ -20,7 +20,7 @@ from ha_report.results.step import Step, StepKind, Steps
 
 
 def is_down_unfenced(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a finding is about lost nodes that have not been heard of since, and that the cluster does not fence."""
+    """Say whether `finding` is about lost nodes that have stayed silent, and that the cluster does not fence."""
     if not is_given_up(data, finding) or started_nodes(finding.steps):
         return False
     keys = {step.key for step in finding.steps}

@@ -1,4 +1,4 @@
-"""Lists what keeps a service off a node, and finds the steps that remove each obstacle."""
+"""Lists the obstacles that keep a service off a node, and finds a `Removal` for each: the steps that clear it."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum
@@ -81,10 +81,10 @@ def obstacles_on(state: SettledCluster, resources: Iterable[str], node: str) -> 
 
 
 class Removals:
-    """Finds the steps against obstacles, from the diagnosis if it knows more than the scheduler."""
+    """Finds the removal of each obstacle, taking the steps from a finding where that knows more than the scheduler."""
 
     def __init__(self, data: ClusterData, findings: Sequence[Finding], undoing: Steps) -> None:
-        """`undoing` reverses the changes that set the incident off."""
+        """Index `findings` by cause.  The `undoing` steps reverse the changes that set the incident off."""
         self._data, self._findings, self._undoing = data, findings, undoing
         self._by_cause = grouped((each for each in findings if each.claim.outages), cause_key)
         steps = (*undoing, *(step for finding in findings for step in finding.steps))
@@ -161,7 +161,7 @@ class Removals:
         )
 
     def is_advised(self, step: Step) -> bool:
-        """Say whether the diagnosis points to what a step changes."""
+        """Say whether a finding, or the undoing of the trigger, advises one of the actions of `step`."""
         return any(action in self._advised for action in step.actions)
 
     def needs_hands(self, reason: Reason) -> bool:
@@ -243,7 +243,7 @@ class Removals:
         return Removal(Procedure(preparing, (clean_up, *resuming)), doubt, tuple(findings))
 
     def _only_defers_failure(self, resource: str | None, steps: Steps) -> bool:
-        """Say whether steps only add constraints, while the resource also has a lasting failure of unknown cause.
+        """Say whether `steps` only add constraints, while `resource` also has a lasting failure of unknown cause.
 
         It may then fail again on this node, in spite of the steps.
         """

@@ -56,7 +56,7 @@ def _prevent_repeat(request: PlanRequest, draft: Draft, steps: Steps) -> Iterabl
 
 
 def _protect_data(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
-    """Begin with saving the copies at risk.  Lost changes can wait while a service is down."""
+    """Put the saving of endangered data before `steps`.  Advice on lost changes is omitted while restoring."""
     if request.account and not any(step.purpose is Purpose.RESTORE for step in steps):
         steps = *steps_after_losses(request.warnings), *steps
     return *protecting_steps(request.data), *steps

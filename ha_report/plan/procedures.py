@@ -138,7 +138,7 @@ def cause_key(finding: Finding) -> Hashable:
 
 
 def shared_procedures(findings: Iterable[Finding]) -> Iterator[Procedure]:
-    """Yield the procedures of findings.  Many resources with one cause share the steps of the first."""
+    """Yield the procedure of each of `findings`.  Many resources with one cause share the steps of the first."""
     for first, *others in grouped(findings, cause_key).values():
         model = procedure_of(first)
         yield model

@@ -65,7 +65,7 @@ class Restoration:
             self._take_way_around_losses(waiting)
 
     def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:
-        """Open another node, such as one in standby, to the services that went down with a node that was not fenced."""
+        """Open another node, such as one in standby, to the `services` that went down with an unfenced node."""
         losses = [each for each in self._findings if is_given_up(self._data, each)]
         outages: set[str] = set()
         for loss in losses:

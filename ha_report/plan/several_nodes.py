@@ -12,7 +12,7 @@ _NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")  # "{node} 
 
 
 def once_for_all_nodes(steps: Steps) -> Steps:
-    """Return `steps`, with each that repeats an earlier one on another node joined to that one."""
+    """Return `steps`, merging each step into an earlier one that does the same on other nodes."""
     plan: list[Step] = []
     for step in steps:
         index = _earlier_twin(plan, step)
@@ -24,7 +24,10 @@ def once_for_all_nodes(steps: Steps) -> Steps:
 
 
 def _earlier_twin(plan: list[Step], step: Step) -> int | None:
-    """Return the index of the same step for other nodes.  `step` may only move up past the clean-ups of other nodes."""
+    """Return the index in `plan` of the same `step` for other nodes, or None.
+
+    A step may move up only past the clean-ups of other nodes.
+    """
     nodes = _nodes_of(step)
     if not (nodes and _can_be_joined(step)):
         return None

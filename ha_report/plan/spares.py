@@ -114,7 +114,7 @@ def search_for_obstacle(data: ClusterData, service: ClientService) -> Step:
 
 
 def step_for_other_bans(bans: Sequence[FailureBan]) -> Step:
-    """Return the step that stands for the bans which a plan does not spell out."""
+    """Return one step that covers `bans`, for which the plan has no room to spell out the repairs."""
     names = abbreviated_list(list(dict.fromkeys(ban.resource for ban in bans)))
     step = Step(Phrase("In the same way, repair and clean up {resources}.", resources=names))
     return for_spares([step], Purpose.REPAIR, sorted({ban.node for ban in bans}))[0]

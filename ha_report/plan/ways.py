@@ -1,4 +1,4 @@
-"""Finds a way to restore a service: a node, with a step for each of its obstacles."""
+"""Finds the best way to restore a service.  A way is a node, with the steps that remove each obstacle there."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property, reduce
@@ -117,7 +117,7 @@ class WayFinder:
         return way._replace(steps=(*way.steps, *self._what_is_left(way)))
 
     def _preferring_intact_node(self, nodes: list[str]) -> list[str]:
-        """Return the nodes to try.  If one is intact, the repair of any other can wait.
+        """Return which of `nodes` to try.  If one needs no repair, the repair of any other can wait.
 
         A node that only has to be opened is still tried, unless each cause on the intact node is known.
         """
@@ -129,7 +129,7 @@ class WayFinder:
         return [node for node in nodes if node == intact or self._openings[node]]
 
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
-        """Return the way that is safe for the data, then surest, then gentlest, then shortest."""
+        """Return the best of `ways`: safe for the data, then surest, then least disruptive, then shortest."""
         safe = [way for way in ways if way and self._uses_current_data(way)]
         if any(map(self._only_lifts_ban, safe)):  # somebody may still be at work on a node in standby
             safe = [way for way in safe if all(action.name != "standby" for action in _actions_of(way.removals))]
@@ -246,7 +246,10 @@ class WayFinder:
         return list(self._causes)
 
     def _needs_no_lost_node(self, cause: Finding) -> bool:
-        """Say whether a cause is a loss that the resources can get over.  A lost node may have the only current data."""
+        """Say whether `cause` is the loss of a node that the resources do not need.
+
+        With replicated data, the lost node may have the only current copy.
+        """
         return is_given_up(self._data, cause) and not self._is_replicated
 
     @cached_property
@@ -364,7 +367,7 @@ class WayFinder:
         return way.end is not None and all(map(way.end.serves, self._resources))
 
     def _waits_only_for_agents(self, way: Way, node: str) -> bool:
-        """Say whether all that is missing is a promotion score or an attribute from an agent that has just started."""
+        """Say whether after `way`, `node` lacks only a promotion score or attribute from an agent that just started."""
         started = {name for name, place in self._starts(way) if place == node}
         reasons = obstacles_on(way.end, self._resources, node) if way.end and started else []
         local = [root for reason in reasons for root in roots_of_reason(reason) if root.node in (None, node)]
@@ -398,7 +401,7 @@ class WayFinder:
         return current in (None, node)
 
     def _with_data_warnings(self, way: Way) -> Way:
-        """Warn in the steps that take a failed resource to another node."""
+        """Return `way` with a warning about damaged data on the steps that take a failed resource to another node."""
         repaired = {finding.resource for finding in way.findings}
         openings = {step for each in way.removals if each.doubt is Doubt.NONE for step in each.procedure.steps}
         warnings = damaged_data_warnings(self._data, [each for each in self._causes if each.resource not in repaired])

@@ -35,7 +35,7 @@ def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_
 
 
 def tied_changes(data: ClusterData, account: IncidentAccount) -> Iterator[TiedChange]:
-    """Yield the changes that Pacemaker's record or the failing object ties to the fault."""
+    """Yield the triggering changes of `account` that Pacemaker's record or the failing object ties to the fault."""
     for link in account.links:
         if (link.role, link.kind) == (LinkRole.TRIGGER, FactKind.CHANGED) and link.tie is not Tie.TIME:
             yield TiedChange(change_of(data, fact_with_id(data, link.statement.facts[0])))

@@ -101,7 +101,7 @@ def _mentioned_objects(finding: Finding) -> Iterator[str]:
 
 
 def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the cause was present when the effect began.
+    """Say whether the fault in `cause` was present when `effect` began.
 
     A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
     """

@@ -58,7 +58,7 @@ def onset_of(incident: Incident) -> list[Fact]:
 
 
 def _fencing_steps(first: Fact, later: Iterable[Fact]) -> list[Fact]:
-    """Return the steps of a node's fencing, up to another trouble or to a second loss of that node."""
+    """Return `first` and the `later` steps of that fencing, up to another trouble or a second loss of the node."""
     steps = [first]
     has_left = first.kind is FactKind.ABSENT
     for fact in later:
@@ -86,7 +86,7 @@ def _continues_fencing(first: Fact, fact: Fact) -> bool:
 
 
 def _is_sign_of(first: Fact, fact: Fact) -> bool:
-    """Say whether a trouble soon after the first one shows the same fault."""
+    """Say whether `fact`, a trouble soon after `first`, is a sign of the same fault."""
     if first.kind is not FactKind.FAILED:
         return fact.kind in _LOSSES_OF_CONTACT and not is_fencing(fact)
     if fact.node != first.node:
@@ -158,7 +158,7 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
-    """Follow the chain of causes from a finding, and stop at the first one whose own cause is certain."""
+    """Return the root cause of `finding` among `findings`, stopping at the first finding whose own cause is certain."""
     if finding.claim.links.caused_by is None:
         return finding
     untried = {}
@@ -249,7 +249,7 @@ def can_explain(finding: Finding, trouble: Fact) -> bool:
 
 
 def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
-    """Say whether a trouble can be why the cluster refuses to start a resource: no quorum, no ping, or no node."""
+    """Say whether `trouble` can be why the cluster refuses a start in `refusal`: no quorum, no ping, or no node."""
     claim = refusal.claim
     if trouble.kind is FactKind.NO_QUORUM:
         is_about_quorum = claim.scope.includes_quorum or trouble.id in claim.stated

@@ -11,7 +11,7 @@ from ha_report.results.finding import Depth, Finding, Topic
 
 
 def stands_in_the_way(data: ClusterData, finding: Finding) -> bool:
-    """Say whether a trouble blocks a recovery now.  A crash does not, nor does a failure that has been cleaned up."""
+    """Say whether `finding` blocks a recovery now.  A crash does not, nor does a failure that has been cleaned up."""
     claim = finding.claim
     if not claim.outages or claim.depth is Depth.STATE:
         return False

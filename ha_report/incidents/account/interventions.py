@@ -75,7 +75,10 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
-    """Return the request that a failed start obeyed: a restart is an order to stop, and then one to start."""
+    """Return the last order like `request` before the failed start that began `incident`; else `request`.
+
+    A restart is an order to stop, and then one to start.
+    """
     began_with_failed_start = bool(incident.troubles) and incident.troubles[0].operation is Operation.START
     if not (request.resource and began_with_failed_start):
         return request
@@ -87,7 +90,10 @@ def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
 
 
 def was_carrying_out(incident: Incident) -> bool:
-    """Say whether a request can have caused the first trouble.  A later failed monitor or crash is a coincidence."""
+    """Say whether a request can have caused the first trouble of `incident`.
+
+    A later failed monitor or crash is a coincidence.
+    """
     return not incident.troubles or _is_failed_action(incident.troubles[0])
 
 

@@ -23,7 +23,10 @@ def with_setback_marked(account: IncidentAccount) -> IncidentAccount:
 
 
 def _setback(account: IncidentAccount) -> AccountLink | None:
-    """Return the first candidate that keeps a service down, or else the first from before the service came back."""
+    """Return the link of the later trouble in `account` that prolonged the outage, or None.
+
+    That is the first candidate that keeps a service down, or else the first from before the service came back.
+    """
     candidates = _setback_candidates(account)
     for link, finding in candidates:
         if finding.claim.outages:

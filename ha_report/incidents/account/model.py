@@ -167,7 +167,7 @@ def position_of(link: AccountLink) -> tuple[int, int]:
 
 
 def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[Fact]) -> AccountLink:
-    """Return the link for similar facts."""
+    """Return a link in `role` for `statement`, taking the kind and the node from the similar `facts`."""
     nodes = {fact.node for fact in facts}
     node = nodes.pop() if len(nodes) == 1 else None
     # A change does not count as a cause until attribution.py has found what connects it with the fault.
@@ -271,7 +271,7 @@ def _index_of_first_fault(links: Sequence[AccountLink]) -> int | None:
 
 
 def _ends_of_longest_wait(links: Sequence[AccountLink]) -> tuple[int, ...]:
-    """Return the positions of the neighbours that lie furthest apart, between the fault and the service's return."""
+    """Return the positions of the two adjacent `links` furthest apart in time, between the fault and the recovery."""
     returns = [index for index, link in enumerate(links) if link.brief]
     if not returns:
         return ()

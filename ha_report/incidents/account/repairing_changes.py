@@ -53,7 +53,7 @@ def repairing_changes(
 def with_commands_before(
     data: ClusterData, incident: Incident, ending: Fact | None, repairs: list[tuple[Fact, Tie]]
 ) -> list[tuple[Fact, Tie]]:
-    """If no repair has a known author, add what the person who ended the outage had run since the fault.
+    """Return `repairs`, plus the commands of the person behind `ending` if no repair has a known author.
 
     These commands are connected only by their time.  They replace the files that changed while they ran.
     """

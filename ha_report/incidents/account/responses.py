@@ -201,7 +201,7 @@ def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, m
 
 
 def _all_came_up_on(data: ClusterData, outage: ServiceOutage, parts: Sequence[str], node: str | None) -> bool:
-    """Say whether all parts of a service left one node and came up on `node`, some perhaps by a detour."""
+    """Say whether all `parts` of the service of `outage` left one node and came up on `node`, perhaps by a detour."""
     by_part = grouped(outage.facts, attrgetter("resource"))
     if outage.service in parts or by_part.keys() != set(parts):
         return False

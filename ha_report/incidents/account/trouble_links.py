@@ -168,7 +168,7 @@ def links_for_failures(data: ClusterData, failures: Sequence[Fact]) -> list[Acco
 
 
 def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
-    """Join the single troubles that hit several resources or nodes at once."""
+    """Return `groups`, merging the single troubles that hit several resources or nodes at once."""
     singles = []
     repeated = []
     for group in groups:
@@ -236,7 +236,7 @@ def _is_request_of_client(fact: Fact) -> bool:
 
 
 def _with_unnoticed_time(data: ClusterData, incident: Incident, link: AccountLink) -> AccountLink:
-    """Add to a failed health check since when the resource is known to have been down, if that was much earlier."""
+    """Return `link`, a failed monitor, adding when the resource was already down if that was much earlier."""
     if not incident.outages:
         return link
     check = incident.troubles[0]

@@ -117,7 +117,10 @@ def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
 
 
 def _was_awaited(data: ClusterData, failure: Fact) -> bool:
-    """Say whether a step towards a role failed while no other node is known to have had that role."""
+    """Say whether a service was waiting for the start, promotion or demotion in `failure`.
+
+    A start or promotion counts only if no other node is known to have had that role.
+    """
     if failure.operation not in (Operation.START, Operation.PROMOTE):
         return failure.operation is Operation.DEMOTE  # the next promotion waits for it
     kind = FactKind.RAN if failure.operation is Operation.START else FactKind.PROMOTED

@@ -75,7 +75,7 @@ class Segment(NamedTuple):
         return evidence.node if evidence else None
 
     def during(self, begin_us: int, end_us: int) -> "Segment":
-        """Return the same values for another time."""
+        """Return a copy of this segment for the time from `begin_us` to `end_us`."""
         if begin_us == self.begin_us and end_us == self.end_us:
             return self
         return Segment(begin_us, end_us, *self[2:])
@@ -102,7 +102,7 @@ def certain_span(evidence: Fact | Lapse) -> SpanUs | None:
 
 
 def overlay(candidates: Iterable[Segment]) -> list[Segment]:
-    """Return segments in order and without overlaps.  Where candidates overlap, the one that is given first wins."""
+    """Return `candidates` cut into ordered segments without overlaps.  In an overlap, the earlier candidate wins."""
     ranked = [segment for segment in candidates if segment.begin_us < segment.end_us]
     if len(ranked) <= 1:
         return ranked

@@ -74,7 +74,10 @@ def _boundaries_of(data: ClusterData, link: AccountLink) -> list[FactBoundary]:
 def _position_of(
     data: ClusterData, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
 ) -> _Position:
-    """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
+    """Return the sort key of `boundary`.
+
+    Many logs have no fractions of a second, so `failure_lines` decide whether a start preceded a failure.
+    """
     fact, time_us = boundary.fact, boundary.time.time_us
     rank = _KIND_ORDER.index(fact.kind)
     is_start = fact.kind in _START_KINDS and not boundary.is_end
