@@ -135,8 +135,10 @@ def _still_running_lines(
     is_status_unreliable = (
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
     )
+    if is_status_unreliable or ends_with_interruption(data):
+        return
     # A resource that the status does not name may be a member of any group.
-    if is_status_unreliable or ends_with_interruption(data) or state.hidden_may_run or not state.has_trouble:
+    if state.hidden_may_run or not state.has_trouble:
         return
     were_down = headline_incident.downtimes if headline_incident else {}
     if were_down and not state.outages:  # all run again, so a list of some would mislead

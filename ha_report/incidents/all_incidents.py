@@ -186,6 +186,8 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
             facts[move.id] = move
     other_troubles = [fact for fact in troubles if fact.id not in facts]
     lasts = any(piece.lasts for piece in group)
+    # Nothing failed, and what stopped may be the rest of a group that somebody disabled.
+    may_be_requested = request is not None and not troubles and may_be_in_group_of(data, request)
     return Incident(
         number=number,
         begin=_begin(group),
@@ -195,7 +197,7 @@ def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | No
         outages=tuple(outages),
         facts=tuple(sorted([*other_troubles, *facts.values()], key=order_of)),
         request=request,
-        may_be_requested=request is not None and not troubles and may_be_in_group_of(data, request),
+        may_be_requested=may_be_requested,
     )
 
 

@@ -79,7 +79,9 @@ def _course_of_outage(
     longest = max(phases, key=lambda phase: weights_us[phase.kind])
     obstacles: tuple[Statement, ...] = ()
     stranded = next((phase for phase in phases if phase.kind is PhaseKind.NOWHERE_TO_RUN), None)
-    if stranded and (outage.end or stranded.last.end_us == data.window_us[1]):  # not a wait before the present one
+    # In a lasting outage, a wait before the present one does not count.
+    is_last_wait = stranded and (outage.end or stranded.last.end_us == data.window_us[1])
+    if stranded and is_last_wait:
         obstacles = tuple(why_nowhere(data, outage, _span_to_explain(stranded, outage)))
     return RecoveryCourse(
         service=outage.service,
@@ -100,7 +102,8 @@ def _is_close_call(
     others_us = [weight_us for kind, weight_us in weights_us.items() if kind is not PhaseKind.DETECTION]
     if detection is None or not others_us:
         return False
-    return (detection.earliest_us or 0) < max(others_us) < (since_trigger_us or detection.latest_us or END_OF_TIME)
+    most_us = since_trigger_us or detection.latest_us
+    return (detection.earliest_us or 0) < max(others_us) < (most_us or END_OF_TIME)
 
 
 def _span_to_explain(wait: OutagePhase, outage: ServiceOutage) -> tuple[int, int]:

@@ -163,9 +163,9 @@ def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
     holders: dict[str, int] = {}
     for position, piece in enumerate(pieces):
         failure = piece.trouble
-        if failure is None or failure.operation is not Operation.MONITOR or failure.time_us is None:
+        if failure is None or failure.id not in failures_by_fact(data):  # only an agent's error may show it
             continue
-        if failure.id not in failures_by_fact(data):  # only an agent's error shows it
+        if failure.operation is not Operation.MONITOR or failure.time_us is None:
             continue
         well_us = max([failure.time_us - TROUBLE_ONSET, *(outage.span[0] for outage in piece.shared[:1])])
         for command in facts_during(data, (well_us - QUICK_COMMAND, failure.time_us), FactKind.CHANGED):
@@ -256,7 +256,9 @@ def links_by_rebalancing(
         if any(pieces[position].lasts for position in move):
             near = [edge for edge in near if edge.position in unsettled]
         latest = max(near, default=None)
-        if latest and not _is_restart_in_place(data, first) and _is_rebalancing(data, first, latest):
+        if latest is None or _is_restart_in_place(data, first):
+            continue
+        if _is_rebalancing(data, first, latest):
             yield latest.position, move[0]
 
 

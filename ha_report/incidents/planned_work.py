@@ -123,7 +123,8 @@ def _edit_before_transition(data: ClusterData, requests: Sequence[Fact], stop: F
     planned = _planned_with(data, decision)
     for request in requests:
         is_just_before = -CLOCK_SKEW <= decision.time_us - order_of(request) <= SLOW_COMMAND
-        if is_just_before and (request.resource in planned or may_be_parent(data, request.resource)):
+        may_affect_plan = request.resource in planned or may_be_parent(data, request.resource)
+        if is_just_before and may_affect_plan:
             return request
     return None
 
@@ -212,7 +213,9 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
     """Say whether a service was down because of a schedule, a disabled resource, or a stop of the whole cluster."""
     if request and request.change_kind == RULE:
         return True
-    if request and _is_disabling(data, request) and may_be_parent(data, request.resource):
+    # Without a configuration, what somebody disabled may be the group of the service.
+    may_be_disabled = request and _is_disabling(data, request) and may_be_parent(data, request.resource)
+    if may_be_disabled:
         return True
     moment = time_us, time_us
     family = family_of(data, outage.service)
@@ -232,7 +235,8 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
 
 def _is_side_effect(data: ClusterData, outage: ServiceOutage, hold: Fact) -> bool:
     """Say whether a service stopped only because a constraint ties it to something else that somebody disabled."""
-    if not hold.is_intended or (has_configuration(data) and resource_of(data, str(hold.resource)) is None):
+    is_unconfigured = has_configuration(data) and resource_of(data, str(hold.resource)) is None
+    if not hold.is_intended or is_unconfigured:
         return False
     stopped = {top_of(data, str(fact.resource)) for fact in outage.facts}
     is_other = top_of(data, str(hold.resource)) != outage.service and not may_be_parent(data, hold.resource)
@@ -245,9 +249,10 @@ def may_be_in_group_of(data: ClusterData, request: Fact) -> bool:
     The scheduler's log reads the same for them as for the resources that a constraint takes down.
     """
     name = request.resource
-    if has_configuration(data) or name is None or not _is_disabling(data, request):
+    if name is None or not _is_disabling(data, request):
         return False
-    return not data.snapshots and name not in names_in_logged_constraints(data)
+    are_groups_known = has_configuration(data) or bool(data.snapshots)
+    return not are_groups_known and name not in names_in_logged_constraints(data)
 
 
 def _is_disabling(data: ClusterData, request: Fact) -> bool:
@@ -263,7 +268,11 @@ def unexplained_until_us(data: ClusterData, stop: Fact) -> int | None:
     A system log lacks the changes of the configuration, and reads the same for a disabled resource as for a banned one.
     """
     decision = decision_to_strand(data, stop)
-    if decision is None or decision.aborts or stop.follows or stop.is_intended or request_before(data, stop):
+    if decision is None:
+        return None
+    # The files show a failure, a change or a request behind the stop.
+    is_explained = decision.aborts or stop.follows or stop.is_intended or request_before(data, stop)
+    if is_explained:
         return None
     if facts_during(data, (decision.time_us - SETTLED, order_of(stop)), FactKind.FAILED):
         return None

@@ -75,10 +75,11 @@ def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
     first = outage.facts[0]
     end = first.begin if is_deletion(first) else outage.end
     end_us = end.time_us if end else None
+    seen_until_us = first_of(outage.seen_until_us, end_us) or END_OF_TIME
     lost_us = _lost_before_gap_us(data, outage)
     return TroublePiece(
         begin_us=lost_us or last_of(onset_us(outage.begin), outage.seen_from_us),
-        end_us=lost_us or first_of(outage.seen_until_us, end_us) or END_OF_TIME,
+        end_us=lost_us or seen_until_us,
         subjects=frozenset({family_of(data, outage.service)}),
         shared=outage.facts,
         outage=outage,
@@ -92,10 +93,13 @@ def _lost_before_gap_us(data: ClusterData, outage: ServiceOutage) -> int | None:
     Whatever shows the resource stopped after the gap has nothing to do with that loss.
     """
     first = outage.facts[0]
-    if outage.end is None or first.kind is not FactKind.UNSEEN or first.stop_cause is not StopCause.LOST_NODE:
+    is_unseen_after_loss = first.kind is FactKind.UNSEEN and first.stop_cause is StopCause.LOST_NODE
+    if outage.end is None or not is_unseen_after_loss:
         return None
     lost_us = fact_with_id(data, first.follows).time_us if first.follows else None
-    return lost_us if lost_us and first.time_us and long_gaps(data, lost_us, first.time_us) else None
+    if not (lost_us and first.time_us):
+        return None
+    return lost_us if long_gaps(data, lost_us, first.time_us) else None
 
 
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:

@@ -56,7 +56,8 @@ def _work_of(step: Step) -> Hashable:
 
 def _with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
     """Mark the steps of a remedy that restore service, if an affected resource or node is still down."""
-    if finding.claim.over_us is not None or finding.claim.is_about_future or not finding.steps:
+    is_about_present = finding.claim.over_us is None and not finding.claim.is_about_future
+    if not (is_about_present and finding.steps):
         return finding
     is_impaired = not affected_resources(data, finding).isdisjoint(present_state(data).impaired)
     has_node_down = any(is_node_up(data, node) is False for node in affected_nodes(data, finding))
@@ -66,7 +67,8 @@ def _with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
         actions = [action for command in step.all_commands for action in command.actions]
         if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
             return step.purpose
-        if is_impaired and (is_held_back or any(action.resumes or action.settles_fencing for action in actions)):
+        releases = is_held_back or any(action.resumes or action.settles_fencing for action in actions)
+        if is_impaired and releases:
             return Purpose.RESTORE
         if has_node_down and any(action.verb is Verb.START_NODE for action in actions):
             return Purpose.REJOIN

@@ -20,7 +20,8 @@ _SOS_OUTPUTS = "sos_commands/"
 
 def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     """If `finding` rests only on outputs that may be older than a healthy status, say so, and advise no change."""
-    if finding.time or finding.claim.over_us or finding.claim.topic not in (*_OF_CLUSTER, Topic.FAULT):
+    is_dated = finding.time or finding.claim.over_us
+    if is_dated or finding.claim.topic not in (*_OF_CLUSTER, Topic.FAULT):
         return finding
     is_of_cluster = finding.claim.topic in _OF_CLUSTER
     if not finding.evidence or not all(
@@ -61,7 +62,8 @@ def _is_undated(data: ClusterData, line: Evidence | Source, *, is_of_cluster: bo
     statuses = [status for status in data.snapshots if status.file == line.file]
     if statuses:
         return is_of_cluster and all(line.line < _line_of_time(data, each) for each in statuses)
-    return line.file in _files_without_times(data) and (is_of_cluster or line.file not in _files_of_nodes(data))
+    is_dated_by_folder = not is_of_cluster and line.file in _files_of_nodes(data)
+    return line.file in _files_without_times(data) and not is_dated_by_folder
 
 
 def _line_of_time(data: ClusterData, status: Snapshot) -> int:
@@ -84,10 +86,12 @@ def _files_without_times(data: ClusterData) -> frozenset[str]:
 @per_cluster
 def _healthy_status(data: ClusterData) -> Snapshot | None:
     """Return the last dated status, if it shows several nodes, all online, and nothing is down or split by then."""
-    dated = [each for each in data.current_snapshots if each.time_us and each.nodes and each.format != "cib"]
+    outputs = (each for each in data.current_snapshots if each.format != "cib")
+    dated = [each for each in outputs if each.time_us and each.nodes]
     if not dated:
         return None
     status, state = max(dated, key=lambda each: each.time_us or 0), service_state(data)
     are_together = len(status.nodes) > 1 and all(node.is_active for node in status.nodes)
+    # The logs may go on after the status.
     has_trouble = state.outages or state.members.down or state.members.is_split
     return status if are_together and not has_trouble else None

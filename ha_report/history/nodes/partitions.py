@@ -270,6 +270,7 @@ def _has_quorum(data: ClusterData) -> bool | None:
     return data.cluster.quorum
 
 
+@per_cluster
 def _has_started_without_quorum(data: ClusterData) -> bool:
     """Say whether the only node with a log is still blocked for lack of quorum.
 

@@ -81,7 +81,9 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
 def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, service: str) -> bool:
     """Say whether `link` is a repair of `service` that somebody must have made, tied by more than timing."""
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
-    if link.role is not LinkRole.REPAIR or link.tie is Tie.TIME or may_have_expired or link.was_in_vain:
+    if link.role is not LinkRole.REPAIR or link.was_in_vain:
+        return False
+    if link.tie is Tie.TIME or may_have_expired:
         return False
     actions = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
     return any(can_have_repaired(data, action, incident, service) for action in actions)

@@ -84,9 +84,10 @@ def _across_lost_promotion(data: ClusterData, outage: Fact) -> Fact:
     promotions = [run.fact for run in with_run_before_logs(data, FactKind.PROMOTED, name)]
     position = bisect_right(promotions, order_of(outage), key=lambda promotion: promotion.span[0])
     demotion = promotions[position - 1].end if position else None
-    if demotion is None or demotion.latest_us is None or not is_same_or_later(order_of(outage), demotion.latest_us):
+    if demotion is None or demotion.latest_us is None:
         return outage
-    if not may_have_unseen_primary(data, name, order_of(outage)):
+    is_demoted = is_same_or_later(order_of(outage), demotion.latest_us)
+    if not (is_demoted and may_have_unseen_primary(data, name, order_of(outage))):
         return outage
     promoted_us = promotions[position].begin.latest_us if position < len(promotions) else None
     return outage._replace(

@@ -172,8 +172,10 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
         seen_us = run.begin.latest_us or (run.end or Bounds()).earliest_us
         since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
         # Since the last gap, a log would have shown its start, unless that of an earlier run is known.
-        was_running = seen_us and (run is runs[0] or since_us > runs[0].span[0])
-        if seen_us and was_running and not _may_have_started_unlogged(data, run, (since_us, seen_us)):
+        was_running = run is runs[0] or since_us > runs[0].span[0]
+        if not (seen_us and was_running):
+            continue
+        if not _may_have_started_unlogged(data, run, (since_us, seen_us)):
             yield Segment(since_us, seen_us, Served.YES, Why.RUNNING, name, fact=run)
     all_runs = facts_of_resource(data, name, FactKind.RAN) or runs
     if all_runs:
@@ -193,11 +195,13 @@ def _may_have_started_unlogged(data: ClusterData, run: Fact, span: SpanUs) -> bo
     node = run.node or ANY_NODE
     if absence_spans(data, node).touches(*span) or cut_off_without_log(data, node).touches(*span):
         return True
+    if not run.begin.latest_us:
+        return False
     periods = history_of(data).periods[str(run.resource)].get(node, [])
     first = bisect_right(periods, span[0], key=begin_order)
     for period in periods[first : bisect_right(periods, span[1], key=begin_order)]:
         is_other_state = period.state not in RUNNING_STATES and begin_order(period) < span[1]
-        if run.begin.latest_us and (is_other_state or period.operation == "monitor"):
+        if is_other_state or period.operation == "monitor":
             return True
     return False
 
@@ -210,7 +214,9 @@ def _survived_failures(data: ClusterData, name: str) -> Iterator[SpanUs]:
         for failed, after in pairwise(periods):
             is_failed_monitor = (failed.operation, failed.cause) == ("monitor", PeriodCause.FAILURE)
             has_recovered = after.operation == "monitor" and after.state in RUNNING_STATES
-            if is_failed_monitor and has_recovered and failed.begin_us and after.begin_us:
+            if not (is_failed_monitor and has_recovered):
+                continue
+            if failed.begin_us and after.begin_us:
                 yield failed.begin_us, after.begin_us
 
 
