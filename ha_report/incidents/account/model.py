@@ -106,7 +106,7 @@ class Recovery(NamedTuple):
 
     @property
     def by(self) -> str:
-        """Who brought the service back, as JSON and CSV put it: "hand" or "cluster"."""
+        """Who brought the service back, as a value for JSON and CSV: "hand" or "cluster"."""
         return "hand" if self.is_by_hand else "cluster"
 
     @property
