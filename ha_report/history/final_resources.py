@@ -100,7 +100,7 @@ class FinalResources:
         return True if self._is_idle_elsewhere(resource) else None
 
     def is_stopped(self, resource: str) -> bool | None:
-        """Like `is_down`, but None while a node may have remains of `resource`.  Ask this before proposing an action."""
+        """Like `is_down`, but None while a node may have remains of `resource`.  Use this before any repair."""
         location = self.location(resource)
         if location.runs:
             return False

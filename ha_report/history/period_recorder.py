@@ -115,7 +115,7 @@ class PeriodRecorder:
             self._mark_other_nodes_unknown(result)
 
     def _has_changed_unseen(self, last: ResourcePeriod, result: Observation) -> bool:
-        """Say whether `result` is a start or stop that, after a gap in the logs, repeats the state of the period `last`."""
+        """Say whether `result` is a start or stop after a gap in the logs, into the state that `last` had."""
         if result.operation not in ("start", "stop") or result.state != last.state:
             return False
         return self._coverage.has_long_gap(last.confirmed_us or END_OF_TIME, result.time_us or START_OF_TIME)
@@ -319,7 +319,7 @@ class PeriodRecorder:
             self._active[node].pop(name, None)
 
     def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
-        """Return `period` ended at `time_us`; if that time is not exact, ended earlier and followed by an unknown period."""
+        """Return `period` ended at `time_us`, or earlier and followed by an unknown period if that is inexact."""
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
         logged_us = self._coverage.logged_until(period.node, period.confirmed_us)

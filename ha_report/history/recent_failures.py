@@ -68,7 +68,7 @@ def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
 
 
 def _can_recover(status: ClusterStatus, failures: list[FailedOperation]) -> bool:
-    """Say whether `failures` leave an online node in `status` for the resource; a failed stop or fatal error does not."""
+    """Say whether `failures` leave the resource a node in `status`; a failed stop or fatal error leaves none."""
     if any(failure.operation == "stop" or failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
         return False
     failed_to_start = {failure.node for failure in failures if failure.operation == "start"}

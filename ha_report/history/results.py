@@ -123,7 +123,7 @@ def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_Lo
 
 
 def _precedes_first_start(data: ClusterData, result: Event) -> bool:
-    """Say whether `result` is older than the cluster start with which the node's log begins, so that lines are missing."""
+    """Say whether `result` predates the cluster start that begins the node's log, so that lines are missing."""
     first = next(iter(written_by(data, result.node, ("stack-started", *CONTROLLER_EVENTS))), None)
     if first is None or first.kind != "stack-started" or result.time_us is None:
         return False

@@ -60,7 +60,7 @@ def last_of(known_us: int, /, *times_us: int | None) -> int: ...
 @overload
 def last_of(*times_us: int | None) -> int | None: ...
 def last_of(*times_us: int | None) -> int | None:
-    """Return the latest of `times_us` that is not None.  Pass a time that is always known first, for the type checker."""
+    """Return the latest of `times_us` that is not None.  For the type checker, pass a known time first."""
     last = None
     for time_us in times_us:
         if time_us is not None and (last is None or time_us > last):

@@ -1,1 +1,1 @@
-"""Cluster status as crm_mon, crm status and pcs status print it, text and XML."""
+"""Reads the cluster status from crm_mon, crm status and pcs status, as text or XML."""

@@ -11,7 +11,7 @@ _LEAVE_CLUSTER_ALONE = (Effect.KILL, Effect.NETWORK)  # the cluster repairs what
 
 
 class EarlierViews:
-    """The statuses of earlier moments that lack a node, until a command or a later status outdates them."""
+    """Earlier statuses that show a node offline, each kept until outdated by a command or a later status."""
 
     def __init__(self) -> None:
         self._views: list[Snapshot] = []
@@ -28,7 +28,7 @@ class EarlierViews:
             self._taken_down.update(command.nodes)
 
     def compare(self, status: Snapshot) -> None:
-        """Forget the views that share an online node with a later status, or in which its host is online."""
+        """Forget the views that share an online node with the later `status`, or show the host of `status` online."""
         online = online_nodes(status)
         self._views = [
             view
@@ -37,7 +37,7 @@ class EarlierViews:
         ]
 
     def apart_from(self, status: Snapshot) -> list[Snapshot]:
-        """Return the views from the other side of a split: a status shows all their online nodes as offline."""
+        """Return the views from the other side of a split: the ones whose online nodes are all offline in `status`."""
         if not online_nodes(status):
             return []
         return [view for view in self._views if is_apart(view, status) and online_nodes(view) <= offline_nodes(status)]

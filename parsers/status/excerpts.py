@@ -34,7 +34,7 @@ class Excerpt:
 
     @property
     def lists_states(self) -> bool:
-        """Whether it has a node or a resource."""
+        """Whether the excerpt lists a node or a resource."""
         return bool(self.snapshot.nodes or self.snapshot.resources)
 
     def add(self, later: "Excerpt") -> None:
@@ -57,7 +57,7 @@ class Excerpt:
         self.is_filtered = self.is_filtered or later.is_filtered
 
     def finished(self) -> Snapshot:
-        """Return its snapshot, with what the header says."""
+        """Return the excerpt's snapshot, completed from the header."""
         snapshot, header = self.snapshot, self.header
         snapshot.time_us, snapshot.cluster = header.time_us, header.facts()
         snapshot.own_change_us = header.own_change_us
@@ -88,7 +88,7 @@ def _add_marks(own: StatusMarks, other: StatusMarks) -> None:
 
 
 def joined_statuses(excerpts: Iterable[Excerpt], change_lines: Sequence[int] = ()) -> list[Excerpt]:
-    """Join each excerpt to the one before, unless it is a new status."""
+    """Join each of `excerpts` to the previous one, except where a new status begins."""
     statuses: list[Excerpt] = []
     known: _States = {}
     for excerpt in excerpts:
@@ -121,7 +121,7 @@ def _states_in(excerpt: Excerpt) -> _States:
 
 
 def latest_status(statuses: Sequence[Snapshot]) -> Snapshot:
-    """Return the latest status by its own time, or the last one if that has no time."""
+    """Return the latest of `statuses` by time; the last one if that has no time."""
     last = statuses[-1]
     later = [status for status in statuses if last.time_us is not None and is_after(status, last.time_us)]
     return max(reversed(later), key=lambda status: status.time_us or 0, default=last)
@@ -136,7 +136,10 @@ def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapsho
 
 
 def is_apart(view: Snapshot, present: Snapshot) -> bool:
-    """Say whether two statuses are of nodes that do not see each other.  Those that do share one status."""
+    """Say whether `view` and `present` are from nodes that do not see each other.
+
+    Nodes that do see each other share one status.
+    """
     online, online_now = online_nodes(view), online_nodes(present)
     if view.host and present.host and view.host != present.host:
         was_together = present.host in online and bool(online_now)  # a node that has not joined outdates nothing

@@ -18,7 +18,7 @@ _MIN_EQUAL_WIDTHS, _MIN_EQUAL_WIDTHS_WITH_PATH = 3, 2
 
 
 def read_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
-    """Return the failure that begins at `position`, and how many lines it takes."""
+    """Return the failure that begins at `position` in `lines`, and the number of lines used."""
     parts = _without_padding(lines[position])
     failure, line_count = _most_complete_parse(parts), 1
     for index, line in _continuation_candidates(lines, position):
@@ -32,7 +32,7 @@ def read_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction
 
 
 def _without_padding(line: StatusLine) -> list[StatusLine]:
-    """Split a line where a terminal padded it with blanks; usually there is only one part."""
+    """Split `line` wherever a terminal inserted padding; usually there is only one part."""
     texts = _PADDING.split(line.bare, maxsplit=MAX_PARTS - 1)
     if len(texts) == 1:
         return [line]
@@ -59,7 +59,7 @@ def _best_separators(parts: Sequence[StatusLine]) -> tuple[str, ...]:
 
 
 def _narrow_terminal_width(parts: Sequence[StatusLine], separators: Sequence[str]) -> int | None:
-    """Return the width of lines that a terminal broke, though they are as short as those of a mail.
+    """Return the width at which a terminal broke `parts`, for lines as short as a mail's; None if no terminal did.
 
     A mail program breaks a word only after a hyphen, and rarely makes several lines of the same width.
     """
@@ -72,7 +72,10 @@ def _narrow_terminal_width(parts: Sequence[StatusLine], separators: Sequence[str
 
 
 def _continuation_candidates(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
-    """Yield the lines that may belong to the entry; after an empty line, only those that cannot begin an entry."""
+    """Yield the `lines` that may continue the entry at `position`.
+
+    After an empty line, only a line that plainly continues an entry qualifies.
+    """
     after_blank = False
     for index, line in enumerate(lines[position + 1 : position + MAX_PARTS], start=position + 1):
         if line.blank:

@@ -78,7 +78,7 @@ _EXEC = lazy_compile(r"\bexec=(\d+)ms")
 
 
 class FailedAction(NamedTuple):
-    """An entry of the list, as far as it could be read."""
+    """An entry of the list of failed actions; fields that could not be read are None."""
 
     node: str | None
     resource: str

@@ -1,4 +1,4 @@
-"""Reads the fencing that crm_mon lists as failed, as pending or in its history (lib/fencing/st_output.c, tools/crm_mon.c).
+"""Reads crm_mon's failed, pending and past fencing actions (lib/fencing/st_output.c, tools/crm_mon.c).
 
 reboot of node02 by node01 for pacemaker-controld.95@node01 last failed (No such device) at 2026-11-23 02:50:50Z
 reboot of node02 failed: delegate=node01, client=crmd.95, origin=node01, last-failed='Mon Nov 23 02:50:50 2026'
@@ -34,7 +34,7 @@ def is_entry(text: str) -> bool:
 
 
 def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
-    """Return the fencing results in the entry at `position`, and how many lines it takes: 0 if it is not an entry."""
+    """Return the fencing results in the entry at `position`, and the number of lines used: 0 for other text."""
     text, line_count = lines[position].bare, 1
     while position + line_count < len(lines) and _SECOND_LINE.match(lines[position + line_count].bare):
         text, line_count = f"{text} {lines[position + line_count].bare}", line_count + 1
@@ -90,7 +90,7 @@ def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Itera
 
 
 def _fencing_event(node: str, action: str | None, outcome: str, text: str, source: Source) -> Event:
-    """Return a result without its time, its reason and who fenced."""
+    """Return a fencing result for `node`; the caller adds the time, the reason and who fenced."""
     return Event(
         time_us=None,
         writer=None,

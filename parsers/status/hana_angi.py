@@ -24,7 +24,7 @@ _HOST_COLUMNS = ("clone_state", "roles", "site", "vhost")
 
 
 def add_angi_tables(lines: Sequence[str], snapshot: Snapshot) -> None:
-    """Add the values to `snapshot`, under the names that the cluster gives its properties and node attributes."""
+    """Add the tables in `lines` to `snapshot`, under the cluster's names for properties and node attributes."""
     tables = _tables(lines)
     sid = tables["Global"].get("global", {}).get("sid", "")
     prefix = f"hana_{sid.lower() if _SID.fullmatch(sid) else _UNKNOWN_SID}"
@@ -39,7 +39,7 @@ def add_angi_tables(lines: Sequence[str], snapshot: Snapshot) -> None:
 
 
 def _tables(lines: Sequence[str]) -> dict[str, dict[str, _Row]]:
-    """Return the rows of each table by their first values.  Of a table that was printed twice, the last counts."""
+    """Return the rows of each table in `lines`, keyed by first column.  If a table is repeated, the last counts."""
     tables: dict[str, dict[str, _Row]] = {title: {} for title in _TITLES}
     heading: list[re.Match[str]] = []  # the words above the columns; empty outside a known table
     title = ""  # its first word
@@ -60,7 +60,7 @@ def _tables(lines: Sequence[str]) -> dict[str, dict[str, _Row]]:
 
 
 def _row(heading: Sequence[re.Match[str]], values: Sequence[re.Match[str]]) -> _Row:
-    """Return the values of a row; none if some are missing and the others are not below their headings."""
+    """Return a row's `values` by column of `heading`; empty if some are missing and the rest are not aligned."""
     if len(values) == len(heading):
         return {column[0]: value[0] for column, value in zip(heading[1:], values[1:], strict=True)}
     columns = {column.start(): column[0] for column in heading}

@@ -43,7 +43,7 @@ def read_attribute(bare: str) -> tuple[str, str] | None:
 
 
 def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:
-    """Read the line above a resource's history; return the resource, and its fail count if it has one."""
+    """Read `bare` as the line above a resource's history; return the resource and any fail count on `node`."""
     if orphan := _ORPHAN.fullmatch(bare):
         return orphan["resource"] or orphan["name"], []
     match = _SUMMARY.fullmatch(bare)
@@ -56,7 +56,7 @@ def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:
 
 
 def read_operation(bare: str) -> dict[str, str] | None:
-    """Read `(call) task: interval=.. rc=N (text)`; return its fields under the names that crm_mon's XML gives them."""
+    """Read `(call) task: interval=.. rc=N (text)` in `bare`; return the fields, named as in crm_mon's XML."""
     match = _OPERATION.fullmatch(bare)
     if match is None:
         return None
@@ -100,7 +100,7 @@ def failure_in_history(
 
 
 def fail_count(value: str | None) -> str | None:
-    """Return a fail count with one spelling of INFINITY; None if it is missing or zero."""
+    """Return the fail count `value` with one spelling of INFINITY; None if missing or zero."""
     if value is None or not re.fullmatch(r"\+?(?:INFINITY|\d{1,18})", value):
         return None
     bare = value.lstrip("+")

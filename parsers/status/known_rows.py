@@ -1,4 +1,4 @@
-"""Remembers the resources that the statuses of a session have listed, so that an excerpt costs only its own length."""
+"""Remembers the resources that the statuses of a session have listed, so that an excerpt need not copy all rows."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import ResourceState
 
 
 class KnownRows:
-    """The rows of the last status, and those of earlier ones that it has not replaced."""
+    """The rows of the last status, and the rows of earlier statuses that have not been replaced."""
 
     def __init__(self) -> None:
         # Each row has a serial number.  Those of a status are numbered from the bottom up, so that descending numbers
@@ -46,7 +46,7 @@ class KnownRows:
         return [self._row(number) for number in sorted(self._numbers[name], reverse=True)]
 
     def _forget(self, resource: str) -> None:
-        """Remove the rows of a resource, but not those of its members."""
+        """Remove the rows of `resource`, but keep the rows of any members."""
         own_numbers = [number for number in self._numbers[resource] if self._rows[number].id == resource]
         for number in own_numbers:
             row = self._rows.pop(number)
@@ -54,7 +54,7 @@ class KnownRows:
                 self._numbers[name].discard(number)
 
     def _row(self, number: int) -> ResourceState:
-        """Return a row.  A started resource that the last status does not list loses its node, as it may have moved."""
+        """Return the row `number`.  A started resource that the last status omits may have moved, and gets no node."""
         row = self._rows[number]
         is_unlisted = number < self._first_of_last_status
         if is_unlisted and row.role == "Started" and not row.failed:
@@ -63,7 +63,7 @@ class KnownRows:
 
 
 def names_in(rows: Iterable[ResourceState]) -> set[str]:
-    """Return the names of some resources and of their parents."""
+    """Return the names of the resources in `rows`, and of each parent."""
     names = set()
     for row in rows:
         if row.id:

@@ -81,7 +81,7 @@ def read_list(bare: str) -> list[NodeState] | None:
 
 
 def read_pcs_list(bare: str) -> list[NodeState] | None:
-    """Read `Online: a b` as `pcs status nodes` prints it; None if the line is no such list."""
+    """Read `Online: a b` from `pcs status nodes`; None if the line `bare` is no such list."""
     match = _PCS_LIST.fullmatch(bare)
     if not match:
         return None
@@ -98,7 +98,7 @@ def ids_in_list(bare: str) -> dict[str, str]:
 
 
 def unlisted_count(listed: list[NodeState], configured: int | None) -> int:
-    """Return how many of the configured nodes a list leaves out.  crm_mon counts guests that it does not list."""
+    """Return how many of the `configured` nodes are not `listed`; 0 if there are guests, as some go unlisted."""
     if configured is None or not listed or any("guest" in node.roles for node in listed):
         return 0
     return max(configured - len(listed), 0)

@@ -1,4 +1,4 @@
-"""Completes a part of a status in a session with what the status before it showed, as far as that still holds."""
+"""Completes a partial status in a session with whatever still holds of the previous status."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -15,7 +15,7 @@ _STOP_NOTHING = (Effect.MOVE, Effect.CLEAN_UP, Effect.ENABLE)
 
 
 def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
-    """Add the stopped resources to each status that lists only active ones, taking them from an earlier full list."""
+    """Add the stopped resources, from an earlier full list, to each of `statuses` that lists only active ones."""
     whole: Excerpt | None = None
     for status in statuses:
         if whole and status.lists_only_active and not status.is_filtered and not status.snapshot.is_cut_off:
@@ -25,7 +25,7 @@ def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
 
 
 def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
-    """Return the resources that only the `whole` status lists, if they make up the count in both headers."""
+    """Return the resources that `whole` lists and `status` does not, if that makes up the count in both headers."""
     listed = {base_name(row.id) for row in status.snapshot.resources}
     unlisted = [row for row in whole.snapshot.resources if base_name(row.id) not in listed]
     count, disabled_count = status.header.instances, status.header.disabled_instances or 0
@@ -40,7 +40,7 @@ def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
 
 
 def name_members_of_clones(statuses: Sequence[Snapshot]) -> None:
-    """Give each clone in `statuses` the member that any of them names: Pacemaker 1.0 does that only for a stopped one."""
+    """Give each clone in `statuses` the member that any status names; Pacemaker 1.0 names only a stopped one."""
     members = {
         row.parent: base_name(row.id) for status in statuses for row in status.resources if row.parent and not row.agent
     }
@@ -54,7 +54,7 @@ def name_members_of_clones(statuses: Sequence[Snapshot]) -> None:
 
 
 def stopped_nodes(previous: Snapshot, commands: Sequence[TypedCommand]) -> set[str]:
-    """Return the nodes of a status on which the `commands` after it have stopped the cluster."""
+    """Return the nodes of the status `previous` on which the later `commands` have stopped the cluster."""
     stopped: set[str] = set()
     for command in commands:
         if command.effect is Effect.STOP:
@@ -100,12 +100,12 @@ def is_known(location: Snapshot, known: KnownRows) -> bool:
 
 
 def running_places(rows: Sequence[ResourceState]) -> set[tuple[str, str | None, bool]]:
-    """Return what runs on which node, and whether it is promoted there."""
+    """Return (resource, node, is promoted) for each of `rows` that runs."""
     return {(base_name(row.id), row.node, row.role in ("Promoted", "Master")) for row in rows if row.runs}
 
 
 def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand], known: KnownRows) -> Snapshot:
-    """Fill in the nodes or resources that a status lacks with those from before the `commands`, and update `known`."""
+    """Return `part` with the missing nodes or resources taken from before `commands`, and update `known`."""
     is_whole = bool(part.nodes) and not part.lacks_resources
     if is_whole or _may_change_others(commands, part):
         known.clear()
@@ -126,7 +126,10 @@ def _may_change_others(commands: Sequence[TypedCommand], part: Snapshot) -> bool
 
 
 def _membership_after(node: NodeState, part: Snapshot, commands: Sequence[TypedCommand]) -> NodeState:
-    """Return whether `node` is a member after `commands`.  One that runs a resource in `part` is, unless it is unclean."""
+    """Return `node` in the state that follows from `commands`.
+
+    A node that runs a resource in `part` is online, unless unclean or in maintenance.
+    """
     state = node.state
     for command in commands:
         if command.effect in (*TAKE_NODE_DOWN, Effect.START) and (node.name in command.nodes or not command.nodes):

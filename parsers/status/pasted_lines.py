@@ -39,7 +39,7 @@ _FAILED_ACTION_START = lazy_compile(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval
 
 
 class StatusLine(NamedTuple):
-    """A line as crm_mon printed it, joined if it was broken."""
+    """A line of crm_mon's output, rejoined if a terminal or a mail program broke it."""
 
     number: int  # of its first line; 1 is the first
     indent: int  # columns before the bullet or the text
@@ -61,7 +61,7 @@ def has_control_characters(text: str) -> bool:
 
 
 def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
-    """Return the lines as crm_mon printed them."""
+    """Return the pasted `lines` as originally printed by crm_mon."""
     raw = [_parse_line(number, text) for number, text in enumerate(lines, start=1)]
     width = _terminal_width(raw)
     if width:
@@ -145,7 +145,7 @@ def _continues(line: StatusLine, following: StatusLine) -> bool:
 
 
 def _join(line: StatusLine, following: StatusLine) -> StatusLine:
-    """Join a line with its rest, and with the space that may have been lost between them."""
+    """Join `line` and the `following` rest, restoring a space that may have been lost at the break."""
     inside_number = line.bare[-1].isdigit() and following.bare[0].isdigit()
     separator = line.separator
     if separator is None:

@@ -1,4 +1,4 @@
-"""Reads times and durations as status tools print them.
+"""Reads times and durations in the formats of the status tools.
 
 `crm_mon` prints C's ctime() in the zone of the node ("Mon Nov 23 03:04:11 2026"); failed
 actions of Pacemaker 2.0.3 to 2.1.1, and XML, ISO 8601 with a zone ("2022-04-20 14:28:02 +01:00",
@@ -52,7 +52,7 @@ class PrintedOffset(NamedTuple):
 
 
 def offset_in_status(text: str) -> PrintedOffset | None:
-    """Return the offset of the latest time that a status prints with its zone."""
+    """Return the UTC offset of the latest time in the status `text` that is printed with a zone."""
     times = _TIME_WITH_OFFSET.findall(text)
     if not times:
         return None

@@ -43,7 +43,7 @@ _BEFORE_LOGGED_RESULT = ("): expected", "' but got")  # the controller's log quo
 
 @cache
 def _hint_finder() -> tuple[Callable[[str], Iterable[Match]], list[str | None]]:
-    """Return the function that finds the hints, and the kind of each; None for those that are enough alone."""
+    """Return the function that finds the hints, and the kind of each hint; None for a hint that is enough alone."""
     hints: list[tuple[str, str | None]] = [(hint, kind) for kind, texts in _HINTS.items() for hint in texts]
     hints += [(hint, None) for hint in _STRONG_HINTS]
     hints += [(f"{heading}{colon}", _HEADING) for heading in HEADINGS for colon in (":", " :")]
@@ -93,7 +93,7 @@ _LINE_KINDS = {
 
 @lru_cache(maxsize=64)  # called for the beginning of a file when it is recognised, and when it is read
 def has_status_lines(text: str) -> bool:
-    """Return whether the lines of a text prove that it contains status output."""
+    """Say whether the lines of `text` prove the presence of status output."""
     kinds: set[str] = set()
     for line in restore_lines(text.splitlines()):
         section = section_of(line.bare)

@@ -47,7 +47,7 @@ UNMANAGED = frozenset({"unmanaged", "blocked", "maintenance"})  # each means tha
 
 
 class Parent(NamedTuple):
-    """A group, clone or bundle; the lines of its members follow."""
+    """A group, clone or bundle, as read from the line above the members."""
 
     indent: int
     id: str
@@ -58,12 +58,12 @@ class Parent(NamedTuple):
 
     @property
     def hides_members(self) -> bool:
-        """Whether it is a group that is marked "(1 member inactive)"."""
+        """Whether this is a group marked "(1 member inactive)"."""
         return not self.is_cloned and any(flag.endswith(" inactive") for flag in self.flags)
 
 
 def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
-    """Read the line above the members of a group, clone or bundle; `outer` is the parent around it."""
+    """Read `bare` as the line above the members of a group, clone or bundle; `outer` is the enclosing parent."""
     match = _SET.fullmatch(bare)
     if match is None:
         return None
@@ -81,7 +81,7 @@ def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
 
 
 def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
-    """Read `Masters: [ node01 ]` below the line of a clone; None if it is another line."""
+    """Read `Masters: [ node01 ]` below the clone `parent`; None if `bare` is another kind of line."""
     match = _MEMBERS.fullmatch(bare)
     if match is None:
         return None
@@ -116,7 +116,7 @@ def _member(name: str, role: str, parent: Parent, managed: bool) -> ResourceStat
 
 
 def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[ResourceState] | None:
-    """Read the line of a resource; return a state for each node where it is active, or None for another line.
+    """Read `bare` as a resource's line; return a state for each active node, or None for another kind of line.
 
     `node` is the node in the heading above the line, if resources are grouped by node.
     """
@@ -138,7 +138,7 @@ def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[Re
 
 
 def _agent(match: re.Match[str]) -> str | None:
-    """Return the agent; None for a replica of a bundle, which has an address and shows the agent inside it."""
+    """Return the agent in `match`; None for a bundle's replica, whose line has an address and the inner agent."""
     agent: str = match["agent"]
     return None if match["address"] else agent.replace("::", ":")
 
@@ -172,7 +172,7 @@ def _nodes(rest: re.Match[str], heading_node: str | None) -> list[str | None]:
 
 
 def _role(role: str | None, failed: bool, nodes: Iterable[str | None], parent: Parent | None) -> str | None:
-    """Return the role; where only FAILED is printed, it may be started, a slave, or stopped."""
+    """Return `role`, or infer one if only FAILED is printed, which can mean started, unpromoted or stopped."""
     if role or not failed:
         return role
     return "Started" if any(nodes) and not (parent and parent.promotable) else None

@@ -21,7 +21,7 @@ _REASON = lazy_compile(r"exit-?reason='([^']*)'?")
 
 
 def read_retyped(text: str, resources: set[str]) -> FailedAction | None:
-    """Return the failure in a line.  It must begin with an operation's key or one of `resources`, unlike prose."""
+    """Return the failure in the line `text`, which must begin with an operation key or one of `resources`."""
     subject = SUBJECT.match(text)
     if subject is None or not (subject["interval"] or subject["resource"] in resources):
         return None

@@ -1,4 +1,4 @@
-"""The sections of crm_mon's output, and their headings (tools/crm_mon.c, lib/pengine/pe_output.c; pcs adds some)."""
+"""The sections and headings of crm_mon's output (tools/crm_mon.c, lib/pengine/pe_output.c; pcs adds some)."""
 
 import re
 from enum import Enum, auto
@@ -72,6 +72,6 @@ def section_of(bare: str) -> StatusSection | None:
 
 
 def is_ignored_line(section: StatusSection | None, bare: str) -> bool:
-    """Return whether a line is expected in its section, but ignored."""
+    """Say whether the line `bare` is expected in `section`, but ignored."""
     pattern = _IGNORED_LINES.get(section) if section else None
     return pattern is not None and pattern.fullmatch(bare) is not None

@@ -1,4 +1,4 @@
-"""Puts the statuses and the changes of a paste in order, and decides which statuses are its present.
+"""Puts the statuses and the changes of a paste in order, and decides which statuses show the present state.
 
 Statuses with no change between them are views of one moment.  A change ends that moment, but the view of a
 node that is apart holds until something changes on its side.
@@ -19,7 +19,7 @@ from parsers.status.partial_statuses import as_members, completed, is_known, sto
 
 
 class StatusSequence(NamedTuple):
-    """The steps of a paste, and the statuses that hold at its end."""
+    """The steps of a paste, and the statuses that hold at the end."""
 
     steps: list[TypedCommand | ShownStatus]
     present: list[Snapshot]  # the views of nodes that are apart, then the latest
@@ -61,7 +61,7 @@ def _line_of(item: Snapshot | TypedCommand | UnansweredStatus) -> int:
 
 
 class _SequenceBuilder:
-    """Takes the statuses and commands in the order of their lines."""
+    """Builds a sequence from statuses and commands, which are added in line order."""
 
     def __init__(self) -> None:
         self._order: list[TypedCommand | Snapshot] = []
@@ -95,7 +95,7 @@ class _SequenceBuilder:
         self._moment.append(status)
 
     def add_unanswered(self, asked: UnansweredStatus) -> None:
-        """Note that a status command found no cluster.  That outdates the last status, unless it already says so."""
+        """Note that the status command `asked` found no cluster, which outdates the last status unless expected."""
         if not self._moment:
             return
         self._complete_last_status()
@@ -155,7 +155,7 @@ class _SequenceBuilder:
 
 
 def _with_time_bounds(order: Sequence[TypedCommand | Snapshot]) -> list[TypedCommand | Snapshot]:
-    """Bound each command by the times of the statuses around it: the upper bounds backwards, then the lower ones.
+    """Return `order` with each command's time bounded by the statuses before and after.
 
     A status loses its time if that is later than the time of a status below it.
     """
@@ -197,7 +197,7 @@ def _steps(
 
 
 class _Departures:
-    """Remembers which nodes people have taken down, until they start them or a status shows them online."""
+    """Remembers which nodes people have taken down, until a start command or a status shows the node back."""
 
     def __init__(self) -> None:
         self._departures: dict[str, TypedCommand] = {}
@@ -213,7 +213,7 @@ class _Departures:
                 self._away.discard(node)
 
     def of_offline_nodes(self, status: Snapshot) -> dict[str, TypedCommand]:
-        """Return the commands behind the offline nodes of a status, and forget those for the nodes that are online."""
+        """Return the command that took down each offline node of `status`, and forget the nodes that are online."""
         for node in status.nodes:
             if node.is_offline:
                 self._away.add(node.name)

@@ -53,7 +53,7 @@ def _is_other_text(line: StatusLine) -> bool:
 
 
 class SnapshotReader:
-    """Builds the excerpts from lines, and remembers the headings above them."""
+    """Builds excerpts from lines, keeping track of the current headings."""
 
     def __init__(self, file: str, zone: tzinfo, steps: Sequence[Step] = ()) -> None:
         self.zone = zone
@@ -77,7 +77,7 @@ class SnapshotReader:
         self._after_blank = False  # an empty line came after the last known line
 
     def take(self, lines: Sequence[StatusLine], position: int) -> int:
-        """Read the entry at `position`; return how many lines it takes."""
+        """Read the entry at `position` in `lines`, and return the number of lines used."""
         line = lines[position]
         if line.blank:
             self._end_paragraph()
@@ -125,7 +125,7 @@ class SnapshotReader:
             self.excerpts[-1].lists_only_active = True
 
     def is_cut_off(self, status: Excerpt) -> bool:
-        """Return whether the last status ends before it has listed the resources that its summary counts."""
+        """Say whether the last `status` ends before listing as many resources as the summary counts."""
         snapshot, instances = status.snapshot, status.header.instances
         ends_early = self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
         if not ends_early or status.listing == "part" or instances is None:
@@ -135,12 +135,12 @@ class SnapshotReader:
         return (status.listing == "all" or not snapshot.resources) and listed_count < instances
 
     def may_be_cut_off(self, status: Excerpt) -> bool:
-        """Return whether the text ends within a list of active resources, which has no count to check it by."""
+        """Say whether the text ends within the active resources of `status`, a list whose length cannot be checked."""
         is_in_list = self._section is StatusSection.RESOURCES and not self._after_blank
         return status.lists_only_active and is_in_list and bool(status.snapshot.resources)
 
     def drop_last_clone(self, snapshot: Snapshot) -> None:
-        """Remove the clone in which a truncated `snapshot` ends: its first instances tell nothing of the others."""
+        """Remove the clone in which a truncated `snapshot` ends: the first instances tell nothing of the others."""
         if any(parent.is_cloned for parent in self._parents):
             open_parents = {parent.id for parent in self._parents}
             snapshot.resources = [row for row in snapshot.resources if row.parent not in open_parents]
@@ -165,7 +165,7 @@ class SnapshotReader:
             self._listed.clear()
 
     def _begin_step(self, step: Step) -> None:
-        """End the output above a command.  Its prompt may name the host of the next."""
+        """End the output above the command `step`, whose prompt may name the host of the next output."""
         if step.meaning or self._section is not StatusSection.FORECAST:  # a configuration has comments
             self._enter_section(None)
         if step.effect is Effect.FENCING_HISTORY:  # its entries have no heading
@@ -176,7 +176,7 @@ class SnapshotReader:
             self.excerpts[-1].host = step.host
 
     def _note_caption(self, line: StatusLine) -> None:
-        """Begin an excerpt at a caption, which may name its host."""
+        """Begin an excerpt if `line` is a caption, which may name the excerpt's host."""
         name = name_in_caption(line.bare)
         if name or (line.bare.endswith(":") and not (line.bullet or line.indent)):
             self._begin_excerpt()
@@ -184,13 +184,13 @@ class SnapshotReader:
             self.excerpts[-1].host = name
 
     def note_position(self, line: StatusLine) -> None:
-        """Remember the line that was just read, if it is the first to show the time or a state of its excerpt."""
+        """Remember `line`, which was just read, if no earlier line of the excerpt showed a time or a state."""
         excerpt = self.excerpts[-1]
         if not excerpt.line and (excerpt.lists_states or excerpt.header.time_us):
             excerpt.line = line.number
 
     def _note_entries(self, section: StatusSection, names: Sequence[str]) -> None:
-        """Begin an excerpt if one of these nodes or resources is listed again."""
+        """Begin an excerpt if one of the nodes or resources `names` is listed a second time."""
         entries = {(section, name) for name in names}
         if not self._listed.isdisjoint(entries):
             self._begin_excerpt()
@@ -205,7 +205,7 @@ class SnapshotReader:
         return Source(self.snapshot.file, line.number)
 
     def _note_if_undecoded(self, line: StatusLine, *, is_recognised: bool) -> None:
-        """Count an unknown line as undecoded, unless the output has ended before it."""
+        """Count an unknown `line` as undecoded, unless the status output has already ended."""
         if is_recognised:
             self._after_blank = False
             return
@@ -258,7 +258,7 @@ class SnapshotReader:
         return line_count
 
     def _read_line(self, line: StatusLine) -> bool:
-        """Read a line by its section, or else by its own words; return whether it is known."""
+        """Read `line` according to the current section, or else by wording alone; return whether that worked."""
         if self._section is StatusSection.WARNINGS:
             return True
         if self._section is StatusSection.ATTRIBUTES and self._read_attribute(line):
@@ -339,7 +339,10 @@ class SnapshotReader:
         return True
 
     def _is_listed_once(self, state: ResourceState, parent: Parent | None) -> bool:
-        """Say whether a status has only one line for a resource.  grep leaves a clone's lines without their heading."""
+        """Say whether a status should have only one line for the resource of `state`.
+
+        grep leaves the lines of a clone without their heading.
+        """
         follows_itself = not self._after_blank and any(last.id == state.id for last in self.snapshot.resources[-1:])
         return not (self._node or state.orphaned or follows_itself or (parent and parent.is_cloned))
 
@@ -392,7 +395,7 @@ class SnapshotReader:
 
 @dataclass
 class PastedStatuses:
-    """The statuses and parts of statuses in a text, before it is known which of its commands were run."""
+    """The statuses and parts of statuses in a text, before deciding which of the text's commands were run."""
 
     reader: SnapshotReader | None = None
     locations: list[Snapshot] = field(default_factory=list)  # of single resources
@@ -407,14 +410,14 @@ class PastedStatuses:
         return self.reader.excerpts if self.reader else []
 
     def in_order(self, change_lines: Sequence[int]) -> list[Snapshot]:
-        """Return the statuses of a session, each with its lines.  No status reaches across a change."""
+        """Return the statuses of a session, each with a range of lines.  No status spans one of `change_lines`."""
         joined = self._joined(change_lines)
         self._set_positions(joined, self.reader.step_lines if self.reader else [])
         add_inactive_resources(joined)
         return [status.finished() for status in joined]
 
     def _joined(self, change_lines: Sequence[int] = ()) -> list[Excerpt]:
-        """Join the excerpts, which uses them up."""
+        """Return the excerpts joined into statuses.  This modifies the excerpts, so call only once."""
         if self.reader is None:
             return []
         joined = joined_statuses(self.excerpts, change_lines)
@@ -426,7 +429,7 @@ class PastedStatuses:
         return joined
 
     def _set_positions(self, statuses: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
-        """Give each status its lines: from its header or the command above that, up to those of the next."""
+        """Give each of `statuses` a range of lines, from the header or the command above, up to the next status."""
         end = self.line_count + 1
         for status in reversed(statuses):
             status.snapshot.line = status.line or 1
@@ -447,7 +450,7 @@ class PastedStatuses:
 
 
 def read_statuses(lines: Sequence[str], file: str, zone: tzinfo, steps: Sequence[Step]) -> PastedStatuses:
-    """Read the lines of a text, which has these `steps`; times without a zone are in `zone`."""
+    """Read the statuses in `lines`, where `steps` are the typed commands; times without a zone are in `zone`."""
     reader = SnapshotReader(file, zone, steps)
     status_lines = restore_lines([line[:MAX_STATUS_LINE] for line in lines])
     if status_lines and status_lines[-1].blank:
@@ -468,5 +471,5 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 
 
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
-    """Return the present of a text as if nothing was changed between its statuses."""
+    """Return the statuses that hold at the end of `lines`, assuming that nothing was changed in between."""
     return read_statuses(lines, file, zone, steps_in(lines)).at_one_moment()

@@ -65,7 +65,7 @@ def _section_children(root: XmlElement, section: str, tag: str) -> Iterator[XmlE
 
 
 def _flag(element: XmlElement, name: str) -> bool | None:
-    """Return a flag; None if this version does not have it."""
+    """Return the boolean attribute `name` of `element`; None if this version does not print one."""
     value = element.get(name)
     return None if value is None else value.lower() in ("true", "1", "yes")
 
@@ -107,7 +107,7 @@ def _state(node: XmlElement) -> str | None:
 
 
 def _resources(root: XmlElement) -> Iterator[ResourceState]:
-    """Yield a state for each resource and each node where it is active."""
+    """Yield a state for each resource under `root`, one for each node on which the resource is active."""
     section = root.find("resources")
     # Each element comes with the id of its parent and the name of its node.
     to_read: list[tuple[XmlElement, str | None, str | None]] = [(section, None, None)] if section else []

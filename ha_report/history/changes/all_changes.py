@@ -1,4 +1,4 @@
-"""Merges the changes from all sources into one list, and links each to the sudo command that made it."""
+"""Merges the changes from all sources into one list, and links each change to the sudo command behind it."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -64,7 +64,7 @@ def changes_of(data: ClusterData) -> tuple[Change, ...]:
 
 
 def _with_node_name(data: ClusterData, change: Change) -> Change:
-    """Name the node whose attribute changed: without a CIB, a change has only its id."""
+    """Return `change` with the node's name as subject.  Without a CIB, an attribute's change has only the node's id."""
     if change.subject.isdecimal() and change.name_text.startswith("attributes "):
         return change._replace(subject=node_with_id(data, change.subject))
     return change
@@ -87,7 +87,10 @@ def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
 
 
 def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
-    """Add to each change the sudo command that made it.  Commands without a known effect stay as changes."""
+    """Return `changes`, merging each sudo command into the changes that the command made.
+
+    A command without a known effect stays as a change of its own.
+    """
     commands: dict[str | None, list[Change]] = defaultdict(list)
     merged: list[Change] = []
     linked_commands: set[Change] = set()
@@ -118,7 +121,10 @@ def _latest_time_us(change: Change) -> int:
 
 
 def _commands_before_effects(change: Change) -> int:
-    """Sort key: some logs have no fractions of a second, so that an effect can seem older than its command."""
+    """Return the sort key of `change`, with commands a second early.
+
+    Some logs have whole seconds, so that an effect can seem older than its command.
+    """
     if change.kind == COMMAND:
         return change.time_us - SECOND
     return change.time_us

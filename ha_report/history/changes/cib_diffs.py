@@ -1,4 +1,4 @@
-"""Reads the changes of the CIB that its daemon logged as diffs.
+"""Reads the changes of the CIB that pacemaker-based (formerly cib) logged as diffs.
 
 Sources: `xml_show_patchset()` in lib/common/patchset_display.c for Pacemaker 1.1.12 to 3.0, which logs a path for each edit;
 `log_xml_diff()` in lib/common/xml.c for earlier versions, which log the old and the new elements, from 1.1.8 on without
@@ -55,7 +55,7 @@ class PatchOrigin(NamedTuple):
 
 
 class Patch(NamedTuple):
-    """A change of the configuration, as one node logged it."""
+    """A change of the configuration, as logged by one node."""
 
     time_us: int
     epoch: int
@@ -64,12 +64,12 @@ class Patch(NamedTuple):
 
     @property
     def is_made_by_daemon(self) -> bool:
-        """Whether one of the cluster's daemons made it."""
+        """Whether one of the cluster's daemons made the change."""
         return self.origin.client in DAEMONS
 
 
 def patches_of(data: ClusterData) -> list[Patch]:
-    """Return the logged changes in order of time, each once, though every node logs it."""
+    """Return the logged changes in order of time, without the copies that the other nodes log."""
     patches: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
     diff_events = timed_events_of(data, "cib-diff")[-MAX_DIFFS:]
@@ -92,7 +92,7 @@ class _DiffLine(NamedTuple):
 
 
 def diff_at(data: ClusterData, diff_event: Event) -> tuple[list[_DiffLine], PatchOrigin]:
-    """Return the lines of the diff to which an event belongs, and who asked for it."""
+    """Return the lines of the diff to which `diff_event` belongs, and the request that made the change."""
     source = Source(diff_event.file, diff_event.line)
     host = data.fields_of(data.quotes.evidence(source).text).node
     after, origin = _part_of_diff(data, diff_event, host, lines_from(data, source, _MAX_DIFF_LINES))

@@ -31,7 +31,7 @@ class ConfigurationHistory(NamedTuple):
 
 
 def configuration_history(data: ClusterData) -> ConfigurationHistory:
-    """Return the changes in order of their epochs, without the state that programs keep in the configuration."""
+    """Return the changes in epoch order, without the state that programs keep in the configuration."""
     saved, patches = _sample_cibs(saved_configurations(data)), patches_of(data)
     tracker = _ConfigurationTracker(data, saved[0] if saved else None)
     patch_times = {patch.epoch: patch.time_us for patch in patches}
@@ -50,7 +50,10 @@ def configuration_history(data: ClusterData) -> ConfigurationHistory:
 
 
 def _cibs_that_show_order(steps: Sequence[Patch | SavedCib]) -> list[dict[str, SavedCib]]:
-    """Return for each step the groups that it adds a member to, with the next CIB unless the group is reordered first."""
+    """Return, for each of `steps`, the next CIB for every group to which the step adds a member.
+
+    That CIB shows the order of the members. A group that is reordered before then is left out.
+    """
     found: list[dict[str, SavedCib]] = []
     next_cib, reordered = None, set[str | None]()
     for step in reversed(steps):
@@ -100,7 +103,7 @@ class _ConfigurationTracker:
         return self._last_read[1]
 
     def apply_patch(self, patch: Patch, next_cibs: Mapping[str, SavedCib]) -> list[Change]:
-        """Apply a logged diff and return its changes.  `next_cibs` show the order of the groups that it adds to."""
+        """Apply `patch` and return the changes.  `next_cibs` show the member order of the groups that grow."""
         trees = {group: self._read(cib) for group, cib in next_cibs.items()}
         orders = {group: tree.members_of(group) for group, tree in trees.items() if tree}
         self._missed_epochs += abs(patch.epoch - self._epoch - 1)
@@ -129,7 +132,7 @@ class _ConfigurationTracker:
         return changes
 
     def _with_time_and_author(self, changes: Iterator[Change], cib: SavedCib) -> Iterator[Change]:
-        """Yield the changes with the CIB's time, and with its author if they all belong to one epoch."""
+        """Yield `changes` with the time of `cib`, and with the author if only one epoch has passed."""
         since_us, revision = min(self._last_cib_us, cib.seen_us), cib.revision
         has_write_time = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
         time_us = cib.written_us if has_write_time and cib.written_us else cib.seen_us
@@ -143,7 +146,7 @@ class _ConfigurationTracker:
             yield dated
 
     def _note_set_up(self, changes: Sequence[Change]) -> None:
-        """Note when resources are added to a cluster that has just elected its first DC, or had none."""
+        """Note when `changes` add resources to a new cluster: one that has just elected a first DC, or had no resources."""
         self._is_new_cluster |= any(
             change.name == "property dc-version" and change.effect == ADDED for change in changes
         )
@@ -153,7 +156,7 @@ class _ConfigurationTracker:
 
 
 def _with_users(changes: list[Change], saved: Sequence[SavedCib], patch_times: dict[int, int]) -> list[Change]:
-    """Add the account to logged changes: only the CIB of that epoch names it."""
+    """Return `changes`, adding to each logged one the user named in the `saved` CIB of that epoch."""
     users = {patch_times[cib.revision.epoch]: cib.revision.user for cib in saved if cib.revision.epoch in patch_times}
     return [
         change if change.user or change.since_us else change._replace(user=users.get(change.time_us))

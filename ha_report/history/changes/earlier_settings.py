@@ -1,4 +1,4 @@
-"""Returns how the cluster and its resources were configured at an earlier time, by undoing the changes since then."""
+"""Finds how the cluster and the resources were configured at an earlier time, by undoing the later changes."""
 
 from bisect import bisect_right
 from collections.abc import Mapping
@@ -18,7 +18,7 @@ _PAIR = lazy_compile(r'(?<!\S)([\w-]+)="?([^\s"]*)')
 
 
 def resource_at(data: ClusterData, name: str, time_us: int | None) -> ConfiguredResource | None:
-    """Return a resource as it was configured at a time.  A setting whose earlier value is unknown is left out."""
+    """Return the configuration of the resource `name` at `time_us`, without settings whose value then is unknown."""
     changes = _changes_by_resource(data).get(base_name(name))
     if not changes or time_us is None:
         return resource_of(data, name)
@@ -29,13 +29,13 @@ def resource_at(data: ClusterData, name: str, time_us: int | None) -> Configured
 
 
 def parameters_at(data: ClusterData, name: str, time_us: int | None) -> Mapping[str, str] | None:
-    """Return the parameters of a resource at a time; None if its configuration is not known."""
+    """Return the parameters of the resource `name` at `time_us`; None if the configuration is not known."""
     resource = resource_at(data, name, time_us)
     return None if resource is None else resource.parameters
 
 
 def meta_at(data: ClusterData, name: str, attribute: str, time_us: int | None) -> str | None:
-    """Return a meta attribute at a time: the resource's own, else that of its group or clone, else the default."""
+    """Return the meta `attribute` of the resource `name` at `time_us`, else a parent's value, else the default."""
     for level in resource_and_parents(data, name):
         then = resource_at(data, level.id, time_us)
         if then and attribute in then.meta:
@@ -45,7 +45,7 @@ def meta_at(data: ClusterData, name: str, attribute: str, time_us: int | None) -
 
 
 def property_at(data: ClusterData, name: str, time_us: int | None) -> str | None:
-    """Return a cluster property at a time; None if it was not set, or its value then is not known."""
+    """Return the cluster property `name` at `time_us`; None if unset or unknown at that time."""
     return _cluster_setting_at(data, f"property {name}", time_us, properties_of(data).get(name))
 
 
@@ -79,7 +79,7 @@ def _changes_by_resource(data: ClusterData) -> dict[str, list[Change]]:
 
 @per_cluster
 def _versions(data: ClusterData, name: str) -> list[ConfiguredResource]:
-    """Return a resource as it was before each of its changes, and as it is now."""
+    """Return the configuration of the resource `name` before each change, followed by the current one."""
     latest = resource_of(data, name)
     if latest is None:
         return []

@@ -19,7 +19,7 @@ _MAX_STATUSES = 20  # the latest; each takes a look into its file
 
 @per_cluster
 def edits_in_statuses(data: ClusterData) -> list[Change]:
-    """Return the edits that the statuses date, in order of time.  What they changed is not known."""
+    """Return the edits that the statuses list under "Last change", in order of time.  The content is not known."""
     edits: dict[int, Change] = {}
     for status in [each for each in data.snapshots if each.last_edit][-_MAX_STATUSES:]:
         edit = status.last_edit

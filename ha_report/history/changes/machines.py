@@ -97,7 +97,7 @@ def _file_changes(facts: SystemFacts) -> Iterator[Change]:
 
 
 def _is_of_bound_directory(data: ClusterData, node: str, change: Change) -> bool:
-    """Say whether a mount point only shows the change of another directory, which the cluster bound to it later."""
+    """Say whether `change` of a mount point is really that of another directory, bind-mounted there only later."""
     mount = provider_of(data, change.subject, None) if change.subject in cluster_mounts(data) else None
     if mount is None:
         return False
@@ -125,7 +125,7 @@ def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
 
 
 def _polls(commands: Sequence[Change]) -> set[tuple[str | None, str]]:
-    """Return the accounts and commands that recur at a fixed interval, as those of a monitoring agent do."""
+    """Return each (user, command) that recurs at a fixed interval in `commands`, as a monitoring agent's do."""
     runs = grouped(commands, lambda change: (change.user, change.command_text))
     return {key for key, same in runs.items() if not _INTERVENTION.search(key[1]) and _is_regular(same)}
 

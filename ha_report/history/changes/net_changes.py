@@ -1,4 +1,4 @@
-"""Reduces a series of changes to their net effect."""
+"""Reduces a series of changes to the net effect."""
 
 from collections.abc import Iterable
 
@@ -6,7 +6,7 @@ from ha_report.cluster.model.changes import ADDED, CONFIGURATION_KINDS, DELETED,
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
-    """Return one change for each setting or object, leaving out those that were reverted."""
+    """Return one of `changes` for each setting or object, leaving out whatever was reverted."""
     net_by_key: dict[object, Change] = {}
     for number, change in enumerate(changes):
         if change.kind not in CONFIGURATION_KINDS and change.kind != TICKET:

@@ -1,4 +1,4 @@
-"""The changes of the configuration, by the setting that they concern."""
+"""The changes of the configuration, indexed by setting."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import events_of, timed_events_of
@@ -13,7 +13,7 @@ from ha_report.history.changes.revisions import saved_configurations
 
 @per_cluster
 def configuration_changes(data: ClusterData) -> tuple[list[Change], int | None]:
-    """Return the changes of the configuration, and when it got its first resources."""
+    """Return the changes of the configuration, and when a new cluster's first resources were added."""
     if not events_of(data, "cib-diff") and len(saved_configurations(data)) <= 1:
         return [], None
     return configuration_history(data)
@@ -21,14 +21,14 @@ def configuration_changes(data: ClusterData) -> tuple[list[Change], int | None]:
 
 @per_cluster
 def changes_of_setting(data: ClusterData, *names: str) -> dict[str, list[Change]]:
-    """Return the changes of a setting, which is named as in the crm shell, by the node or resource that has it."""
+    """Return the changes of the settings `names`, spelled as in the crm shell, by node or resource."""
     changes = (change for change in configuration_changes(data)[0] if change.kind == SETTING and change.name in names)
     return grouped(changes, lambda change: change.subject)
 
 
 @per_cluster
 def node_with_id(data: ClusterData, node_id: str) -> str:
-    """Return the name of the node that a change gives only by its id; if nothing shows it, a label."""
+    """Return the name of the node with `node_id`; a label made from the id if nothing shows the name."""
     if name := node_names(data).get(node_id):
         return name
     changes = changes_of_setting(data, "attributes standby").get(node_id, ())

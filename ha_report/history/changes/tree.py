@@ -1,4 +1,4 @@
-"""Keeps a possibly incomplete XML tree of the configuration, and finds what a diff or a later CIB changes in it."""
+"""Keeps a possibly incomplete XML tree of the configuration, and finds the changes made by a diff or a later CIB."""
 
 from __future__ import annotations
 
@@ -80,7 +80,7 @@ class Tree:
 
     @property
     def has_resources(self) -> bool:
-        """Whether it has any resource."""
+        """Whether the configuration has any resource."""
         return self._root.find("resources/*") is not None
 
     def changes_until(self, later: Tree) -> Iterator[Change]:
@@ -96,7 +96,7 @@ class Tree:
                 yield change._replace(sources=(source,) if source else ())
 
     def apply(self, edits: Sequence[Edit], orders: Mapping[str, Sequence[str]]) -> Iterator[Change]:
-        """Make the edits of one diff, and yield what they change, without times.
+        """Apply the `edits` of one diff, and yield the resulting changes, without times.
 
         A diff does not say where in a group it adds a member.  `orders` has the members of groups as they were later.
         """
@@ -132,14 +132,17 @@ class Tree:
             group[:] = sorted(group, key=lambda child: places.get(child.get("id", ""), -1))
 
     def _learn_restated(self, edit: Edit) -> None:
-        """Take unknown attributes as unchanged if a diff sets even the id: a push of the whole CIB can restate them all."""
+        """Take the unknown attributes in `edit` as unchanged, if `edit` sets even the id.
+
+        A push of the whole CIB can restate all attributes.
+        """
         if "id" in edit.old and edit.path and len(edit.path) <= _MAX_DEPTH:
             target = self._get_or_create(edit.path)
             if target in self._partial:
                 target.attrib = edit.element.attrib | target.attrib
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
-        """Make an edit, and return the objects that it touches as they were before."""
+        """Apply `edit`, and return the previous state of each object that is touched."""
         existing = self._elements.get(_key(edit.element))
         path = edit.path if edit.path is not None else self._path_of(edit.element)
         if path is None or len(path) > _MAX_DEPTH:
@@ -197,7 +200,7 @@ class Tree:
                 del self._elements[_key(inner)]
 
     def _get_or_create(self, path: Path) -> Element:
-        """Return the element at a path; those that are not known are added as partial ones."""
+        """Return the element at `path`, adding any unknown element on the way as a partial one."""
         parent = self._root
         for tag, name in path:
             siblings = (child for child in parent if _key(child) == (tag, name))
@@ -221,7 +224,7 @@ class Tree:
         return {"id": name}
 
     def _path_of(self, element: Element) -> Path | None:
-        """Return the place of an element that was logged without its parents."""
+        """Return the path of `element`, which was logged without parents."""
         for tree in (self, self._later_tree):
             if tree is not None and (existing := tree._elements.get(_key(element))) is not None:  # noqa: SLF001 - as above
                 return tuple(map(_key, reversed([*tree._ancestors(existing)])))  # noqa: SLF001 - as above
@@ -283,7 +286,7 @@ def _key(element: Element) -> _Key:
 
 
 def _is_unique(key: _Key) -> bool:
-    """Say whether only one element can have a key; a reference repeats the id of its target."""
+    """Say whether only one element can have `key`; a reference repeats the id of the target."""
     return key[1] is not None and key[0] not in ("resource_ref", "obj_ref", "role")
 
 
@@ -325,7 +328,7 @@ def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[s
 
 
 def _format_attributes(element: Element, *excluded: str) -> str:
-    """Return the attributes of an element and of those in it, in the order of their names."""
+    """Return the attributes of `element` and all descendants as "name=value", sorted by name."""
     values = {name: value for name, value in element.attrib.items() if name not in excluded}
     for inner in element.iterfind(".//*"):
         if inner.tag == "nvpair":
@@ -343,7 +346,7 @@ def _statement(element: Element, *, is_complete: bool = True) -> str:
 
 
 def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[tuple[Change, Element]]:
-    """Yield what changed in an object, each with the element that shows it."""
+    """Yield each change of an object from `old` to `new`, with the XML element concerned."""
     view = new or old
     if view is None:
         return

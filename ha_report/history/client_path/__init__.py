@@ -1,1 +1,1 @@
-"""The path from each address of the cluster to the process that listens on it.  See docs/reference/client-path.md."""
+"""The path from each address of the cluster to the listening process.  See docs/reference/client-path.md."""

@@ -35,7 +35,7 @@ _ADMITTED = (Access.OPEN, Access.RESTRICTED)
 
 
 def ports_of(sockets: Iterable[Listener]) -> list[Port]:
-    """Return the distinct ports of some sockets, those of TCP first."""
+    """Return the distinct ports of `sockets`, TCP first."""
     return sorted({Port(each.protocol, each.port) for each in sockets})
 
 
@@ -73,7 +73,10 @@ class _Firewall:
         return any(other.access(port) in _ADMITTED for other in others for port in ports[:MAX_PORTS])
 
     def fault(self, verdict: Verdict, ports: dict[str, list[Port]], peers: Sequence[str]) -> Check:
-        """Return the check on blocked ports.  If the peers admit some of them, the others are closed on purpose."""
+        """Return the firewall check with `verdict` for the blocked `ports`, which are given by service.
+
+        If `peers` admit only some of the ports, the rest count as closed on purpose.
+        """
         blocked = sorted({port for own in ports.values() for port in own})
         admitting = {port: [peer for peer in peers if self.access(port, peer) in _ADMITTED] for port in blocked}
         blocked = [port for port in blocked if admitting[port]] or blocked
@@ -93,7 +96,7 @@ class _Firewall:
 def check_firewall(
     data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
 ) -> Check:
-    """Ask the firewall of `node` about the ports on which the services listen where they run.
+    """Check the firewall of `node` for the ports in `listening`, on which the services listen at present.
 
     A closed port beside an open one may be a backend's or an administrator's, so only a peer's rule makes it suspect.
     """
@@ -179,7 +182,7 @@ def check_present_firewall(
 
 
 def _is_dead_end(data: ClusterData, node: str, protocol: str, destination: Destination) -> bool:
-    """Say whether a destination is on the node itself, and no socket there has its port, on any address."""
+    """Say whether `destination` is on `node`, and no socket there has that port, on any address."""
     network = network_now(data, node)
     if destination.address and not (network and network.find_address(destination.address)):
         return False
@@ -189,7 +192,7 @@ def _is_dead_end(data: ClusterData, node: str, protocol: str, destination: Desti
 def _check_of_single_ports(
     firewall: _Firewall, used: dict[str, list[Port]], fixed: dict[str, list[Port]], peers: Sequence[str]
 ) -> Check:
-    """Judge the ports that clients use, or else all that they may use, if nothing proves an outage."""
+    """Check the ports `used` by clients, or else all `fixed` ones, for a service with no proved outage."""
 
     def is_dropped(port: Port) -> bool:
         return firewall.access(port) is Access.DROPPED

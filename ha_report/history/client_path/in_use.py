@@ -16,12 +16,15 @@ _ALL_ADDRESSES = ("*", "0.0.0.0", "::")  # noqa: S104 - nothing is bound here
 
 
 def is_plainly_for(socket: Listener, address: str) -> bool:
-    """Say whether a socket alone shows that it is for clients: it has a web port, or is bound to that very address."""
+    """Say whether `socket` is plainly for clients, having a web port or being bound to `address`."""
     return socket.port in WEB_PORTS or ip_of(socket.address) == ip_of(address)
 
 
 def is_for_clients(data: ClusterData, socket: Listener, address: str) -> bool:
-    """Say whether the socket, a resource, or any node's configuration or firewall ties its port to an address."""
+    """Say whether clients are known to use the port of `socket` on `address`.
+
+    The evidence is the socket, a resource's parameters, or any node's configuration or firewall.
+    """
     return (
         is_plainly_for(socket, address)
         or (address, str(socket.port)) in _named_servers(data)
@@ -32,7 +35,7 @@ def is_for_clients(data: ClusterData, socket: Listener, address: str) -> bool:
 
 @per_cluster
 def _named_servers(data: ClusterData) -> set[tuple[str, str]]:
-    """Return the hosts and ports that the resources name in their parameters and configurations."""
+    """Return the hosts and ports named in the resources' parameters and configuration files."""
     servers: set[tuple[str, str]] = set()
     for row in data.resources:
         if row.node and (resource := resource_of(data, base_name(row.id))):

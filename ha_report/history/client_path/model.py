@@ -10,7 +10,7 @@ from ha_report.cluster.model.node_system import Listener
 
 
 class Question(Enum):
-    """What has to hold for a client to get through, in the order in which its packets find out."""
+    """What has to hold for a client to get through, in the order in which a packet meets each condition."""
 
     HELD = "held"  # the node has the address
     ALONE = "alone"  # no other node has it
@@ -39,7 +39,7 @@ class Port(NamedTuple):
 
 
 class Check(NamedTuple):
-    """A question with its answer.  The fields after `sources` say what a fault is about."""
+    """A question and the answer.  The fields after `sources` say what a fault is about."""
 
     question: Question
     verdict: Verdict = Verdict.UNKNOWN
@@ -58,12 +58,12 @@ class Check(NamedTuple):
 
     @property
     def cuts(self) -> bool:
-        """Whether it proves that no client gets through.  Some still do if two nodes answer for an address."""
+        """Whether the check proves that no client gets through.  Some still do if two nodes answer for an address."""
         return self.verdict is Verdict.BROKEN and self.question is not Question.ALONE
 
 
 class Path(NamedTuple):
-    """What is known of the way to an address on the node that runs it, or on a spare node."""
+    """What is known of the clients' way to an address, on the address's present node or on a spare node."""
 
     resource: str
     address: str
@@ -95,5 +95,5 @@ class Path(NamedTuple):
 
     @property
     def is_cut(self) -> bool:
-        """Whether a service is proved to be unreachable on it."""
+        """Whether a check proves a service unreachable on this path."""
         return any(check.cuts for check in self.checks)

@@ -1,4 +1,4 @@
-"""Asks the nodes' networks: is an address on its node and on no other, has it a link, and is there a default route?"""
+"""Checks the nodes' networks: that only the right node has an address, and has a link and a default route."""
 
 from collections.abc import Iterable
 
@@ -53,7 +53,7 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
 
 @per_cluster
 def _listed_by_ip(data: ClusterData, node: str, collection: str) -> list[Address]:
-    """Return the addresses in the outputs of ip, as opposed to those of ifconfig."""
+    """Return the addresses of `node` in `collection` that ip listed, as opposed to ifconfig."""
     by_ifconfig = {entry.path for entry in data.inputs if entry.format == "ifconfig"}
     own = (file for file in data.facts if file.node == node and file.file.startswith(collection))
     outputs = (file.facts for file in own if file.file not in by_ifconfig and isinstance(file.facts, NetworkFacts))
@@ -98,7 +98,7 @@ def _is_cut_off(network: NodeNetwork, assigned: Address) -> bool:
 
 
 def interface_named(network: NodeNetwork, name: str) -> Interface | None:
-    """Return an interface by its name or label."""
+    """Return the interface in `network` that has `name` as name or label."""
     wanted = base_interface_name(name)
     return next((each for each in network.interfaces if base_interface_name(each.name) == wanted), None)
 
@@ -138,14 +138,14 @@ def lacks_link(data: ClusterData, network: NodeNetwork, interface: Interface) ->
 
 
 def _may_be_old_flags(data: ClusterData, network: NodeNetwork, interface: Interface) -> bool:
-    """Say whether LOWER_UP may be missing only because ip is too old to print it: the loopback interface lacks it, too."""
+    """Say whether `interface` may lack LOWER_UP only because ip is too old: the loopback interface lacks the flag too."""
     loopback = interface_named(network, "lo")
     is_stated = any("NO-CARRIER" in line.text for line in quotes(data, [interface.source]))
     return loopback is not None and loopback.carrier is False and not is_stated
 
 
 def check_route(data: ClusterData, network: NodeNetwork, address: str, peers: Iterable[str]) -> Check:
-    """Ask whether a node lacks a default route that its peers have, for the family of an address."""
+    """Check whether `network` lacks a default route that `peers` have, for the family of `address`."""
     is_ipv6 = ":" in address
     if own := _default_route(network, is_ipv6=is_ipv6):
         return Check(Question.ROUTE, Verdict.HOLDS, (own.source,))
@@ -161,7 +161,7 @@ def check_route(data: ClusterData, network: NodeNetwork, address: str, peers: It
 
 
 def _default_route(network: NodeNetwork, *, is_ipv6: bool) -> Route | None:
-    """Return a default route of any table.  One without a gateway does not show its family, and counts for both."""
+    """Return a default route of `network`, from any table.  A route without a gateway counts for both families."""
     defaults = (route for route in network.routes if route.destination in _DEFAULTS and route.interface != "lo")
     return next((route for route in defaults if route.gateway is None or (":" in route.gateway) == is_ipv6), None)
 

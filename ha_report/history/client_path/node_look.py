@@ -1,4 +1,4 @@
-"""What the nodes showed when the last status was taken: their networks, and the sockets of their resources."""
+"""What the nodes showed when the last status was taken: networks, and the resources' sockets."""
 
 from posixpath import dirname
 
@@ -37,7 +37,7 @@ def sampled_status(data: ClusterData) -> Snapshot | None:
 
 @per_cluster
 def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
-    """Return the network of a node, if it was collected together with the status."""
+    """Return the network of `node`, if collected together with the last status."""
     if (status := sampled_status(data)) is None:
         return None
     node_folder = status.file.rpartition("/")[0]
@@ -97,7 +97,7 @@ def resources_on(data: ClusterData, node: str) -> dict[str, ConfiguredResource]:
 
 
 def has_ephemeral_port(socket: Listener) -> bool:
-    """Say whether the kernel may have chosen the port of a socket, so that no client is set up for it."""
+    """Say whether the kernel may have chosen the port of `socket`, in which case no client is set up for that port."""
     return socket.port >= _FIRST_EPHEMERAL_PORT
 
 
@@ -109,7 +109,7 @@ def sockets_on(data: ClusterData, node: str) -> list[Listener]:
 
 @per_cluster
 def all_sockets_on(data: ClusterData, node: str) -> list[Listener]:
-    """Return the unconnected sockets of a node, each with the resource that it belongs to, if any."""
+    """Return the unconnected sockets of `node`, each with the owning resource, if any."""
     if network_now(data, node) is None:
         return []
     listed = list(system_of(data, node).listeners) or _from_socket_table(data, node)
@@ -132,7 +132,7 @@ def _plain_address(text: str) -> str:
 
 
 class _Owners:
-    """Finds the resource behind a socket, among those that run on its node."""
+    """Finds the resource that owns a socket, among the resources running on one node."""
 
     def __init__(self, data: ClusterData, node: str) -> None:
         self._running = running = resources_on(data, node)
@@ -147,7 +147,7 @@ class _Owners:
                 self._by_program.setdefault(program, []).append(resource)
 
     def of(self, socket: Listener) -> str | None:
-        """Return the resource whose unit, environment or recorded processes show that it owns the socket."""
+        """Return the resource that owns `socket`, by systemd unit, environment, recorded processes or program name."""
         if socket.unit and socket.unit in self._by_unit:
             return self._by_unit[socket.unit]
         if socket.resource:
@@ -156,7 +156,7 @@ class _Owners:
         return self._by_pid.get(socket.pid or 0) or self._by_name(socket)
 
     def _by_name(self, socket: Listener) -> str | None:
-        """Go by the name of the program, for a server that has overwritten its environment with a title."""
+        """Return the owner of `socket` by program name, for a server whose title has overwritten the environment."""
         if socket.unit and not socket.unit.startswith(_CLUSTER_UNITS):
             return None
         alike = self._by_program.get(socket.program or "", [])

@@ -1,4 +1,4 @@
-"""Finds what a service does to the firewall by itself: with portblock resources, or in the commands of its unit.
+"""Finds a service's own changes to the firewall: by portblock resources, or by the commands of a systemd unit.
 
 Source: heartbeat/portblock of resource-agents.
 """
@@ -20,7 +20,7 @@ _ANY_ADDRESS = "0.0.0.0/0"
 
 @per_cluster
 def sets_rules_at_start(data: ClusterData, tie: Tie, node: str) -> bool:
-    """Say whether a member that does not run on a node would change the firewall when it starts there."""
+    """Say whether a member of `tie` that does not run on `node` would change the firewall on starting there."""
     for agent in (agent_of(data, name) for name in tie.members if name not in resources_on(data, node)):
         unit = unit_name(agent)
         commands = unit_on(data, node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost") if unit else []

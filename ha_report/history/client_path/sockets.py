@@ -1,4 +1,4 @@
-"""Asks a node's sockets whether the service of an address listens on it.
+"""Checks a node's sockets for whether a service listens on the address that belongs to it.
 
 One that does not is down only if clients are known to use its port there, and nothing else could answer them.
 """
@@ -55,7 +55,7 @@ def is_on_all_addresses(socket: Listener) -> bool:
 
 
 def is_local(socket: Listener) -> bool:
-    """Say whether only its own node can reach a socket."""
+    """Say whether `socket` is bound to a loopback address."""
     bound = ip_of(socket.address)
     return bound is not None and bound.is_loopback
 
@@ -97,7 +97,7 @@ class Listening(NamedTuple):
 
 @per_cluster
 def listening_for(data: ClusterData, tie: Tie, node: str) -> Listening:
-    """Sort the sockets of a node by what they are to a tie."""
+    """Sort the sockets of `node` into the sockets of the services in `tie`, and other programs' possible fronts."""
     sockets = sockets_on(data, node)
     own = grouped((each for each in sockets if each.resource in tie.services), lambda each: str(each.resource))
     addresses = {cluster_addresses(data).get(name) for name in tie.addresses} - {None}
@@ -140,7 +140,7 @@ def _is_router(data: ClusterData, node: str) -> bool:
 
 
 def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Check:
-    """Ask whether the services that are tied to an address listen on it."""
+    """Check whether the services in `tie` listen on `address` on `node`."""
     listening = listening_for(data, tie, node)
     serving = listening.serving(address)
     taking = [each for own in serving.values() for each in own]
@@ -182,7 +182,10 @@ def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Li
 def _verdict_on_astray(
     data: ClusterData, tie: Tie, node: str, used: Sequence[Listener], taking: Sequence[Listener]
 ) -> Verdict:
-    """Judge the sockets that clients use, but that do not take their address."""
+    """Return the verdict on the sockets `used` by clients that do not accept connections on the cluster address.
+
+    `taking` are the services' sockets that do accept them.
+    """
     listening = listening_for(data, tie, node)
     exposed = [each for each in used if not is_local(each)]
     is_incomplete = not all(name in resources_on(data, node) for name in tie.services)  # its front may be stopped
@@ -198,7 +201,7 @@ def _verdict_on_astray(
 
 
 def _has_foreign_address(data: ClusterData, node: str, sockets: Sequence[Listener]) -> bool:
-    """Say whether a socket is bound to an address that its node lacks, and that may be routed there."""
+    """Say whether one of `sockets` is bound to an address that `node` lacks, but that may be routed there."""
     network = network_now(data, node)
     return network is None or not all(network.find_address(each.address) for each in sockets)
 

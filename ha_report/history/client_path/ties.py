@@ -1,4 +1,4 @@
-"""Finds the resources that groups and colocations tie to an address, and what their agents say of its purpose."""
+"""Finds the resources that groups and colocations tie to an address, and what the agents imply about its purpose."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -41,7 +41,7 @@ class Tie:
 
 
 def tie_of(data: ClusterData, resource: str) -> Tie:
-    """Return what is tied to a resource, itself included."""
+    """Return the tie of `resource`: that resource and all that groups and colocations keep on the same node."""
     top = outermost_resource(data, resource)
     return _tie(data, _components(data).get(top, (top,)))
 
@@ -67,7 +67,10 @@ def _tie(data: ClusterData, tops: tuple[str, ...]) -> Tie:
 
 @per_cluster
 def _components(data: ClusterData) -> dict[str, tuple[str, ...]]:
-    """Map each outermost resource to those that colocations lead to.  A plain clone does not join its users."""
+    """Map each outermost resource to all that are connected by colocations.
+
+    A plain clone does not connect the resources that depend on it.
+    """
     neighbours: dict[str, list[str]] = defaultdict(list)
     for edge in constraint_edges(data):
         if edge.kind == "colocation" and edge.constraint:

@@ -1,4 +1,4 @@
-"""Asks whether an address is on the node of its service, and whether the configuration keeps it there."""
+"""Checks whether an address runs on the same node as its service, and whether the configuration ensures that."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked
@@ -24,7 +24,7 @@ _Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
 
 
 def check_together(data: ClusterData, resource: str, node: str, address: str) -> Check:
-    """Ask whether the service of an address runs on its node.
+    """Check whether the service that belongs to the address `resource` runs on `node`.
 
     Nothing names the service of an address that has no constraint.  It is taken to be one that has no address either,
     if that has a web port or binds the address.
@@ -48,7 +48,7 @@ def check_together(data: ClusterData, resource: str, node: str, address: str) ->
 
 
 def check_kept_together(data: ClusterData, resource: str, address: str) -> Check:
-    """Ask whether the configuration would take an address and its service to the same spare node."""
+    """Check whether the configuration would move the address `resource` and the service to the same spare node."""
     if tie_of(data, resource).services:
         return Check(Question.TOGETHER, Verdict.HOLDS)
     servers = _possible_servers(data, resource, address, may_have_address=True)
@@ -86,7 +86,7 @@ def _ordered_with(data: ClusterData, resource: str, servers: _Servers) -> _Serve
 
 @per_cluster
 def _servers(data: ClusterData) -> _Servers:
-    """Return the sockets of the services that have one place: they are not cloned, or are promoted."""
+    """Return the sockets of the services that have a single location: not cloned, or promoted."""
     sockets = ((each, node.name) for node in data.nodes for each in sockets_on(data, node.name))
     own = grouped((pair for pair in sockets if _is_main_instance(data, *pair)), lambda p: (str(p[0].resource), p[1]))
     return {key: [socket for socket, _ in pairs] for key, pairs in own.items()}

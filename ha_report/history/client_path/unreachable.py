@@ -27,7 +27,7 @@ _LINK_IS_UP = {"down": False, "lost": False, "up": True, "gained": True}
 
 
 class Cut(NamedTuple):
-    """A resource that clients cannot reach, with the first fault on the way to it."""
+    """A resource that clients cannot reach, with the first fault on the clients' path."""
 
     resource: str
     path: Path
@@ -36,7 +36,7 @@ class Cut(NamedTuple):
 
 @per_cluster
 def cuts_of(data: ClusterData) -> dict[str, Cut]:
-    """Return the unreachable resources.  A service that listens on several addresses needs only one of them."""
+    """Return the unreachable resources.  A service that listens on several addresses needs only one to work."""
     cuts: dict[str, Cut] = {}
     reached: set[str] = set()
     for path in present_paths(data):
@@ -61,7 +61,7 @@ def _group_id(data: ClusterData, resource: str) -> str | None:
 
 
 def resources_behind(path: Path, check: Check) -> tuple[str, ...]:
-    """Return what a fault keeps the clients of a path from.  The address counts unless it still leads to a service."""
+    """Return the resources that `check` makes unreachable on `path`, with the address if no service is left."""
     if not check.cuts:
         return ()
     services = check.services or path.services
@@ -70,7 +70,7 @@ def resources_behind(path: Path, check: Check) -> tuple[str, ...]:
 
 @per_cluster
 def onset_of(data: ClusterData, path: Path, question: Question) -> tuple[Bounds, Source | None]:
-    """Return when a fault began to keep clients away, and the line that dates it.
+    """Return when the fault under `question` began to cut `path`, and the line that shows the time.
 
     Without such a line, it was at some time between the start of the address on that node and the look.
     """
@@ -82,13 +82,13 @@ def onset_of(data: ClusterData, path: Path, question: Question) -> tuple[Bounds,
 
 
 def start_of(data: ClusterData, path: Path) -> int | None:
-    """Return when the address was started on its node, if the files show that."""
+    """Return when the address of `path` was started on the present node; None if the files do not show that."""
     run = history_of(data).last(path.resource).get(path.node)
     return run.begin_us if run and run.is_exact else None
 
 
 def _lost_link(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
-    """Yield the line on the loss of the link, unless a later one says that it came back."""
+    """Yield the time and line at which the interface of `path` lost the link, unless the link came back."""
     name = base_interface_name(path.interface.name) if path.interface else None
     events = logged_by(data, path.node, START_OF_TIME, path.time_us or END_OF_TIME, "nic-link")
     changes = [event for event in events if event.reason == name and event.value_text.lower() in _LINK_IS_UP]
@@ -98,7 +98,7 @@ def _lost_link(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
 
 
 def _removal(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
-    """Yield the lines on the removal of the address since it was started."""
+    """Yield the time and line of each removal of the address of `path` since the last start."""
     if (started_us := start_of(data, path)) is None:
         return
     for message in log_reader(data).messages(Window(started_us, path.time_us), [path.node], near_words=_REMOVAL_WORDS):

@@ -31,7 +31,7 @@ _BY_MOVE = (Holder("", LEFT_BY_MOVE),)
 
 
 def constraint_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield all records in `data` on bans and preferences, but those of typed commands."""
+    """Yield all records on bans and preferences, except the records of typed commands."""
     yield from _logged_records(data)
     has_configuration = any(each.source_format != TYPED_COMMANDS for each in configurations(data))
     latest_us = max((status.time_us or 0 for status, _ in placed_statuses(data)), default=0)
@@ -107,7 +107,7 @@ def _listed_records(data: ClusterData, placed: PlacedStatus) -> Iterator[Setting
 
 
 def _signs_in_runs(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingRecord]:
-    """Yield the end of the typed bans from the nodes on which the `placed` status shows their resources started."""
+    """Yield the end of a typed ban wherever the `placed` status shows the resource started on the banned node."""
     for row in placed.status.snapshot.resources:
         if row.role == "Started" and row.node and row.managed is not False and not row.failed:
             for name in lineage_of(data).levels(base_name(row.id)):
@@ -127,7 +127,7 @@ def _running_names(data: ClusterData, snapshot: Snapshot) -> set[str]:
 
 
 def _is_plain_ban(ban: ListedBan, running: set[str]) -> bool:
-    """Say whether `ban` keeps its resource off the node; `running` has the resources that run somewhere.
+    """Say whether `ban` really keeps the resource off the node; `running` has the resources that run somewhere.
 
     crm_mon lists any negative score, even a mere preference.  It also lists the outcome of a rule, such as one on
     connectivity, without the condition that would explain it.

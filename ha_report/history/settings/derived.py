@@ -20,7 +20,7 @@ from ha_report.history.transcripts import nodes_being_started, open_commands
 
 
 def with_modes(data: ClusterData, nodes: Sequence[NodeState]) -> list[NodeState]:
-    """Return `nodes`, each in standby or maintenance if it is by the settings of `data`."""
+    """Return `nodes`, with standby and maintenance taken from the final settings."""
     return [node._replace(state=_state_of(data, node)) for node in nodes]
 
 
@@ -41,7 +41,7 @@ def _state_of(data: ClusterData, node: NodeState) -> str | None:
 
 
 def after_clean_ups(data: ClusterData) -> list[NodeState]:
-    """Return the nodes of `data`, without the standby of on-fail where its failure may have been erased since."""
+    """Return the nodes, ending an on-fail standby wherever the failure behind the standby may have been erased."""
     nodes = []
     for node in data.nodes:
         is_over = node.is_on_fail_standby and may_have_left_on_fail_standby(data, node.name)
@@ -70,7 +70,10 @@ def with_flags(data: ClusterData, rows: Sequence[ResourceState]) -> list[Resourc
 
 
 def with_disabled_rows(data: ClusterData, status: ShownStatus) -> Snapshot:
-    """Return the snapshot of `status`, with the flag on all that was disabled then: not every output prints it."""
+    """Return the snapshot of `status`, with `disabled` set on each row that was disabled then.
+
+    Not every output prints that flag.
+    """
     position = position_in_session(data, status.source) or Position(0)
     rows = [
         row._replace(disabled=True) if was_on(data, SettingKey(Kind.DISABLED, base_name(row.id)), position) else row
@@ -80,7 +83,7 @@ def with_disabled_rows(data: ClusterData, status: ShownStatus) -> Snapshot:
 
 
 def without_outdated_roles(data: ClusterData) -> list[ResourceState]:
-    """Return the resources of `data`, without the role of those that the last commands may have started or promoted."""
+    """Return the resources, with an unknown role where the last commands may have caused a start or promotion."""
     rows = []
     for row in data.resources:
         demoted = settings_of(data).setting(SettingKey(Kind.DEMOTED, base_name(row.id)))
@@ -113,5 +116,5 @@ def lasting_constraints(data: ClusterData) -> list[Constraint]:
 
 
 def lasting_fail_counts(data: ClusterData) -> list[FailCount]:
-    """Return the fail counts of the last status in `data` that no clean-up or restart of their node has erased since."""
+    """Return the fail counts of the last status that no clean-up or node restart has erased since."""
     return [count for count in data.fail_counts if settings_of(data).setting(key_of_count(count)).value is not False]

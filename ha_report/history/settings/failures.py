@@ -1,4 +1,4 @@
-"""The records on failures: each failed operation puts one on record, and a clean-up or the node's restart erases it."""
+"""The records on failures: a failed operation puts one on record, and a clean-up or a node's restart erases that."""
 
 from collections.abc import Iterable, Iterator
 
@@ -44,7 +44,7 @@ def key_of_count(count: FailCount) -> SettingKey:
 
 
 def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[SettingRecord]:
-    """Return the records of a failed `operation`: one for each status of a session that lists it, else one at its time.
+    """Return the records of the failed `operation`: one per status of a session that has the entry, else just one.
 
     Without a time, it takes the position of the status that lists it.
     """
@@ -125,7 +125,10 @@ def restart_records(data: ClusterData, node: str) -> list[SettingRecord]:
 
 
 def _absences(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield the end of the failures that a whole status no longer lists.  It may lag, and others may list them with it."""
+    """Yield the end of the failures that a complete status no longer lists.
+
+    The status may lag a little, and a failure counts as listed if another status of that moment has it.
+    """
     for placed in _statuses_with_all_failures(data):
         status, position = placed
         if status.snapshot.file not in transcripts_of(data):
@@ -137,7 +140,10 @@ def _absences(data: ClusterData) -> Iterator[SettingRecord]:
 
 
 def _statuses_with_all_failures(data: ClusterData) -> Iterable[PlacedStatus]:
-    """Return the last dated status that would list any failure; a text may be an excerpt, unless it ends as a status does."""
+    """Return the last dated status that would list every failure, as a list of at most one.
+
+    Text output may be an excerpt, unless it has the heading of the failed actions or what pcs prints below them.
+    """
     whole = []
     for placed in placed_statuses(data):
         status, snapshot = placed.status, placed.status.snapshot
@@ -149,7 +155,7 @@ def _statuses_with_all_failures(data: ClusterData) -> Iterable[PlacedStatus]:
 
 
 def _keys_listed_with(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingKey]:
-    """Yield all keys of the resources and nodes for which the `placed` status, or one of its moment, lists a failure."""
+    """Yield the keys of each resource and node with a failure in the `placed` status, or one as recent."""
     in_session = placed.status.snapshot.file in transcripts_of(data)
     since = placed.position if in_session else Position(placed.position.time_us - PROPAGATION_DELAY)
     candidates = (each for each in placed_statuses(data) if in_session or each.status.time_us)

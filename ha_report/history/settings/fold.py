@@ -22,7 +22,7 @@ class Fold:
     """The settings after some records, and the periods in which each was on."""
 
     def __init__(self, records: Iterable[SettingRecord]) -> None:
-        """Apply `records` by their positions; those with the same position keep their order."""
+        """Apply `records` in order of position; records with the same position keep the given order."""
         self.settings: dict[SettingKey, Setting] = {}
         self.periods: dict[SettingKey, list[Period]] = defaultdict(list)
         # By resource, the keys that a pattern can still change.  This keeps the work in step with the records.
@@ -91,7 +91,7 @@ def periods_in(records: Iterable[SettingRecord]) -> list[Period]:
 
 
 def setting_after(setting: Setting, record: SettingRecord) -> Setting:
-    """Return `setting` as it is after `record`."""
+    """Return the state of `setting` after `record`."""
     if _is_stale(record, setting) or (record.origin is Origin.SIGN and not setting.value):
         return setting
     if record.value is None or _is_unordered_conflict(record, setting):
@@ -144,7 +144,7 @@ def _without(holders: tuple[Holder, ...], others: tuple[Holder, ...]) -> tuple[H
 
 
 def _is_stale(record: SettingRecord, setting: Setting) -> bool:
-    """Say whether `record` contradicts `setting` so soon after its change that it may not reflect that change yet."""
+    """Say whether `record` contradicts `setting` so soon after a change that `record` may simply lag."""
     if setting.last is None or setting.record is None or record.value == setting.value:
         return False
     if record.origin is Origin.SIGN:

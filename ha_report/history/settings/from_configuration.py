@@ -1,4 +1,4 @@
-"""The records that the latest configuration reports.  In a session it holds from its line; elsewhere, at the end."""
+"""The records from the latest configuration, which holds from its line in a pasted session, or else at the end."""
 
 from collections.abc import Iterator
 
@@ -37,7 +37,7 @@ def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
 
 
 def meta_records(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
-    """Yield the primitives for which a meta attribute turns `kind` on, unless a dated CIB has already shown them."""
+    """Yield the primitives for which a meta attribute turns `kind` on, except any that a dated CIB shows."""
     cibs = [status for status in statuses(data) if status.is_cib and kind is not Kind.DEMOTED]
     in_cib = shown_resources(cibs[-1]) if cibs else {}
     for name in dict.fromkeys(each.id for each in configured_resources(data) if each.kind == "primitive"):

@@ -56,7 +56,7 @@ def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
 
 
 def unmanaged_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield the changes of is-managed and maintenance in `data`, for each primitive that they concern."""
+    """Yield the logged changes of is-managed and maintenance, once for each primitive concerned."""
     for kind, attribute, values in META_SETTINGS:
         changed = changes_of_setting(data, f"meta {attribute}") if kind is Kind.UNMANAGED else {}
         for owner, changes in changed.items():

@@ -1,4 +1,4 @@
-"""The records that statuses and CIBs report.  A missing flag counts only in a version that would have printed it.
+"""The records that statuses and CIBs give.  A missing flag counts only in a version that prints that flag.
 
 Sources: `pcmk__native_output_string` in lib/pengine/native.c; group.c and clone.c there.
 """
@@ -148,7 +148,10 @@ def _with_unmanaging_holders(data: ClusterData, record: SettingRecord, snapshot:
 def _with_configured(
     data: ClusterData, record: SettingRecord, configured: tuple[Holder, ...], suspects: tuple[Holder, ...]
 ) -> SettingRecord:
-    """Give `record` the `configured` holders.  In a session, these may be out of date, and are the first `suspects`."""
+    """Return `record` with the `configured` holders.
+
+    In a pasted session the configuration may be out of date, so these holders only go first among the `suspects`.
+    """
     if configured and not transcripts_of(data):
         return record._replace(holders=configured)
     return record._replace(suspects=tuple(dict.fromkeys((*configured, *suspects))))
@@ -168,5 +171,5 @@ def _flags_of(snapshot: Snapshot, name: str) -> frozenset[str]:
 
 
 def _version_of(snapshot: Snapshot) -> tuple[int, ...]:
-    """Return the version of Pacemaker that printed `snapshot`; empty if it does not say."""
+    """Return the version of Pacemaker that printed `snapshot`; empty if unknown."""
     return tuple(map(int, re.findall(r"\d{1,9}", snapshot.cluster.versions.get("pacemaker", ""))[:3]))

@@ -1,4 +1,4 @@
-"""The keys of settings, the records that sources report of them, and what the fold makes of these."""
+"""The keys of settings, the records that each source gives, and the settings and periods that the fold derives."""
 
 from enum import Enum
 from typing import NamedTuple
@@ -11,7 +11,7 @@ from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds
 
 
 class Kind(Enum):
-    """What a setting is about.  The comments list the fields of `SettingKey` that it uses."""
+    """What a setting is about.  The comments list the fields of `SettingKey` that each kind uses."""
 
     STANDBY = "standby"  # node: on request; the standby of on-fail lasts as long as its FAILURE
     MAINTENANCE = "maintenance"  # node; empty for the whole cluster
@@ -28,7 +28,7 @@ class Kind(Enum):
 
 
 class SettingKey(NamedTuple):
-    """Names a setting.  With None in a field, it is a pattern for all keys that agree in the other fields."""
+    """Names a setting.  A key with None in a field is a pattern for all keys that agree in the other fields."""
 
     kind: Kind
     resource: str | None = ""
@@ -49,7 +49,7 @@ CLUSTER_MAINTENANCE = SettingKey(Kind.MAINTENANCE)
 
 
 class Holder(NamedTuple):
-    """An element of the CIB that turns a setting on.  The step that ends the setting must change each of its holders."""
+    """An element of the CIB that turns a setting on.  A step that ends the setting must change every holder."""
 
     owner: str  # a node, a resource, or its group or clone
     attribute: str  # such as "target-role"; or one of the following
@@ -61,7 +61,7 @@ WRITTEN = "written"  # any other constraint
 
 
 class Origin(Enum):
-    """How a record knows of its value."""
+    """The kind of source that a record comes from."""
 
     LOG = "log"  # a line tells of the change, or of the value at that time
     OUTPUT = "output"  # a status or a configuration shows it

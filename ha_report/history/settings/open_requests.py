@@ -1,4 +1,4 @@
-"""What the commands after the last status of a session leave in doubt: the cluster may have acted on them since."""
+"""What is in doubt after the last status of a session, because the cluster may have acted on later commands."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped

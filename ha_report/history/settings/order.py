@@ -1,4 +1,4 @@
-"""Gives records their positions: by line within a pasted session, otherwise by time."""
+"""Gives each record a position: by line within a pasted session, otherwise by time."""
 
 from bisect import bisect_left
 from typing import NamedTuple
@@ -15,7 +15,7 @@ AFTER_ALL = Position(END_OF_TIME + 1)  # of what describes the end of the files,
 
 
 class PlacedStatus(NamedTuple):
-    """A status and its position."""
+    """A status with a position among the records."""
 
     status: ClusterStatus
     position: Position
@@ -32,7 +32,7 @@ def shown(key: SettingKey, time_us: int | None, source: Source | None, *, value:
 
 
 def position_in_session(data: ClusterData, source: Source) -> Position | None:
-    """Return the position of the line `source`: before the next dated status.  None if it is in no session."""
+    """Return the position of the line `source`, before the next dated status; None outside a pasted session."""
     if source.file not in transcripts_of(data):
         return None
     dated = _dated_lines(data, source.file)

@@ -31,7 +31,7 @@ def disabled_spans(data: ClusterData) -> dict[str, list[Span]]:
 
 
 def _span(period: Period, what: str) -> Span:
-    """Return `period` with its latest bounds.  What has no time is as late as can be."""
+    """Return `period` as a span between the latest possible bounds.  A bound without a time is as late as can be."""
     latest_us = END_OF_TIME - 1
     begin_us = latest_us if period.first.position == AFTER_ALL else period.begin.latest_us or latest_us
     end_us = END_OF_TIME if period.end is None else period.end.latest_us or latest_us
