@@ -199,6 +199,10 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
     for gap in gaps:
         if gap.resource in names:  # the last line lists it
             continue
+        if are_of_unknown_age(data, gap.copy.sources):
+            text = Phrase("{state}, by an output of unknown age", state=gap_clause(data, gap))
+            yield StateLine("doubtful", Phrase("Replication"), text)
+            continue
         lacks_spare = not gap.spares and gap.copy.counts_as_broken
         label = Phrase("Without a spare") if lacks_spare else Phrase("Replication")
         yield StateLine("doubtful", label, gap_clause(data, gap))
@@ -216,7 +220,7 @@ def _drbd_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLi
     if current := [device for device in state.drbd_degraded if device not in undated]:
         yield StateLine("doubtful", Phrase("DRBD is degraded"), list_text(current))
     if undated:
-        text = Phrase("{names}, by an output of unknown age", names=list_text(undated))
+        text = Phrase("{state}, by an output of unknown age", state=list_text(undated))
         yield StateLine("doubtful", Phrase("DRBD may be degraded"), text)
 
 

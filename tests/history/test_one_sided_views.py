@@ -109,3 +109,14 @@ def test_the_state_of_drbd_is_current_only_if_it_was_taken_with_the_status(read,
     files = {f"{folder}drbd.txt": DEGRADED, f"{folder}crm_mon.txt": status(row("web", "Started red"))}
     data = read(files=files)
     assert [each.full_text for each in remaining_risk_lines(data, service_state(data), None)] == [text]
+
+
+def test_a_replica_is_out_of_sync_only_by_the_output_that_has_no_time(read):
+    files = {
+        "drbd.txt": "r0 role:Primary\n  disk:UpToDate\n  blue role:Secondary\n    peer-disk:Outdated\n",
+        "crm_mon.txt": status(" Master/Slave Set: ms_d [d]\n     Masters: [ red ]\n     Slaves: [ blue ]\n"),
+        "crm.txt": "node 1: red\nnode 2: blue\nprimitive d ocf:linbit:drbd params drbd_resource=r0\nms ms_d d\n",
+    }
+    data = read(files=files)
+    [risk] = remaining_risk_lines(data, service_state(data), None)
+    assert risk.full_text == "Replication: d on blue is out of sync (Outdated), by an output of unknown age"

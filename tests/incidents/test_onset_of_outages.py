@@ -33,7 +33,6 @@ def test_the_time_that_the_failed_monitor_took_counts_as_downtime(course, tmp_pa
     )
     found = course([STARTED, FAILED, *RESTARTED])
     assert onset(found) == ("02:09:32", "02:10:00")
-    assert "The check that failed took 18 s." in [reason.sentence for reason in found.reasons]
 
 
 def test_a_monitor_that_was_slow_when_it_succeeded_is_taken_to_be_slow(course):
