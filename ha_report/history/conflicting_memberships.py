@@ -101,7 +101,10 @@ def _node_state_lines(data: ClusterData, views: tuple[View, View]) -> list[Evide
 
 
 def is_split_brain(data: ClusterData, partition: Partition) -> bool:
-    """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
+    """Say whether both sides of `partition` kept running resources.
+
+    Either something ran twice, or neither quorum nor fencing stopped a side.
+    """
     if concurrent_runs_during(data, partition) or partition.active_twice_events:
         return not partition.without_quorum or was_quorum_ignored(data, partition.begin_us)
     fencings = fencings_while_away(data, partition.begin_us, partition.end_us)
@@ -112,6 +115,6 @@ def is_split_brain(data: ClusterData, partition: Partition) -> bool:
 
 
 def _was_alone_before(data: ClusterData, meeting: TimedEvent) -> bool:
-    """Say whether the node that meets a second DC had been waiting for quorum, as after a boot, and so ran nothing."""
+    """Say whether the node that met a second DC in `meeting` had been waiting for quorum, and so ran nothing."""
     was_alone = lone_spans(data, str(meeting.writer)).touches(meeting.time_us - NEW_MEMBERSHIP, meeting.time_us)
     return was_alone and not was_quorum_ignored(data, meeting.time_us)

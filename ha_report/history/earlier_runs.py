@@ -40,7 +40,7 @@ class LostResource(NamedTuple):
 
 
 def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> Iterator[LostResource]:
-    """Yield the resources that the scheduler planned to take off a lost or fenced node, or that Heartbeat took over."""
+    """Yield the resources that the scheduler planned to take off the node of `departure`, or Heartbeat took over."""
     decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
     until_us = min(departure.time_us + longest_detection_us(data), departure.back_us or END_OF_TIME)
     state = State.POSSIBLY_RUNNING if departure.kind == "lost" else State.STOPPED
@@ -64,7 +64,7 @@ def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> I
 def _last_counts_on_node(data: ClusterData, name: str, departure: Departure) -> list[Event]:
     """Return the last raised fail counts of the resource `name` on the node of `departure`.
 
-    Only counts of recurring monitors and of stops qualify, and only if they are the last sign of where it ran.
+    Only counts of recurring monitors and of stops qualify, and only as the last sign of where the resource ran.
 
     If the lost node was the DC, the others have logged only these, and the new DC plans a plain "Start".
     """
@@ -141,13 +141,13 @@ def fenced_while_cut_off_us(departure: Departure, periods: Sequence[NodePeriod])
 
 
 def is_failed_monitor(data: ClusterData, result: Observation) -> bool:
-    """Say whether a result is that of a recurring monitor that failed: a probe finds a resource stopped, too."""
+    """Say whether `result` is of a recurring monitor that failed, and not of a probe that found the resource stopped."""
     failures = failures_at(data, result.resource, result.node)
     return any(not failure.is_probe and result.source in failure.first.sources for failure in failures)
 
 
 def ends_earlier_run(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
-    """Say whether the periods of a resource on a node begin with the end of a run, in the time of the logs."""
+    """Say whether `periods`, of one resource on one node, begin with the end of a run that started before the logs."""
     first = periods[0]
     if not has_exact_begin(first):
         return False

@@ -109,7 +109,7 @@ class FinalResources:
         return True
 
     def _is_idle_elsewhere(self, resource: str) -> bool:
-        """Say whether `resource` cannot be active on any node other than where the files show.
+        """Say whether `resource` can be active only on the nodes where the files show that.
 
         A node on which its state is unknown must be away for that.
         """
@@ -207,7 +207,7 @@ class FinalResources:
         )
 
     def _is_on_maintenance_node(self, name: str) -> bool:
-        """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
+        """Say whether the resource `name` was last seen healthy, on a node that is now in maintenance mode."""
         unsure = [
             period for period in history_of(self._data).last(name).values() if period.state in POSSIBLY_ACTIVE_STATES
         ]

@@ -75,7 +75,7 @@ def _lists_each_instance(status: Snapshot, hidden: HiddenResources) -> bool:
 
 
 def _group_of_only_hidden(status: Snapshot, hidden: HiddenResources) -> str | None:
-    """Return the group whose inactive member is the one resource that a status leaves out."""
+    """Return the group in `status` whose inactive member is the only `hidden` resource."""
     if hidden.missing == 1 and len(status.incomplete_groups) == 1:
         return status.incomplete_groups[0]
     return None
@@ -138,7 +138,7 @@ def add_stopped_of_cib(data: ClusterData) -> None:
 
 
 def _is_same_configuration(cib: Snapshot, status: Snapshot, hidden: HiddenResources) -> bool:
-    """Say whether a CIB has each resource of a status, and as many in all and as many disabled as the status counts."""
+    """Say whether `cib` has each resource of `status`, and the total and disabled counts of `hidden`."""
     names = {base_name(row.id) for row in cib.resources}
     return (
         all(base_name(row.id) in names for row in status.resources)

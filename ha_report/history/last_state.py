@@ -59,7 +59,7 @@ def is_node_up(data: ClusterData, node: str) -> bool | None:
 
 
 def state_before(data: ClusterData, node: str, time_us: int) -> Membership | None:
-    """Return the state of a node just before a time; None if the files begin later."""
+    """Return the state of `node` just before `time_us`; None if the files begin later."""
     periods = history_of(data).nodes.get(node, ())
     index = bisect_left(periods, time_us, key=begin_order)
     return periods[index - 1].state if index and periods[index - 1].begin_us else None

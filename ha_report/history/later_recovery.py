@@ -29,7 +29,7 @@ class _Recoveries(NamedTuple):
 def cluster_recovered_after(
     data: ClusterData, source: Source, time_us: int | None, resource: str | None = None
 ) -> bool:
-    """Say whether the cluster kept working after a line.
+    """Say whether the cluster kept working after the line `source`, logged at `time_us`.
 
     It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
     """
@@ -72,7 +72,7 @@ def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
 
 
 def is_cured_by_change(data: ClusterData, event: Event) -> bool:
-    """Say whether the scheduler complained of having no fence device, and then got one or had fencing turned off."""
+    """Say whether `event` complains of having no fence device, and one was added later or fencing was turned off."""
     if event.kind != "setup-no-fencing" or event.time_us is None:
         return False
     return is_same_or_later(_fencing_settled_us(data), event.time_us)
@@ -125,5 +125,5 @@ def end_of_set_up(data: ClusterData) -> int | None:
 
 
 def is_during_set_up(time_us: int | None, end_us: int | None) -> bool:
-    """Say whether a time is before the end of a set-up."""
+    """Say whether `time_us` is no later than `end_us`, the end of the cluster's set-up; False if either is unknown."""
     return time_us is not None and end_us is not None and time_us <= end_us

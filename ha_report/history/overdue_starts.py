@@ -36,7 +36,7 @@ def overdue_starts(
 
 
 def _start_planned_after(data: ClusterData, last: Observation) -> TimedEvent | None:
-    """Return the first plan to start a resource whose last result is a successful stop."""
+    """Return the first plan to start the resource after the result `last`, if that is a successful stop."""
     if (last.operation, last.state) != ("stop", State.STOPPED) or last.time_us is None:
         return None
     plans = timed_between(events_about(data, [last.resource], "action-planned"), last.time_us + 1, END_OF_TIME - 1)

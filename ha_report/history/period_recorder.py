@@ -248,14 +248,14 @@ class PeriodRecorder:
         )
 
     def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
-        """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
+        """Say whether the failure in `status` is the period `last`: a monitor that found nothing running, by the log."""
         if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
             return False
         logged_us = self._coverage.logged_until(last.node, last.begin_us)
         return logged_us is not None and status.order_us - logged_us <= ONE_COLLECTION
 
     def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
-        """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
+        """Say whether `observation` from `status` lags behind the period `before`, as results reach the CIB late."""
         if status.time_us is None or not has_exact_begin(before) or before.state == State.UNKNOWN:
             return False
         if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNNING_STATES:

@@ -86,7 +86,7 @@ def history_of(data: ClusterData) -> History:
 
 
 def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], coverage: Coverage) -> list[Observation]:
-    """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
+    """Return the operations of lost nodes that a CIB records, and that are later than the logged `results`."""
     recorded = {
         (observation.resource, observation.node, observation.time_us): observation
         for status in statuses(data)

@@ -169,7 +169,7 @@ def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> 
 
 
 def _observation_of_unit_end(data: ClusterData, monitor: Event, end: Event, end_us: int) -> Observation:
-    """Return what a failed monitor shows, at the time at which systemd had seen the unit end."""
+    """Return the observation of the failed `monitor`, dated back to `end_us`, when systemd logged the unit's `end`."""
     earlier = monitor._replace(time_us=end_us)
     observation = _observation_of_event(earlier, *corrected_time(data, earlier))
     return observation._replace(source=Source(end.file, end.line), cause=PeriodCause.FAILURE)

@@ -70,7 +70,7 @@ def meant_to_run_until(data: ClusterData, gap: RunGap) -> int | None:
 def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
     """Say whether what happened to `resource` at `time_us` no longer explains why the resource is stopped.
 
-    It was deleted since, or it ran again and then stopped for another reason than a failure.
+    That is so if the resource has been deleted since, or ran again and then stopped without a failure.
     """
     name = base_name(resource)
     if history_of(data).disabled_or_removed(name) == REMOVED:
@@ -133,7 +133,10 @@ def _gaps_between_runs(data: ClusterData, name: str) -> Iterator[RunGap]:
 
 
 def _begins_after(interval: RunInterval, after: TimedResourcePeriod) -> bool:
-    """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
+    """Say whether the run `interval` began after the period `after` ended another run.
+
+    In a log with whole seconds, the stop and the start of a quick move have the same time.
+    """
     has_stopped = after.operation == "stop" or after.cause == PeriodCause.LOST_NODE
     is_stop_and_start = has_stopped and interval.first.operation == "start"
     return interval.begin_us > after.begin_us or (interval.begin_us == after.begin_us and is_stop_and_start)

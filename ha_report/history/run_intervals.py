@@ -109,7 +109,7 @@ def _intervals_on_node(data: ClusterData, periods: Sequence[ResourcePeriod]) -> 
 
 
 def _end_on_lost_node_us(data: ClusterData, running: ResourcePeriod, lost_us: int) -> int:
-    """Return the time nearest to the loss of contact at which a resource can have stopped.
+    """Return the time nearest to the node's loss at `lost_us` at which the run `running` can have ended.
 
     A node whose corosync died keeps its services until it is fenced.
     """
@@ -179,7 +179,7 @@ def _overlapping(intervals: list[RunInterval]) -> Iterator[tuple[RunInterval, Ru
 
 
 def concurrent_runs_during(data: ClusterData, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
-    """Return what ran on both sides of a partition."""
+    """Return the pairs of runs of one resource on both sides of `partition`."""
     pairs = concurrent_runs(data)
     first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_overlap_begin_us)
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]

@@ -265,7 +265,10 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
 
 
 def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
-    """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
+    """Say whether `status` is a scheduler input with no history of the resource `name` on the active `node`.
+
+    That is so after a clean-up or a restart, until the probe.
+    """
     is_member = status.node_states.get(node, "").startswith((*ACTIVE_NODE_STATES, "pending"))
     return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 

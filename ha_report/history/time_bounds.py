@@ -39,19 +39,22 @@ def at(time_us: int | None) -> Bounds:
 
 
 def within(earliest_us: int | None, latest_us: int | None) -> Bounds:
-    """Return bounds.  If clock skew or rounding puts `earliest_us` after `latest_us`, both become `latest_us`."""
+    """Return the bounds from `earliest_us` to `latest_us`.
+
+    If clock skew or rounding puts `earliest_us` after `latest_us`, both become `latest_us`.
+    """
     if earliest_us is not None and latest_us is not None:
         earliest_us = min(earliest_us, latest_us)
     return Bounds(earliest_us, latest_us)
 
 
 def is_later(time_us: int | None, limit_us: int) -> bool:
-    """Say whether a time is known, and later than a limit."""
+    """Say whether `time_us` is known, and later than `limit_us`."""
     return time_us is not None and time_us > limit_us
 
 
 def is_same_or_later(time_us: int | None, limit_us: int) -> bool:
-    """Say whether a time is known, and not earlier than a limit."""
+    """Say whether `time_us` is known, and not earlier than `limit_us`."""
     return time_us is not None and time_us >= limit_us
 
 
@@ -69,12 +72,12 @@ def last_of(*times_us: int | None) -> int | None:
 
 
 def first_of(*times_us: int | None) -> int | None:
-    """Return the first of the times that are known."""
+    """Return the earliest of `times_us` that is not None."""
     return min((time_us for time_us in times_us if time_us is not None), default=None)
 
 
 def first_bounds(times: Sequence[Bounds]) -> Bounds | None:
-    """Return when the first of several things happened; None if there are none."""
+    """Return the bounds of the earliest of `times`; None if there are none."""
     if not times:
         return None
     return Bounds(first_of(*(time.earliest_us for time in times)), first_of(*(time.latest_us for time in times)))

@@ -27,7 +27,7 @@ class _Writer(NamedTuple):
 
 
 def writer_of(data: ClusterData, holder: str | None, path: str, time_us: int) -> str | None:
-    """Return the node that wrote to a trace file at some time.  `holder` is the node that the file was collected from."""
+    """Return the node that wrote to the trace file `path` at `time_us`.  The file was collected from `holder`."""
     writers = _writers(data, holder, path)
     if not writers:
         return holder

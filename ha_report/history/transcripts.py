@@ -109,7 +109,7 @@ def ends_with_interruption(data: ClusterData) -> bool:
 
 
 def is_harmless_in_session(data: ClusterData, event: Event) -> bool:
-    """Say whether a message without a time is in an output that was to be expected, or that no longer holds."""
+    """Say whether the undated message `event` is in a session's output that was expected, or no longer holds."""
     transcript = transcripts_of(data).get(event.file)
     return transcript is not None and event.time_us is None and event.line in transcript.harmless_lines
 
@@ -120,12 +120,12 @@ def lost_clusters(data: ClusterData) -> list[LostCluster]:
 
 
 def present_departure(data: ClusterData, node: str) -> TypedCommand | None:
-    """Return the command that took down a node that is offline at the end of a session."""
+    """Return the typed command that took down `node`, if offline at the end of a session."""
     return departure_command(data, data.snapshots[-1], node) if data.snapshots else None
 
 
 def departure_command(data: ClusterData, snapshot: Snapshot, node: str) -> TypedCommand | None:
-    """Return the command that took down a node that a status shows offline."""
+    """Return the typed command that took down `node`, if offline in `snapshot`."""
     status = _statuses_by_line(data).get(Source(snapshot.file, snapshot.line))
     return status.departures.get(node) if status else None
 

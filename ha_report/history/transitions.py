@@ -66,7 +66,7 @@ def finds_promoted(plan: Event) -> bool:
 
 
 def decision_to_stop(data: ClusterData, resource: str | None, time_us: int | None) -> StopDecision | None:
-    """Return the decision behind a stop that had ended by a time; None if the DC's log of that time is missing."""
+    """Return the decision behind a stop of `resource` that had ended by `time_us`; None without the DC's log."""
     if resource is None or time_us is None or resource not in _decisions(data):
         return None
     since_us = time_us - longest_stop_us(data, resource)

@@ -64,7 +64,7 @@ def _may_follow(failed_us: int | None, command: TypedCommand, *, is_last_change:
 
 
 def _names_service(data: ClusterData, failure: FailedOperation, command: TypedCommand) -> bool | None:
-    """Say whether a command ends the service that failed; None if that is not known."""
+    """Say whether `command` ends the service of `failure`; None if that is not known."""
     if command.resource:
         return command.resource == failure.resource
     if _KILL_BY_NUMBER.fullmatch(command.text):

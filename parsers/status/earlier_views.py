@@ -1,4 +1,4 @@
-"""Keeps what one side of a split has shown while commands are typed that do not change that side."""
+"""Keeps the status of one side of a split, for as long as the typed commands do not change that side."""
 
 from collections.abc import Iterable
 
@@ -18,7 +18,7 @@ class EarlierViews:
         self._taken_down: set[str] = set()
 
     def add(self, views: Iterable[Snapshot]) -> None:
-        """Take the last status of each side at the end of a moment."""
+        """Remember `views`, the last status of each side before the next change."""
         self._views += [view for view in views if online_nodes(view) and offline_nodes(view)]
 
     def apply(self, command: TypedCommand) -> None:

@@ -128,7 +128,7 @@ def latest_status(statuses: Sequence[Snapshot]) -> Snapshot:
 
 
 def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapshot]:
-    """Return the latest status of each node that is apart from the one that printed the `present`."""
+    """Return the latest of `statuses` from each node that does not see the node that printed `present`."""
     by_viewer: dict[object, list[Snapshot]] = defaultdict(list)
     for status in statuses:
         by_viewer[status.host or frozenset(online_nodes(status))].append(status)

@@ -65,7 +65,7 @@ def stopped_nodes(previous: Snapshot, commands: Sequence[TypedCommand]) -> set[s
 
 
 def without_answer(previous: Snapshot, stopped: set[str], line: int) -> Snapshot:
-    """Return what is still known at a `line` where a status command finds no cluster."""
+    """Return what is still known of `previous` at a `line` where a status command finds no cluster."""
     nodes = []
     for node in previous.nodes:
         is_down = node.name in stopped or (node.is_offline and not node.is_unclean)
@@ -91,7 +91,7 @@ def as_members(location: Snapshot, known: KnownRows) -> Snapshot:
 
 
 def is_known(location: Snapshot, known: KnownRows) -> bool:
-    """Say whether the last status has the resources of a location on the same nodes."""
+    """Say whether the `known` rows have the resources of `location` on the same nodes."""
     names = {row.id for row in location.resources}
     before = []
     for name in names:

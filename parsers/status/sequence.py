@@ -120,7 +120,7 @@ class _SequenceBuilder:
         return StatusSequence(_steps(order, present, self._one_sided), present, self._lost_cluster)
 
     def _complete_last_status(self) -> None:
-        """Give the last status the earlier rows, if they were too many to be copied into each excerpt."""
+        """Give the last status the earlier rows, which are not copied into each excerpt if there are many."""
         if self._moment and len(self._moment[-1].resources) < len(self._known):
             self._moment[-1] = replace(self._moment[-1], resources=self._known.all_rows(), lacks_resources=False)
 

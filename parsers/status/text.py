@@ -158,7 +158,7 @@ class SnapshotReader:
         self.excerpts[-1].is_beginning = True
 
     def _begin_excerpt(self, *, is_forced: bool = False) -> None:
-        """Set the states that were read so far aside, as another output may follow."""
+        """Begin a new excerpt if the current one lists any state, as another output may follow."""
         if self.excerpts[-1].lists_states or (is_forced and self.excerpts[-1].line):
             self.snapshot = Snapshot(self.snapshot.file, FORMAT)
             self.excerpts.append(Excerpt(self.snapshot, host=self.excerpts[-1].host))

@@ -131,7 +131,7 @@ def _commands_before_effects(change: Change) -> int:
 
 
 def _could_have_made(command: Change, change: Change) -> bool:
-    """Say whether an earlier command on the same node could have made the change."""
+    """Say whether the earlier sudo `command` on the same node could have made `change`."""
     delay_us = change.time_us - command.time_us
     words = command.command_text.split()
     if change.since_us is not None or change.kind == RULE or delay_us > CAUSE_TO_EFFECT:

@@ -146,7 +146,7 @@ class _ConfigurationTracker:
             yield dated
 
     def _note_set_up(self, changes: Sequence[Change]) -> None:
-        """Note when `changes` add resources to a new cluster: one that has just elected a first DC, or had no resources."""
+        """Note when `changes` add resources to a cluster that has just elected a first DC, or had no resources."""
         self._is_new_cluster |= any(
             change.name == "property dc-version" and change.effect == ADDED for change in changes
         )

@@ -56,7 +56,7 @@ class Tree:
     """The elements of a configuration.  An element that is known only from the path in a diff is "partial"."""
 
     def __init__(self, later: Tree | None = None) -> None:
-        """Start empty.  `later` supplies the names and paths of elements for which a diff has only the id."""
+        """Start empty.  The tree `later` supplies the names and paths of elements for which a diff has only the id."""
         self.is_whole = False
         self._later_tree = later
         self._root = Element("configuration")
@@ -247,7 +247,7 @@ class Tree:
         return {_key(element): element for element in top.iter() if self._is_object(element)}
 
     def _content(self, element: Element) -> object:
-        """Return all that the view of an object is made from, which is much quicker to compare."""
+        """Return everything that the view of `element` is made from, which is much quicker to compare than the view."""
         parts = [(inner.tag, inner.items(), len(inner)) for inner in element.iter()]
         return self._parents[element].tag, element in self._partial, parts
 

@@ -66,7 +66,10 @@ class _Firewall:
         return any(is_opened_on_other_interface(self._data, self._node, *port, self._address) for port in ports)
 
     def admits_on_other_address(self, tie: Tie, ports: Sequence[Port]) -> bool:
-        """Say whether the clients may be meant to use another address of the service, of the same family."""
+        """Say whether the firewall admits any of `ports` on another address of `tie` in the same family.
+
+        The clients may then be meant to use that address.
+        """
         addresses = (cluster_addresses(self._data).get(name) for name in tie.members)
         alike = (str(ip) for ip in addresses if ip and (":" in str(ip)) == (":" in self._address))
         others = (_Firewall(self._data, self._node, address) for address in islice(alike, _MAX_ADDRESSES))
@@ -135,7 +138,10 @@ def _may_be_bypassed(data: ClusterData, tie: Tie, node: str) -> bool:
 
 
 def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) -> Check | None:
-    """Return the fault that a rule still drops what portblock has unblocked.  The socket may be the kernel's."""
+    """Return a fault if a rule on `node` still drops a port of `address` that portblock has unblocked.
+
+    The socket may be the kernel's.
+    """
     if not tie.port_blockers or sets_rules_at_start(data, tie, node):
         return None
     listened = ports_of(each for each in sockets_on(data, node) if takes(each, address))
@@ -152,7 +158,7 @@ def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) ->
 def check_present_firewall(
     data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
 ) -> Check:
-    """Like `check_firewall`, where the services run: there, the sockets also show if a redirection leads nowhere."""
+    """Check the firewall of the `node` on which the services run, including redirections that lead to no socket."""
     check = _check_left_blocked(data, tie, node, address) or check_firewall(data, tie, listening, node, address, peers)
     if check.is_fault or tie.is_balanced:
         return check

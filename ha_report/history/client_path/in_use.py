@@ -45,7 +45,7 @@ def _named_servers(data: ClusterData) -> set[tuple[str, str]]:
 
 
 def _is_configured_on_peer(data: ClusterData, socket: Listener, address: str) -> bool:
-    """Say whether a node's configuration would have the port take the address, unlike the socket.
+    """Say whether some node's configuration binds the port of `socket` to `address`, unlike `socket`.
 
     A setting without a port may be for another socket, unless a node has the socket's address in its place.
     """
@@ -58,7 +58,10 @@ def _is_configured_on_peer(data: ClusterData, socket: Listener, address: str) ->
 
 
 def _is_opened_on(data: ClusterData, node: str, socket: Listener, address: str) -> bool:
-    """Say whether a rule opens the port.  A socket on the node's own address explains a rule that names no address."""
+    """Say whether a firewall rule on `node` opens the port of `socket` for `address`.
+
+    A rule that names no address does not count if the socket is bound to the node's own address.
+    """
     rules = rules_for_port(data, node, socket.protocol, socket.port, address)
     bound = ip_of(socket.address)
     is_on_other_address = bound is not None and not (bound.is_loopback or bound.is_unspecified)

@@ -90,7 +90,7 @@ class Path(NamedTuple):
 
     @property
     def fault_keys(self) -> frozenset[tuple[str, str, Question, Verdict]]:
-        """What two looks at the same faults have in common."""
+        """The identity of each fault, for comparing two samples of the same path."""
         return frozenset((self.resource, self.node, check.question, check.verdict) for check in self.faults)
 
     @property

@@ -27,7 +27,10 @@ _DEFAULTS = ("default", "0.0.0.0/0", "::/0")
 
 
 def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredResource, address: str) -> Check:
-    """Ask whether a node has an address.  The kernel lists, but does not use, one that failed IPv6's test for duplicates."""
+    """Check whether the node of `network` has `address`.
+
+    The kernel lists, but does not use, an address that failed IPv6's duplicate address detection.
+    """
     if assigned := network.find_address(address):
         is_refused = ":" in address and any(" dadfailed" in line.text for line in _lines_on(data, network, address))
         return Check(Question.HELD, Verdict.BROKEN if is_refused else Verdict.HOLDS, (assigned.source,))
@@ -73,7 +76,7 @@ def holders_of(data: ClusterData, address: str) -> list[tuple[NodeNetwork, Addre
 
 @per_cluster
 def check_alone(data: ClusterData, resource: str, address: str) -> Check:
-    """Ask whether only one node has an address.  In a split cluster, the split is the fault."""
+    """Check that no second node has `address`.  In a split cluster, the split is the fault instead."""
     if resource in multi_node_resources(data) or tie_of(data, resource).is_balanced:
         return Check(Question.ALONE)
     holders = [(network, row) for network, row in holders_of(data, address) if not _is_cut_off(network, row)]
@@ -114,7 +117,7 @@ def interface_for(network: NodeNetwork, resource: ConfiguredResource, address: s
 
 
 def check_carrier(data: ClusterData, network: NodeNetwork, interface: Interface | None, address: str) -> Check:
-    """Ask whether the interface of an address has a link.
+    """Check whether `interface`, which carries `address`, has a link.
 
     Linux answers for its addresses on all interfaces, so another one in the same network may stand in.
     """
@@ -138,7 +141,7 @@ def lacks_link(data: ClusterData, network: NodeNetwork, interface: Interface) ->
 
 
 def _may_be_old_flags(data: ClusterData, network: NodeNetwork, interface: Interface) -> bool:
-    """Say whether `interface` may lack LOWER_UP only because ip is too old: the loopback interface lacks the flag too."""
+    """Say whether `interface` may lack LOWER_UP only because ip is too old: "lo" lacks the flag too."""
     loopback = interface_named(network, "lo")
     is_stated = any("NO-CARRIER" in line.text for line in quotes(data, [interface.source]))
     return loopback is not None and loopback.carrier is False and not is_stated

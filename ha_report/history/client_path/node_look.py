@@ -48,7 +48,10 @@ def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
 
 
 def was_started_after(data: ClusterData, resource: str, node: str, network: NodeNetwork) -> bool:
-    """Say whether a resource came to a node after a network was seen.  The nodes' outputs can be many seconds apart."""
+    """Say whether `resource` started on `node` after `network` was collected.
+
+    The nodes' outputs can be many seconds apart.
+    """
     if (resource, node) in _started_during_collection(data):
         return True
     run = history_of(data).last(resource).get(node)
@@ -79,7 +82,7 @@ def _started_in(status: Snapshot) -> set[tuple[str, str | None]]:
 
 @per_cluster
 def has_pending_operation(data: ClusterData, resources: tuple[str, ...]) -> bool:
-    """Return whether the cluster is starting, stopping or promoting any of some resources."""
+    """Say whether the cluster is starting, stopping, promoting or demoting any of `resources`."""
     return any(row.role in OPERATIONS_BY_ROLE for name in resources for row in rows_by_resource(data).get(name, ()))
 
 
@@ -103,7 +106,10 @@ def has_ephemeral_port(socket: Listener) -> bool:
 
 @per_cluster
 def sockets_on(data: ClusterData, node: str) -> list[Listener]:
-    """Return the sockets on which a node waits for clients.  One of UDP with an ephemeral port is usually a client's."""
+    """Return the sockets on which `node` waits for clients.
+
+    A UDP socket with an ephemeral port is left out, being usually a client's.
+    """
     return [each for each in all_sockets_on(data, node) if each.protocol == "tcp" or not has_ephemeral_port(each)]
 
 

@@ -41,7 +41,7 @@ _IPV4 = 4
 
 
 def takes(socket: Listener, address: str) -> bool:
-    """Say whether a socket accepts clients of an address.  One on all IPv6 addresses usually takes IPv4, too."""
+    """Say whether `socket` accepts connections to `address`.  A socket on "::" usually accepts IPv4, too."""
     bound, ip = ip_of(socket.address), ip_of(address)
     if bound is None or ip is None:
         return socket.address == "*"
@@ -67,12 +67,12 @@ def is_proxy(socket: Listener) -> bool:
 
 
 def has_web_port(sockets: Iterable[Listener]) -> bool:
-    """Say whether one of some sockets has a port that is for clients, and not for a proxy or an administrator."""
+    """Say whether one of `sockets` has port 80 or 443, which is for clients and not a proxy or an administrator."""
     return any(each.port in WEB_PORTS for each in sockets)
 
 
 def has_fixed_tcp_port(sockets: Iterable[Listener]) -> bool:
-    """Say whether one of some sockets is surely a server's."""
+    """Say whether one of `sockets` is surely a server's: TCP, with a port that is not ephemeral."""
     return any(each.protocol == "tcp" and not has_ephemeral_port(each) for each in sockets)
 
 
@@ -86,11 +86,11 @@ class Listening(NamedTuple):
 
     @property
     def likely_fronts(self) -> list[Listener]:
-        """The fronts that are bound to a cluster address, or are of a proxy or of the cluster."""
+        """The `fronts` that are bound to a cluster address, or belong to a proxy or a cluster resource."""
         return [each for each in self.fronts if each.resource or is_proxy(each) or not is_on_all_addresses(each)]
 
     def serving(self, address: str) -> dict[str, list[Listener]]:
-        """Return the sockets of each tied service that take an address."""
+        """Return, by tied service, the sockets that accept connections to `address`."""
         sockets = (each for own in self.own.values() for each in own if takes(each, address))
         return grouped(sockets, lambda each: str(each.resource))
 
@@ -170,7 +170,10 @@ def _is_bound_to_other_interface(data: ClusterData, node: str, socket: Listener,
 
 
 def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Listener]) -> list[Listener]:
-    """Return the sockets whose ports miss an address.  None does if the services have chosen another of the cluster's."""
+    """Return the services' sockets whose ports are not among the sockets `taking` connections to the address.
+
+    Return none if the services are bound to one of the cluster's addresses.
+    """
     sockets = [each for own in listening.own.values() for each in own]
     if any(ip_of(each.address) in _floating_addresses(data) for each in sockets):
         return []

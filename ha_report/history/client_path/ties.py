@@ -47,7 +47,7 @@ def tie_of(data: ClusterData, resource: str) -> Tie:
 
 
 def runs_everywhere(data: ClusterData, resource: str) -> bool:
-    """Say whether a resource is cloned, with no instance that stands out."""
+    """Say whether `resource` is a clone that is not promotable."""
     return resource in multi_node_resources(data) and not is_promotable(data, resource)
 
 

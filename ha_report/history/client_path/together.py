@@ -26,7 +26,7 @@ _Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
 def check_together(data: ClusterData, resource: str, node: str, address: str) -> Check:
     """Check whether the service that belongs to the address `resource` runs on `node`.
 
-    Nothing names the service of an address that has no constraint.  It is taken to be one that has no address either,
+    Nothing names the service of an address that has no constraint.  A service without an address is taken for it,
     if that has a web port or binds the address.
     """
     tie = tie_of(data, resource)
@@ -56,7 +56,10 @@ def check_kept_together(data: ClusterData, resource: str, address: str) -> Check
 
 
 def _possible_servers(data: ClusterData, resource: str, address: str, *, may_have_address: bool = False) -> _Servers:
-    """Return the running services that an address may be for.  One that is beside another lone address may use that."""
+    """Return the running services that the address `resource` may be meant for.
+
+    A service on the same node as another address without a service may use that one instead.
+    """
     tie, latest = tie_of(data, resource), next(configurations(data), None)
     has_constraints = latest is not None and latest.source_format != TYPED_COMMANDS
     has_other_use = tie.is_balanced or tie.may_serve_without_socket or resource in multi_node_resources(data)

@@ -48,7 +48,7 @@ def cuts_of(data: ClusterData) -> dict[str, Cut]:
 
 
 def with_whole_groups(data: ClusterData, unreachable: Collection[str]) -> Iterator[str]:
-    """Yield unreachable resources, with all members of a group none of whose addresses leads to a service."""
+    """Yield the `unreachable` resources, and the running members of each group whose addresses are all unreachable."""
     by_group = grouped(present_paths(data) if unreachable else (), lambda path: _group_id(data, path.resource))
     lost = {group for group, paths in by_group.items() if all(path.resource in unreachable for path in paths)}
     yield from unreachable
@@ -72,7 +72,7 @@ def resources_behind(path: Path, check: Check) -> tuple[str, ...]:
 def onset_of(data: ClusterData, path: Path, question: Question) -> tuple[Bounds, Source | None]:
     """Return when the fault under `question` began to cut `path`, and the line that shows the time.
 
-    Without such a line, it was at some time between the start of the address on that node and the look.
+    Without such a line, the fault began between the start of the address on that node and the collection.
     """
     started_us = start_of(data, path)
     dated = {Question.CARRIER: _lost_link, Question.HELD: _removal}.get(question)

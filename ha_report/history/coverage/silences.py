@@ -1,4 +1,4 @@
-"""Tells the silence of an idle node from lines that are missing, by what the statuses record."""
+"""Distinguishes an idle node's silence from missing log lines, using what the statuses record."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -36,7 +36,7 @@ class RecordedActivity:
 
 
 def _recorded_times(data: ClusterData) -> Iterator[tuple[int, str]]:
-    """Yield each time with the node that must have logged something then; "" if that may be any."""
+    """Yield (time, node) for each moment at which that node must have logged something; "" stands for any node."""
     for snapshot in data.snapshots:
         yield from ((action.time_us, node) for (_, node), action in snapshot.last_actions.items() if action)
         yield from ((fencing.time_us, "") for fencing in snapshot.fencings if fencing.time_us)

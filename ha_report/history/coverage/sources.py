@@ -75,7 +75,7 @@ class Coverage:
         return node in self._logs
 
     def is_logged(self, node: str, time_us: int | None) -> bool:
-        """Say whether the node's own log has lines before and after a time."""
+        """Say whether the own log of `node` has lines both before and after `time_us`."""
         return self.logged_until(node, time_us) is not None
 
     def logged_until(self, node: str, time_us: int | None) -> int | None:
@@ -166,7 +166,7 @@ class Coverage:
         return log.last_us
 
     def _has_status_since(self, time_us: int) -> bool:
-        """Say whether somebody took a status after a time, or around then.  A scheduler input is written unasked."""
+        """Say whether somebody took a status at about `time_us` or later.  Scheduler inputs do not count."""
         return any(each.time_us is None or each.time_us >= time_us - ONE_COLLECTION for each in self._taken_statuses)
 
     @cached_property

@@ -125,7 +125,7 @@ def absences(data: ClusterData) -> tuple[Absence, ...]:
 
 @per_cluster
 def absences_of(data: ClusterData, node: str) -> list[Absence]:
-    """Return the absences of a node in order of time."""
+    """Return the absences of `node` in order of time."""
     runs = list(away_periods(data, node))
     end_times = list(absence_end_times(runs))
     departures = split_by_absence(end_times, _departures_by_node(data).get(node, []), lambda item: item.time_us)
@@ -279,7 +279,7 @@ def _was_disconnected_without_quorum(data: ClusterData, absence: Absence) -> boo
 
 
 def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
-    """Say whether corosync was stopped while Pacemaker ran, which is not a clean shutdown."""
+    """Say whether `absence` began with a stop of corosync under a running Pacemaker, which is no clean shutdown."""
     if absence.periods[0].state != Membership.SHUT_DOWN:
         return False
     if absence.departure is None:  # no other node's log reports it
@@ -288,7 +288,7 @@ def _has_lost_corosync(data: ClusterData, absence: Absence) -> bool:
 
 
 def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure) -> bool:
-    """Say whether the node's own log is there, and ends before the others noticed anything."""
+    """Say whether the own log of the absent node is available, and ends before the others noticed `departure`."""
     if leave_message(data, departure):
         return False
     last = last_event_logged_by(data, absence.node, departure.time_us)
@@ -368,7 +368,7 @@ def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None)
 
 
 def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
-    """Return when the resources of an absent node stopped running."""
+    """Return when the node's resources stopped running in `absence`, which began at `begin`."""
     if absence.onset in (*_CRASH_ONSETS, Onset.FENCED):
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None

@@ -21,7 +21,7 @@ def unconfirmed_note(resources: Iterable[str]) -> bytes:
 
 @per_cluster
 def unconfirmed_addresses(data: ClusterData) -> frozenset[str]:
-    """Return the address resources whose facts prove nothing."""
+    """Return the address resources whose faults a second sample did not confirm."""
     return frozenset(words[1] for _, words in _notes(data) if len(words) > 1 and words[0] == "unconfirmed")
 
 

@@ -45,7 +45,7 @@ class Try(NamedTuple):
 
 
 def other_holders(data: ClusterData, address: str) -> list[Holder] | None:
-    """Return the other machines that answer for an address; None if no probe was sent."""
+    """Return the other machines that answer ARP for `address`; None if no probe was sent."""
     probes = [each for each in tries_of(data, address) if each.result in ("answered", "unanswered")]
     if not probes:
         return None

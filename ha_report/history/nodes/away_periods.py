@@ -109,7 +109,7 @@ def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int
 
 
 def is_only_in_fencing_history(data: ClusterData, run: AwayPeriods) -> bool:
-    """Say whether nothing shows a node as away but a fencing at a time that no log covers."""
+    """Say whether nothing shows the absence `run` but a fencing at a time that no log covers."""
     first, *later = run.periods
     history = history_of(data)
     if first.state != Membership.FENCED or any(

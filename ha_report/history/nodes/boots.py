@@ -57,7 +57,7 @@ def boots_by_node(data: ClusterData) -> dict[str, list[Boot]]:
 
 
 def next_boot(data: ClusterData, node: str, time_us: int) -> Boot | None:
-    """Return the first boot of a node from a time on."""
+    """Return the first boot of `node` at or after `time_us`."""
     boots = boots_by_node(data).get(node, [])
     index = bisect_left(boots, time_us, key=lambda boot: boot.time_us)
     return boots[index] if index < len(boots) else None
@@ -120,7 +120,7 @@ def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
 
 
 def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
-    """Yield a Boot for each line that shows one.  Several lines can show the same boot."""
+    """Yield a Boot for each line that shows a boot of `node`.  Several lines can show the same boot."""
     kernel_starts, journal_starts = (written_by(data, node, (kind,)) for kind in ("booted", "journal-started"))
     boot_events = timed_between(kernel_starts, START_OF_TIME, END_OF_TIME)
     if not boot_events:
@@ -211,5 +211,5 @@ def _last_seen_up_us(data: ClusterData, node: str) -> int:
 
 
 def has_booted_since(data: ClusterData, node: str, time_us: int | None) -> bool:
-    """Say whether a machine is known to have booted after a time."""
+    """Say whether `node` is known to have booted after `time_us`."""
     return time_us is not None and any(boot.time_us > time_us for boot in boots_by_node(data).get(node, ()))

@@ -107,7 +107,7 @@ def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]
 
 
 def is_stop_of_corosync_alone(data: ClusterData, shutdown: NodePeriod) -> bool:
-    """Say whether corosync was stopped under Pacemaker but not with the machine, so that resources kept running."""
+    """Say whether `shutdown` only stopped corosync under Pacemaker, so that the machine and resources kept running."""
     node, time_us = shutdown.node, shutdown.begin_us
     if time_us is None:
         return False

@@ -142,7 +142,10 @@ def _is_new_departure(data: ClusterData, node: str, reports: list[TimedEvent], e
 
 
 def confirmed_start(data: ClusterData, node: str, reports: Sequence[TimedEvent], until_us: int) -> TimedEvent | None:
-    """Return the line in which a DC that had lost a node confirms a start there, so that the node must be back."""
+    """Return the line, up to `until_us`, in which a writer of the loss `reports` confirms a start on `node`.
+
+    Such a start proves that the node is back.
+    """
     reporters = {report.writer for report in reports}
     results = logged_about(data, node, reports[-1].time_us + NEW_MEMBERSHIP, until_us, "action-confirmed")
     starts = (result for result in results if result.operation == "start" and result.rc == OcfRc.OK)

@@ -65,7 +65,7 @@ def departures(data: ClusterData) -> tuple[Departure, ...]:
 
 
 def leave_message(data: ClusterData, departure: Departure) -> Event | None:
-    """Return the line that shows that corosync left in good order on a node that Pacemaker then took for lost.
+    """Return the line that shows that corosync left in good order, although Pacemaker took `departure` for a loss.
 
     Otherwise the next line would be "Failed to receive the leave message", in the versions that have it.
     In any version, corosync may have announced its stop.
@@ -145,7 +145,7 @@ def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int
 
 
 def _corosync_reports_leave(data: ClusterData, events: list[TimedEvent]) -> bool:
-    """Say whether corosync lists a member as "left" on a node that reported the departure."""
+    """Say whether corosync lists a member as "left" on a node that wrote one of the departure reports `events`."""
     time_us = events[0].time_us
     near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     writers = {event.writer for event in events}
@@ -191,7 +191,7 @@ def _handover_before_silence(data: ClusterData, departure: Departure) -> list[Ti
 
 
 def _announced_stops(data: ClusterData, node: str, begin_us: int, end_us: int) -> list[TimedEvent]:
-    """Return the lines in which any member reports that corosync is being stopped on a node."""
+    """Return the lines between `begin_us` and `end_us` in which any member reports that corosync stops on `node`."""
     return [
         event
         for event in timed_between(events_of(data, "member-stopping"), begin_us, end_us)
@@ -305,7 +305,7 @@ def _fenced_while_member_proof(data: ClusterData, departure: Departure) -> list[
 
 
 def _unclean_loss_proof(data: ClusterData, departure: Departure, time_us: int) -> list[TimedEvent]:
-    """Return the lines that prove that the node was lost without a shutdown.
+    """Return the lines around `time_us` that prove that the node of `departure` was lost without a shutdown.
 
     corosync names nodes by their id, and can lose several at once.
     """

@@ -53,7 +53,7 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
 
 
 def exit_since_last_monitor(data: ClusterData, resource: str, node: str | None, failed_us: int) -> TimedEvent | None:
-    """Return the last exit of a resource's unit within one interval before a failed monitor."""
+    """Return the last exit of the unit of `resource` within one interval before the monitor failure at `failed_us`."""
     unit = unit_name(agent_of(data, resource))
     configured = resource_of(data, resource) if unit else None
     if configured is None or node is None:
@@ -106,7 +106,10 @@ def _operation_lines(data: ClusterData, resource: str, node: str) -> list[Event]
 
 
 def kill_of_unit(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
-    """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
+    """Return systemd's line that the unit of `resource` was killed between `begin_us` and `end_us`.
+
+    Any unit counts if the resource's agent is unknown.
+    """
     agent = agent_of(data, resource)
     ends = logged_by(data, node, begin_us, end_us, "unit-failed")
     kills = (end for end in ends if end.reason_text.startswith("killed"))

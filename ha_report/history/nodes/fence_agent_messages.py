@@ -72,7 +72,7 @@ def fence_agent_messages_during(
 
 
 def has_agent_messages(data: ClusterData, answer: Event) -> bool:
-    """Say whether the agent reported anything in the run that one of the fencer's answers ended."""
+    """Say whether the fence agent reported anything in the run that ended with the fencer's `answer`."""
     return bool(of_same_process(_messages_by_process(data), answer))
 
 

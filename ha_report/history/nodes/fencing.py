@@ -206,7 +206,10 @@ def _group_requests(data: ClusterData, node: str, lines: list[TimedEvent]) -> It
 
 
 def fencings_while_away(data: ClusterData, left_us: int, back_us: int | None) -> list[Fencing]:
-    """Return the attempts to fence any node during an absence; later ones belong to another incident."""
+    """Return the attempts to fence any node during the absence from `left_us` to `back_us`.
+
+    Later attempts belong to another incident.
+    """
     until_us = END_OF_TIME if back_us is None else back_us + FENCING_PENDING
     return _fencing_index(data).overlapping(left_us, until_us)
 
@@ -235,7 +238,7 @@ def _events_by_target(events: Iterable[Event]) -> dict[str, list[TimedEvent]]:
 
 
 def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether a result continues the earlier attempts: the node has not rejoined, and this is not a new fencing."""
+    """Say whether the result `event` continues the attempts in `run`: `node` has not rejoined or been fenced anew."""
     last_us, time_us = run[-1].time_us, event.time_us
     if time_us - last_us <= ROUNDING:
         return True

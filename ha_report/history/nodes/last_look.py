@@ -40,7 +40,7 @@ class ListedProcess(NamedTuple):
 
 
 def is_current(data: ClusterData, file: str) -> bool:
-    """Say whether a file of a node was collected with the last status, and not for an earlier bundle."""
+    """Say whether `file` was collected with the last status, and not for an earlier bundle."""
     times_us = _status_times(data)
     own_us = times_us.get(file.rpartition("/")[0])
     return own_us is None or max(times_us.values()) - own_us <= ONE_COLLECTION

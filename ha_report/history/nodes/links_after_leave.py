@@ -13,7 +13,7 @@ _KNET_PEER = lazy_compile(r"\bhost: (\d+) ")
 
 
 def follows_clean_leave(data: ClusterData, event: Event) -> bool:
-    """Say whether a line is about the link to a node that has just left in good order."""
+    """Say whether `event` is about the link to a node that has just left in good order."""
     match = _KNET_PEER.search(event.text)
     if match is None or event.time_us is None:
         return False

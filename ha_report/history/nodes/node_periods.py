@@ -38,7 +38,7 @@ def node_periods(data: ClusterData, coverage: Coverage) -> dict[str, list[NodePe
 
 
 def _is_overruled_view(data: ClusterData, coverage: Coverage, sighting: Sighting) -> bool:
-    """Say whether a node without quorum calls a peer unclean, while a node with quorum knows better."""
+    """Say whether `sighting` is a node without quorum calling a peer unclean, while a node with quorum has a log."""
     viewer = sighting.source.writer if isinstance(sighting.source, Event) else None
     if sighting.state is not Membership.UNCLEAN or viewer is None or viewer == sighting.node:
         return False
@@ -162,7 +162,7 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
 
 
 def _is_same_log(before: NodePeriod, sighting: Sighting) -> bool:
-    """Say whether both lines are in the same log: the times of two logs may be in different zones."""
+    """Say whether `before` and `sighting` come from the same log: the times of two logs may be in different zones."""
     return before.source is not None and sighting.source is not None and before.source.file == sighting.source.file
 
 

@@ -22,7 +22,7 @@ def has_not_joined(snapshot: Snapshot) -> bool:
 
 
 def without_states(snapshot: Snapshot) -> Snapshot:
-    """Return the status of a node that has not joined as a mere list of the nodes and resources."""
+    """Return `snapshot`, from a node that has not joined, as a mere list of nodes and resources without states."""
     return replace(
         snapshot,
         nodes=[node._replace(state=None) for node in snapshot.nodes],
@@ -32,7 +32,7 @@ def without_states(snapshot: Snapshot) -> Snapshot:
 
 
 def views_of_cluster(snapshots: Sequence[Snapshot]) -> list[Snapshot]:
-    """Return the snapshots without the own views of nodes, if the last collection has a status from a partition with quorum."""
+    """Return `snapshots` without the views of nodes outside the quorate partition, if the last collection shows one."""
     quorate = _last_quorate(snapshots)
     if quorate is None:
         return list(snapshots)

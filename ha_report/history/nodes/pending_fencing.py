@@ -23,7 +23,7 @@ def fencing_under_way(data: ClusterData, node: str) -> Source | None:
 
 
 def _has_failed(data: ClusterData, node: str) -> bool:
-    """Say whether an attempt has failed that is not known to be from an earlier absence."""
+    """Say whether an attempt to fence `node` has failed that is not known to be from an earlier absence."""
     for snapshot in data.snapshots:
         for event in snapshot.fencings:
             if event.node == node and event.status == "failed" and event.time_us is None:

@@ -67,7 +67,7 @@ def _holders(data: ClusterData, node: str, *heading: str) -> tuple[Holder, ...]:
 
 
 def _wait_in_process_list(data: ClusterData, resource: str, node: str) -> PendingWait | None:
-    """Find a process that sleeps on a lock, while another holds one on just one of the service's open files."""
+    """Return the lock that a process of `resource` waits for, if other processes lock just one of the open files."""
     own = processes_of(data, resource, node)
     waiter = next((each for each in own if each.channel.startswith(_LOCK_CHANNELS)), None)
     if waiter is None:

@@ -187,7 +187,7 @@ def _classify_boot_end(data: ClusterData, boot: Boot, departure: Departure | Non
 
 
 def _is_end_logged(data: ClusterData, boot: Boot) -> bool:
-    """Say whether a journal of the machine has the last entry that the list of boots gives.
+    """Say whether a collected journal covers the last entry before `boot`, as given in the list of boots.
 
     In a bundle from before the boot, both end only because they were collected.
     """
@@ -357,7 +357,7 @@ def _started_job(message: LogMessage) -> str | None:
 
 
 def _messages_before(data: ClusterData, node: str, request: ShutdownRequest, booted_us: int) -> list[LogMessage]:
-    """Return the jobs and announcements of the last minute before a shutdown."""
+    """Return the jobs and reboot announcements that `node` logged in the last minute before the shutdown `request`."""
     period = TimeRange(max(request.time_us - SHUTDOWN_DELAY, booted_us), request.time_us)
     messages = system_messages(
         data, node, period, lambda line: may_report_job(line) or _REBOOT_ANNOUNCEMENT.search(line)
@@ -369,7 +369,10 @@ def _messages_before(data: ClusterData, node: str, request: ShutdownRequest, boo
 def _shutdown_requests(
     data: ClusterData, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
-    """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
+    """Yield (time, who asked, line) for each request that can have shut `node` down at `time_us`.
+
+    shutdown(8) and an upgrade can schedule a shutdown for later.
+    """
     since_us = max(booted_us, time_us - DAY)
     for event in timed_between(written_by(data, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         asked_us = event.time_us

@@ -62,7 +62,7 @@ def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
 
 
 def last_event_logged_by(data: ClusterData, node: str, until_us: int) -> Event | None:
-    """Return the last line up to a time that the cluster wrote on a node."""
+    """Return the last line up to `until_us` that the cluster wrote on `node`."""
     return _last_event_until(written_by(data, node, _SIGN_OF_LIFE_KINDS), until_us)
 
 
@@ -116,7 +116,7 @@ def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
 
 
 def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines of the waits for the token that ended in a timeout."""
+    """Return the lines before `departure` about waits for the token that ended in a timeout."""
     timed_out = (events for events in _token_waits(data, departure) if "processor failed" in events[-1].text)
     return [event for events in timed_out for event in _without_stale_warning(events)]
 

@@ -85,7 +85,7 @@ class UnwatchedStop(NamedTuple):
         return self.stop.time_us or START_OF_TIME, end_us or END_OF_TIME
 
     def refutes(self, running: Observation) -> bool:
-        """Say whether a status or the scheduler is wrong to show the service as running."""
+        """Say whether this stop disproves `running`, an observation by a status or the scheduler."""
         time_us, (begin_us, end_us) = running.time_us, self.span
         if running.operation:
             return False
@@ -160,7 +160,7 @@ class _Instance:
         self._program = _PROGRAMS.get(agent_type(self._agent) or "")
 
     def stops(self, status_us: int | None, earlier: Sequence[UnwatchedStop]) -> list[UnwatchedStop]:
-        """Return the stops that a start or a failed monitor has ended, the one that lasts, and what else was seen `earlier`."""
+        """Return the stops ended by a start or a failed monitor, the stop that lasts, and any others seen `earlier`."""
         periods = unwatched_periods(self._data, self._resource, self._node)
         stops = [stop for period in periods for stop in self._logged_stops(period) if not stop.lasts]
         if self._row and self._row.managed is False and (lasting := self._lasting_stop(status_us)):
@@ -291,7 +291,7 @@ def _begin_us(stop: UnwatchedStop) -> int:
 
 
 def proof_of_no_server(data: ClusterData, resource: str, node: str) -> Evidence | None:
-    """Return the head of a node's list of processes, if that has no server of the kind that a resource runs."""
+    """Return the header of the process list of `node`, if the list has no server of the kind that `resource` runs."""
     kind, programs = agent_type(agent_of(data, resource)) or "", running_programs(data, node)
     if kind not in _PROGRAMS or kind == "galera":  # whose server only starts with the promotion
         return None

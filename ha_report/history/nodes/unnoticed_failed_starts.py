@@ -33,7 +33,7 @@ class UnnoticedFailedStart(NamedTuple):
     output: tuple[Evidence, ...]  # what the unit logged during its last start
 
     def covers(self, time_us: int | None) -> bool:
-        """Say whether the cluster was wrong to show the resource as running at a time."""
+        """Say whether the cluster was wrong to show the resource as running at `time_us`."""
         if not time_us or self.since_us is None:
             return True
         return time_us >= self.since_us - ROUNDING

@@ -33,7 +33,10 @@ def is_address(failure: Failure) -> bool:
 
 
 def is_link_down(failure: Failure) -> bool:
-    """Say whether the interface had no link: resource-agents 4.17 returns 5 then, though nothing is missing."""
+    """Say whether `failure` is of an address whose interface had no link.
+
+    resource-agents 4.17 then returns 5 (not installed), though nothing is missing.
+    """
     return is_address(failure) and _LINK_DOWN.search(failure.reason) is not None
 
 

@@ -71,7 +71,10 @@ def _periods_of_health(data: ClusterData, failure: Failure, around: TimeRange) -
 
 @per_cluster
 def _job_times(data: ClusterData, node: str | None, window: int) -> defaultdict[str, set[int]]:
-    """Return when each job ran.  Failures share the numbered windows of time, so that a log is read once."""
+    """Return when each job ran on `node` in the numbered time `window`.
+
+    Failures share these windows, so that a log is read only once.
+    """
     times_us = defaultdict(set)
     for job in scheduled_jobs(data, node, TimeRange(window * _WINDOW, (window + 1) * _WINDOW)):
         times_us[job.name].add(job.time_us)

@@ -144,7 +144,7 @@ class Execution:
         return LARGE_CLOCK_SKEW
 
     def _differs_by_time_zone(self, record: OperationRecord, distance_us: int) -> bool:
-        """Say whether a snapshot and a log seem to have the same time, but in different time zones."""
+        """Say whether `distance_us` from `record` is just a difference of time zones between a snapshot and a log."""
         has_snapshot_and_log = len(self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}) > 1
         if not has_snapshot_and_log or record.call is None or self.call is None:
             return False

@@ -46,7 +46,10 @@ _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_
 
 @per_cluster
 def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
-    """Return the period of the first failed run; for a recurring monitor, since the previous run, start or promotion."""
+    """Return the period of the first run of `failure`.
+
+    For a recurring monitor, the period begins at the previous run, start or promotion.
+    """
     if (end_us := failure.time_us) is None:
         return None
     duration_us = _timeout_us(data, failure) if failure.timed_out else DEFAULT_TIMEOUT
@@ -120,7 +123,10 @@ def timeout_ms_in(text: str) -> int | None:
 
 
 def good_periods(data: ClusterData, failure: Failure) -> list[tuple[str | None, TimeRange]]:
-    """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
+    """Return (node, period) for healthy periods to compare with `failure`.
+
+    These are a good start of the resource on each node, and the minutes before the trouble on the failure's node.
+    """
     if (period := period_of(data, failure)) is None:
         return []
     periods = [
@@ -219,7 +225,7 @@ def _failed_soon_after_start(interval: RunInterval) -> bool:
 
 
 def baseline_period(trouble_us: int) -> TimeRange:
-    """Return the period that shows normal behaviour: the minutes before a failure, except the last two."""
+    """Return the period that shows normal behaviour: the minutes before `trouble_us`, except the last two."""
     return TimeRange(trouble_us - BASELINE_LOOK_BACK, trouble_us - TROUBLE_ONSET)
 
 

@@ -132,7 +132,7 @@ def failure_title(failures: list[Failure], why: str, trigger: str | None = None)
 
 
 def failure_nodes_phrase(failures: list[Failure]) -> str:
-    """Return the place that follows `failure_predicate`; after "could not", English joins the nodes with "or"."""
+    """Return " on NODES" for `failures`, to follow `failure_predicate`; after "could not", nodes are joined by "or"."""
     if not _is_failed_attempt(failures[0]):
         return on_nodes_phrase(failures)
     nodes = alternatives(failure.node for failure in failures if failure.node)

@@ -19,7 +19,7 @@ _ANY_RESOURCE = "resource failure"  # the reason in Pacemaker before 1.1.17, whi
 
 
 def decision_to_fence(data: ClusterData, failure: Failure) -> Event | None:
-    """Return the scheduler's line that the node will be fenced because of this failure."""
+    """Return the scheduler's line that the node will be fenced because of `failure`."""
     if failure.node is None or failure.time_us is None:
         return None
     return next(iter(events_since(_decisions_by_failure(data).get(failure, []), failure.time_us)), None)

@@ -136,7 +136,7 @@ def _failures_by_resource_and_node(data: ClusterData) -> dict[tuple[str, str | N
 
 
 def _was_interrupted(operation: FailedOperation) -> bool:
-    """Say whether a clean-up or the executor's exit interrupted the operation, so that the agent never answered.
+    """Say whether a clean-up or the executor's exit interrupted `operation`, so that the agent never answered.
 
     Source: daemons/controld/controld_execd_state.c of Pacemaker.  The cluster tries again.
     """
@@ -153,7 +153,7 @@ def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
 
 @per_cluster
 def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return what the agent logged in the first failed run, each text once, in order."""
+    """Return what the agent logged in the first run of `failure`, each text once, in order."""
     if failure.time_us is None:
         return _agent_lines_by_position(data, failure) or _pasted_agent_lines(data, failure)
     look_back_us = SIGN_TO_FAILURE if failure.timed_out else ONE_MOMENT
@@ -280,7 +280,7 @@ def _with_printed_level(event: Event) -> Event:
 
 
 def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
-    """Say whether an agent's line can belong to this operation."""
+    """Say whether the agent's line `event` can belong to the operation of `failure`."""
     if event.node not in (failure.node, None) and event.writer != failure.node:
         return False
     if event.kind == "unexplained":
@@ -337,12 +337,12 @@ def _is_result_line(text: str, failure: Failure) -> bool:
 
 
 def agent_answered(failure: Failure) -> bool:
-    """Say whether the agent answered at all."""
+    """Say whether the agent returned a result for `failure`, unlike after a timeout or an execution error."""
     return failure.first.status in (COMPLETE, None)
 
 
 def is_harmless_probe_failure(data: ClusterData, failure: Failure) -> bool:
-    """Say whether a probe found no program on a node, while the resource runs on another.
+    """Say whether `failure` is a probe that found no program on one node, while the resource runs on another.
 
     That is normal where nodes have different tasks.
     """
@@ -364,7 +364,7 @@ def events_since(events: list[Event], time_us: int | None) -> list[Event]:
 
 
 def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Failure) -> list[Event]:
-    """Return the errors of agents that name no resource, but a path that the output of this operation has, too.
+    """Return the agents' errors in `near` that name no resource, but share a path with the output in `run_lines`.
 
     Agents of resource-agents 1.0 log only their type, and often no file tells the type of the resource.
     """
@@ -380,7 +380,7 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
 
 
 def _output_under_other_name(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return output that was logged together with the result, but for a resource that has no results.
+    """Return output that was logged together with the result of `failure`, but for a resource that has no results.
 
     People rename resources in what they paste, and miss a line.
     """

@@ -79,7 +79,7 @@ def _reports_on(data: ClusterData, name: str) -> list[Event]:
 
 
 def _finds_second_copy(data: ClusterData, event: Event) -> bool:
-    """Say whether the DC's probe found a second copy on a node that is just back from a shutdown, which had stopped all."""
+    """Say whether `event` is a probe that found a second copy on a node just back from a clean shutdown."""
     time_us = event.time_us
     if time_us is None or not _is_probe_finding_it_active(event):
         return False
@@ -130,7 +130,7 @@ def _found_by_probes(data: ClusterData, name: str) -> FoundRunning | None:
 
 
 def _was_started(data: ClusterData, probe: Event, start: Event | None) -> bool:
-    """Say whether the cluster had started the resource on that node since the node's cluster last started."""
+    """Say whether the cluster's `start` explains what `probe` found: the node's cluster has not restarted since."""
     if start is None:
         return False
     if probe.time_us is None:

@@ -11,7 +11,10 @@ _NOT_RECORDED = ("(ignoring ", "was pending on")  # no failure is recorded after
 
 
 def reports_of_loss(data: ClusterData, failure: Failure) -> list[Event]:
-    """Return the DC's lines on giving this action up.  A line without a resource counts only if none has one."""
+    """Return the lines in which the DC gave up waiting for the result of `failure`.
+
+    A line that names no resource counts only if no line names one.
+    """
     is_generic = failure.timed_out or failure.rc in (None, OcfRc.UNKNOWN_ERROR)
     if failure.time_us is None or failure.first.call not in (None, NO_CALL) or not is_generic:
         return []

@@ -106,7 +106,7 @@ def _needed_no_action(data: ClusterData, failed: FailedOperation) -> bool:
 
 
 def _has_planned_action(data: ClusterData, failed: FailedOperation, time_us: int) -> bool:
-    """Say whether the scheduler planned an action for the resource at `time_us`, which means that the failure is new."""
+    """Say whether the scheduler planned an action for the resource of `failed` at `time_us`, as for a new failure."""
     near = between(events_of(data, "action-planned"), time_us - SECOND, time_us + SCHEDULER_RUN)
     return any(event.resource and base_name(event.resource) == base_name(failed.resource) for event in near)
 

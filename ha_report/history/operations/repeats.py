@@ -32,7 +32,7 @@ _TimedFailure = tuple[int, FailedOperation]
 
 
 def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
-    """Say whether a result only repeats an earlier, equal one."""
+    """Say whether the result `second` only repeats the earlier, equal result `first`."""
     if first.time is None or second.time is None:
         return True
     first_us, second_us = microseconds(first.time), microseconds(second.time)
@@ -45,7 +45,10 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
 
 
 def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure) -> bool:
-    """Say whether a failed start was cleaned up, and the resource may then have run, or got to another error."""
+    """Say whether somebody repaired something between the failed starts `first` and `second`.
+
+    The signs are that the resource may have run in between, or that a clean-up led to another error.
+    """
     (first_us, earlier), (second_us, later) = first, second
     resource = base_name(earlier.resource)
     if later.status != TIMED_OUT and _may_have_run_elsewhere(data, first_us, second_us):
@@ -60,7 +63,7 @@ def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure
 
 
 def _may_have_run_elsewhere(data: ClusterData, begin_us: int, end_us: int) -> bool:
-    """Say whether a bundle lacks the log of a node for long enough to hide a recovery there."""
+    """Say whether a bundle lacks a node's log from `begin_us` to `end_us`, long enough to hide a recovery there."""
     if not data.collected or end_us - begin_us <= SETTLED:
         return False
     nodes = (node for node in known_nodes(data) if node not in remote_nodes(data))
@@ -84,7 +87,7 @@ def _agent_errors(data: ClusterData, resource: str) -> list[Event]:
 
 
 def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None:
-    """Return the first start after a time, on any node, that no failure followed soon."""
+    """Return the first start of `resource` from `time_us` on, on any node, that no failure followed soon."""
     starts = _lasting_starts(data, resource)
     index = bisect_left(starts, time_us)
     return starts[index] if index < len(starts) else None
@@ -109,7 +112,7 @@ def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
 
 
 def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
-    """Yield the times of the first and the last failure of each series."""
+    """Yield the times of the first and the last failure of each quick series of like failures of `resource`."""
     for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
             for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= RESTART_LOOP):

@@ -110,7 +110,7 @@ def _states_failure(output: str) -> bool:
 
 
 def _means_failure(row: Symptom, words: str) -> bool:
-    """Say whether the words that a symptom matched prove a failure, unlike an everyday error such as a missing file."""
+    """Say whether `words`, matched by the symptom `row`, prove a failure, unlike an everyday error."""
     if row.breadth == BREADTH_ALL_AGENTS and not row.in_use:
         return row.confidence == CERTAIN and not row.error_class
     return not is_generic_error(words)

@@ -13,7 +13,7 @@ from ha_report.history.operations.model import Failure
 
 
 def logged_with_result(data: ClusterData, failure: Failure, *kinds: str) -> list[TimedEvent]:
-    """Return the events of `kinds` that the node logged together with the result."""
+    """Return the events of `kinds` that the node logged together with the result of `failure`."""
     end_us = failure.time_us
     if end_us is None:
         return []
@@ -35,7 +35,7 @@ def timeout_events_of(data: ClusterData, failure: Failure) -> list[Event]:
 
 
 def results_before(data: ClusterData, failure: Failure) -> Iterator[Event]:
-    """Yield the results of this resource on that node before the failure, the latest first.
+    """Yield the earlier results of the resource of `failure` on the same node, the latest first.
 
     Syslog has whole seconds, so lines of the same second as the failure may have come later.
     """

@@ -31,7 +31,10 @@ class RunningOperations:
         self._runs = TimeIndex((run for lines in by_resource.values() for run in _runs_in(lines)), lambda run: run.span)
 
     def at(self, line: TimedEvent) -> list[TimedEvent]:
-        """Return a line about each operation that was running.  Within a second, the order of lines decides."""
+        """Return one line for each operation that was running when `line` was logged.
+
+        Within a second, the order of the lines decides.
+        """
         return [
             run.report
             for run in self._runs.overlapping(line.time_us - ROUNDING, line.time_us + ROUNDING)

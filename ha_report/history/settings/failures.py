@@ -46,7 +46,7 @@ def key_of_count(count: FailCount) -> SettingKey:
 def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[SettingRecord]:
     """Return the records of the failed `operation`: one per status of a session that has the entry, else just one.
 
-    Without a time, it takes the position of the status that lists it.
+    That one is placed at the operation's time or, without a time, at the status that lists the operation.
     """
     key, time = key_of_failure(operation), at(microseconds(operation.time) if operation.time else None)
     record = logged(key, time, next(iter(operation.sources), None), value=True)._replace(is_change=True)
@@ -79,7 +79,10 @@ def _dated_positions(data: ClusterData) -> dict[str, Position]:
 
 @per_cluster
 def _position_of_undated(data: ClusterData) -> Position:
-    """Return the position of what an undated status lists: last, unless a dated one shows all failures of the present."""
+    """Return the position for failures that an undated status lists.
+
+    They come last, unless a dated status shows all present failures; then they come just before it.
+    """
     for status, _ in _statuses_with_all_failures(data):
         return Position(status.order_us - PROPAGATION_DELAY - 2)
     return Position(END_OF_TIME, 1)

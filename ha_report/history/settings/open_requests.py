@@ -62,7 +62,10 @@ def _is_closed(data: ClusterData, node: str, *, is_on_fail_standby: bool) -> boo
 
 
 def may_have_left_on_fail_standby(data: ClusterData, node: str) -> bool:
-    """Say whether the failure that put `node` in standby may be erased: all there are, or any by the last commands."""
+    """Say whether the failure that put `node` in on-fail standby may have been erased.
+
+    That is so if all the node's failures are cleared, or the last commands cleared any.
+    """
     failures = settings_of(data).matching(SettingKey(Kind.FAILURE, None, node, None)).values()
     cleared = [failure for failure in failures if not failure.value]
     is_just_cleared = any(failure.last and failure.last.command in open_commands(data) for failure in cleared)
@@ -70,7 +73,10 @@ def may_have_left_on_fail_standby(data: ClusterData, node: str) -> bool:
 
 
 def _is_held(data: ClusterData, name: str, *, has_new_node: bool) -> bool:
-    """Say whether a setting still keeps the primitive `name` stopped.  A ban from an unknown node spares a new one."""
+    """Say whether a setting still keeps the primitive `name` stopped.
+
+    A ban from an unknown node does not count if the cluster `has_new_node`.
+    """
     keys = [SettingKey(Kind.DISABLED, name), SettingKey(Kind.UNMANAGED, name)]
     if not has_new_node:
         keys += [SettingKey(Kind.BAN, level) for level in lineage_of(data).levels(name)]
