@@ -34,7 +34,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
 from ha_report.history.settings.open_requests import may_have_started
 from ha_report.history.time_bounds import last_of
-from ha_report.history.unlogged_operations import is_away_at_end, is_witnessed_since
+from ha_report.history.unlogged_operations import is_away_at_end, is_witnessed_since, lone_starter_missing
 
 
 class ResourceLocation(NamedTuple):
@@ -119,6 +119,8 @@ class FinalResources:
         history, name = history_of(self._data), base_name(resource)
         idle_since_us = None  # no node starts what is disabled
         if history.disabled_or_removed(name) is None:
+            if any(lone_starter_missing(self._data, node) for node in location.stopped):
+                return False  # that node may have taken it over since it was last seen
             idle_since_us = last_of(*(period.begin_us for period in history.last(name).values()))
         return is_witnessed_since(self._data, idle_since_us)
 

@@ -5,6 +5,7 @@ import pytest
 from ha_report.answer.remaining_risks import remaining_risk_lines
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import planned_work_of
+from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.model import Served
 from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.incidents.service_state import service_state
@@ -48,16 +49,26 @@ def request(second, operation, resource="web"):
     return controller(second, "red", f"Requesting local execution of {operation} operation for {resource} on red")
 
 
+LONE_START = (
+    stack_started(100, "red")
+    + corosync(101, "red", "[VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2")
+    + back(102, "red")
+    + scheduler(105, "Node blue is unclean but cannot be fenced")
+    + scheduler(105, "Fencing and resource management disabled due to lack of quorum")
+)
+
+
+def test_an_unseen_peer_may_have_taken_over_what_was_once_stopped_there(read):
+    earlier = status(row("web", "Started red"), second=10)
+    alone = status(row("web", "Stopped"), nodes="Node blue: UNCLEAN (offline)\nOnline: [ red ]")
+    files = {"earlier.txt": earlier, "status.txt": alone.replace("with quorum", "WITHOUT quorum")}
+    data = read(back(0, "blue"), start(1), stop(49), stack_stopped(50, "red"), LONE_START, files=files)
+    assert present_state(data).is_down("web") is None
+
+
 @pytest.mark.parametrize(("loss", "label"), [("", "Node not seen"), (lost(40, "blue"), "Node lost")])
 def test_a_node_that_started_alone_has_not_lost_its_peer(read, loss, label):
-    lone_start = (
-        stack_started(100, "red")
-        + corosync(101, "red", "[VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2")
-        + back(102, "red")
-        + scheduler(105, "Node blue is unclean but cannot be fenced")
-        + scheduler(105, "Fencing and resource management disabled due to lack of quorum")
-    )
-    data = read(back(0, "blue"), start(1), loss, stop(49), stack_stopped(50, "red"), lone_start, LATER)
+    data = read(back(0, "blue"), start(1), loss, stop(49), stack_stopped(50, "red"), LONE_START, LATER)
     assert any(text.startswith(f"{label}: blue") for text in state_lines(data))
     titles = [finding.title for finding in findings_of(data)]
     assert "blue is offline" not in titles
