@@ -8,6 +8,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE
+from ha_report.history.settings.open_requests import may_have_started
 from ha_report.history.settings.present import Outcome, Settings
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
@@ -36,7 +37,8 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
         else:
             kept += _without_needless_commands(settings, step)
         settings = after
-    may_be_restored = any(action.releases for action in settings.requests) and bool(down_services(data))
+    was_down = bool(may_have_started(data) or down_services(data))
+    may_be_restored = was_down and any(action.releases for action in settings.requests)
     return _with_status_check(data, kept, repeated) if repeated or may_be_restored else tuple(kept)
 
 
