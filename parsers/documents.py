@@ -11,7 +11,14 @@ from functools import lru_cache, partial
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import FileFacts, Readings
-from ha_report.cluster.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
+from ha_report.cluster.model.configuration import (
+    TYPED_COMMANDS,
+    Configuration,
+    MachineFacts,
+    NetworkFacts,
+    StackFacts,
+    VersionFacts,
+)
 from ha_report.cluster.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
 from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.cluster.model.return_codes import is_degraded_result
@@ -166,8 +173,14 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     if isinstance(facts, NetworkFacts):  # people paste the configuration of an address together with the routes
         document.facts += [reader_of(name)(lines, file) for name in formats_in(body, _CONFIGURATION_FORMATS)[:1]]
     document.facts += pasted_outputs(lines, body, file, known_format)
+    if paste.before_edits and not any(map(_is_shown_configuration, document.facts)):
+        document.facts.append(paste.before_edits)
     if known_format != "disks" and file.rpartition("/")[2] == _SYSSTATS:
         document.facts += _disks_in_sysstats(lines, file)
+
+
+def _is_shown_configuration(facts: Facts) -> bool:
+    return isinstance(facts, Configuration) and facts.source_format != TYPED_COMMANDS
 
 
 def _disks_in_sysstats(lines: Sequence[str], file: str) -> list[Facts]:

@@ -24,6 +24,7 @@ class OutdatedOutputs(NamedTuple):
 
     states: set[int]  # they show a state of a node that is over, or a configuration that was edited since
     messages: set[int]  # they report no problem, whatever their words
+    edited: set[int]  # those of `states` that show a configuration which no later run of its command has replaced
 
 
 class _LastChanges(NamedTuple):
@@ -48,6 +49,7 @@ def outdated_outputs(
     connections = ConnectionChanges(steps, in_order, last_output)
     states: set[int] = set()
     messages: set[int] = set()
+    edited: set[int] = set()
     for step in _expected_errors(steps, in_order):
         states.update(step.output[:_ERROR_LINES])
         messages.update(step.output[:_ERROR_LINES])
@@ -58,12 +60,14 @@ def outdated_outputs(
         is_replaced = step.effect is Effect.CONFIGURATION and step.line < last_runs[step.host, step.command]
         if is_replaced or (is_outdated and not connections.still_holds(step, lines)):
             states.update(step.output)
+        if step.effect is Effect.CONFIGURATION and is_outdated and not is_replaced:
+            edited.update(step.output)
         is_over = step.line < max(last_changes.anything, last_runs[step.host, step.command])
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
         messages.update(_remarks_on_settings(step, lines))
-    return OutdatedOutputs(states, messages)
+    return OutdatedOutputs(states, messages, edited)
 
 
 def _last_changes_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _LastChanges:

@@ -10,7 +10,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.cluster.model.configuration import NetworkFacts, UnansweredStatus
+from ha_report.cluster.model.configuration import Configuration, NetworkFacts, UnansweredStatus
 from ha_report.cluster.model.core import Event, OperationRecord, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import (
     ShownAddresses,
@@ -22,6 +22,7 @@ from ha_report.cluster.model.transcript import (
 )
 from ha_report.common.command_effects import NETWORK_OUTPUTS, Effect
 from ha_report.files.sudo_arguments import LEFT_OUT, without_private_arguments
+from ha_report.history.settings.constraints import keys_of_constraint
 from ha_report.knowledge.typed_commands import Meaning
 from parsers.outdated_outputs import outdated_outputs
 from parsers.quoted_commands import doubtful_lines, without_printed_commands
@@ -44,6 +45,7 @@ class Paste(NamedTuple):
     lines: Sequence[str]  # with empty lines in place of the outputs that no longer hold
     networks: dict[str, NetworkFacts]  # of the nodes whose prompt is above a whole listing
     transcript: Transcript | None = None  # None if it shows one moment
+    before_edits: Configuration | None = None  # the bans and preferences of a configuration that was edited since
 
 
 def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: bool) -> Paste:
@@ -88,7 +90,22 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     if lost := sequence.lost_cluster:  # it has a finding of its own
         harmless.update(range(lost.source.line, lost.source.line + _LINES_OF_ERROR))
     transcript = Transcript(tuple(all_steps), frozenset(harmless), sequence.lost_cluster)
-    return Paste(sequence.present, current_lines, _networks_by_node(current_lines, steps, file, nodes), transcript)
+    networks = _networks_by_node(current_lines, steps, file, nodes)
+    return Paste(sequence.present, current_lines, networks, transcript, _settings_in(lines, outdated.edited, file))
+
+
+def _settings_in(lines: Sequence[str], numbers: set[int], file: str) -> Configuration | None:
+    """Return the bans and preferences that the `lines` with these `numbers` show.
+
+    The history decides by their position whether they still hold.  Without ids it could not tell which one was removed.
+    """
+    if not numbers:
+        return None
+    shown = reader_of("crm-configure")(
+        [line if number in numbers else "" for number, line in enumerate(lines, 1)], file
+    )
+    rows = tuple(row for row in shown.constraints if keys_of_constraint(row))
+    return Configuration(shown.source_format, constraints=rows) if rows and all(row.id for row in rows) else None
 
 
 def _nodes_by_short_name(pasted: PastedStatuses) -> dict[str, str]:

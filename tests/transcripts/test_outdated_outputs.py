@@ -80,3 +80,38 @@ def test_a_typed_ban_explains_a_stop_until_it_is_cleared(tmp_path):
     ban, rest = typed("pcs resource ban g_web beta"), (STANDBY, look(1, ALPHA_IN_STANDBY, "Stopped"))
     assert "banned from beta" in screen_of(tmp_path, look(0), ban, *rest)
     assert "banned" not in screen_of(tmp_path, look(0), ban, typed("pcs resource clear g_web"), *rest)
+
+
+CRM_WITH_BAN = typed(
+    "crm configure show",
+    "node 1: alpha\nnode 2: beta\nprimitive vip IPaddr2 params ip=192.0.2.50\nprimitive web apache\n"
+    "group g_web vip web\nlocation not-beta g_web -inf: beta\n",
+)
+
+
+@pytest.mark.parametrize(
+    ("edit", "is_banned"),
+    [
+        ("crm resource param vip set ip 192.0.2.51", True),
+        ("pcs resource update vip cidr_netmask=24", True),
+        ("pcs resource create mail ocf:heartbeat:Dummy", True),
+        ("crm configure delete not-beta", False),
+        ("pcs constraint location remove not-beta", False),
+        ("pcs constraint delete not-beta", False),
+        ("crm configure edit", False),
+    ],
+)
+def test_a_ban_in_a_configuration_outlasts_the_edits_of_other_things(tmp_path, edit, is_banned):
+    screen = screen_of(tmp_path, CRM_WITH_BAN, typed(edit), STANDBY, look(1, ALPHA_IN_STANDBY, "Stopped"))
+    assert ("banned from beta" in screen) is is_banned
+
+
+def test_a_ban_without_an_id_may_be_the_one_that_was_removed(tmp_path):
+    shown = typed(
+        "pcs constraint",
+        "Location Constraints:\n  Resource: g_web\n    Disabled on:\n      Node: beta (score:-INFINITY)\n"
+        "Ordering Constraints:\nColocation Constraints:\n",
+    )
+    rest = STANDBY, look(1, ALPHA_IN_STANDBY, "Stopped")
+    assert "banned from beta" in screen_of(tmp_path, shown, *rest)
+    assert "banned" not in screen_of(tmp_path, shown, typed("pcs constraint delete not-beta"), *rest)
