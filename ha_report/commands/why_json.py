@@ -6,11 +6,11 @@ from typing import Any
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.times import utc
-from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
+from ha_report.plan.lone_remedies import labelled_remedies
 from ha_report.results.step import Step
 from reports.exports.json_values import iso_or_none
 from reports.text.control_characters import encodable
@@ -64,7 +64,7 @@ def _reason_entry(data: ClusterData, mask: Mask, file: str, reason: Reason) -> d
         "line": reason.line,
         "constraint": reason.element,
         "because": [_reason_entry(data, mask, file, cause) for cause in reason.because],
-        "remedy": [entry for step in mask(remedies(data, reason)) for entry in _step_entries(step)],
+        "remedy": [entry for step in mask(labelled_remedies(data, reason)) for entry in _step_entries(step)],
     }
 
 

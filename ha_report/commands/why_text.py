@@ -7,11 +7,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.reason_chain.remedies import remedies
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
+from ha_report.plan.lone_remedies import labelled_remedies
 from ha_report.results.finding import Finding
 from ha_report.results.step import Steps
 from reports.findings.remedy_steps import numbered
@@ -130,7 +130,7 @@ class WhyText:
             yield self._terminal.paint(later + one_line(", ".join(references)), "soft")
 
     def _remedy_lines(self, reason: Reason, indent: str) -> Iterator[str]:
-        steps = self._mask(remedies(self._data, reason))
+        steps = self._mask(labelled_remedies(self._data, reason))
         if steps in self._printed_remedies:
             return
         self._printed_remedies.add(steps)

@@ -1,5 +1,7 @@
 """Where the result of a command cannot be predicted, it is labelled as one that may interrupt a service."""
 
+import json
+
 import pytest
 
 from ha_report.results.step import commands_in
@@ -76,3 +78,12 @@ def test_with_an_anti_colocation_no_step_promises_that_nothing_is_interrupted(tm
     assert ("No running service is interrupted" in step.outcome.sentence) == (not constraint)
     assert ("the result can differ" in step.outcome.sentence) == bool(constraint)
     assert {command.effect for command in step.commands} == {"interrupts" if constraint else "changes"}
+
+
+@pytest.mark.parametrize(("score", "label"), [("INFINITY", "interrupts"), ("-1", "changes")])
+def test_why_labels_a_command_by_what_it_would_interrupt(tmp_path, score, label):
+    preference = f'<rsc_location id="home" rsc="app" node="node02" score="{score}"/>'
+    folder = bundle(tmp_path, cib(constraints=ban("node02", name="cli-ban-app-on-node02") + preference))
+    [_, banned] = json.loads(printed("why", folder, "app", "--format", "json"))["nodes"]
+    assert {entry["effect"] for entry in banned["reasons"][0]["remedy"] if "command" in entry} == {label}
+    assert ("makes changes" in printed("why", folder, "app")) is (label == "changes")
