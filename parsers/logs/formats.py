@@ -71,7 +71,8 @@ _LEVEL = r"(?P<level>(?i:emerg|alert|crit|error|err|warning|warn|notice|info|deb
 # As in "crmd[129]:  notice: text", "crmd: [129]: info: text", "IPaddr2(vip)[3495]: ERROR: text" or "corosync[1]:   [TOTEM ] text".
 _TAG = (
     # Some versions of Python name a fence agent "/fence_azure_arm" in syslog.
-    r"(?:/(?=fence_))?(?P<program>[^\s\[\]():]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[(?P<pid>\w*)\])?:,?"
+    # systemd logs as "(name)" until it runs the program of a unit.
+    r"(?:/(?=fence_))?(?P<program>[^\s\[\]():]+|\([^\s()]+\)(?=\[\d+\]:))(?:\((?P<instance>[^()\s]+)\))?(?:\[(?P<pid>\w*)\])?:,?"
     r"(?:\s*\[\d*\]:)?(?:\s*<\d+>)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)"
 )
 _STRUCTURED_DATA = r"(?:-|(?:\[(?:[^\]\\]|\\.)*\])+)"  # of RFC 5424: elements in brackets, in which "\]" is no end

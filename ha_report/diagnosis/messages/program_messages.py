@@ -46,6 +46,7 @@ from ha_report.logs.lines.message_form import (
     without_varying_numbers,
 )
 from ha_report.logs.lines.message_gist import is_stack_frame
+from ha_report.logs.lines.timestamps import DAY_S, stamp_at
 from ha_report.logs.reader.continuations import statements_in
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.log_text import few_repeats
@@ -352,8 +353,19 @@ def _may_concern(data: ClusterData, trouble: Trouble, line: PastedLine) -> bool:
     if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
         return False
     if line.stamp and line.writer and not line.agent and not is_from_resource:  # of another program
-        return _origin(data, trouble.speakers, line.writer, line.message) is not None
+        origin = _origin(data, trouble.speakers, line.writer, line.message)
+        if origin is MessageOrigin.BYSTANDER:
+            return not _is_of_other_day(data, trouble, line)
+        return origin is not None
     return True
+
+
+def _is_of_other_day(data: ClusterData, trouble: Trouble, line: PastedLine) -> bool:
+    """Say whether no difference of zones can bring the date of `line` to that of `trouble`."""
+    if trouble.time_us is None or line.stamp is None or line.stamp.day is None:
+        return False
+    near_days = (stamp_at(trouble.time_us + days * DAY_S * SECOND, data.zone).day for days in (-1, 0, 1))
+    return line.stamp.day not in near_days
 
 
 def _is_about_namesake(trouble: Trouble, message: LogMessage) -> bool:

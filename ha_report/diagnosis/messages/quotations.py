@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.cluster.model.core import Source, has_name
-from ha_report.cluster.time_order import untimed_first
+from ha_report.cluster.time_order import TimeRange, untimed_first
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, TROUBLE_ONSET
 from ha_report.common.message_clarity import Clarity, clarity
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
@@ -17,6 +18,7 @@ from ha_report.diagnosis.messages.pasted_lines import pasted_lines
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.messages.service_endings import signal_cause
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, symptom_in_messages
+from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.nodes.ended_units import failed_unit_events
 from ha_report.history.operations.address_failures import is_address
@@ -26,6 +28,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.knowledge.model import FAULT, Symptom
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import LogLevel, bare_message, clause_of, is_mentioned
+from ha_report.logs.reader.log_text import few_repeats
+from ha_report.logs.reader.message import Shape
 
 _GIVES_UP = lazy_compile(r"\b(?:PANIC|EMERG)\b|\[emerg\]|\bpanic: ")  # FATAL may end no more than one session
 _MAX_LEADS = 5
@@ -179,15 +183,28 @@ def _is_closely_related(trouble: Trouble, lead: ProgramMessage) -> bool:
 def _concerns_trouble(data: ClusterData, trouble: Trouble, line: ProgramMessage) -> bool:
     """Say whether a line concerns a trouble.
 
-    In a bundle, another program's line must name something that the resource uses.
+    Another program's line must name something that the resource uses, if it is from a bundle or was logged long before.
     """
-    if line.origin is not MessageOrigin.BYSTANDER or not (
-        trouble.failure and line.source and line.source.file in data.collected
-    ):
+    if line.origin is not MessageOrigin.BYSTANDER or not (trouble.failure and line.source):
         return True
+    if line.source.file not in data.collected:
+        is_old = line.logged is not None and line.logged.shape in _earlier_shapes(data, trouble, line.speaker)
+        if not is_old:
+            return True
     values = (parameters_of(data, trouble.resource) or {}).values()
     names = (trouble.resource, *trouble.speakers, *(value for value in values if "/" in value or "." in value))
     return any(has_name(line.words, name) or line.speaker in name.split("/") for name in names)
+
+
+@per_cluster
+def _earlier_shapes(data: ClusterData, trouble: Trouble, program: str) -> set[Shape]:
+    """Return the shapes of what `program` logged too early to be a first sign of `trouble`."""
+    if trouble.period is None:
+        return set()
+    end_us, is_new = trouble.period.begin_us - TROUBLE_ONSET, few_repeats(1)
+    earlier = TimeRange(end_us - CAUSE_TO_EFFECT, end_us)
+    messages = evidence_on(data, trouble).logged(earlier, lambda text: program in text and is_new(text))
+    return {message.shape for message in messages}
 
 
 def locate_message(data: ClusterData, trouble: Trouble, message: str) -> ProgramMessage:
