@@ -2,7 +2,9 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
+from ha_report.cluster.model.core import OcfRc, base_name
+from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.lock_files import LOCK_SYMPTOM, is_lock_removed
 from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
@@ -22,6 +24,8 @@ from ha_report.incidents.service_state import service_state
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.knowledge.base import symptoms
 from ha_report.results.finding import Aspect, Depth, Finding, Topic
+
+_PARAMETERS_CHANGED = "resource parameters have changed"  # the scheduler's reason for clearing a failure
 
 
 def as_notice_if_harmless(data: ClusterData, finding: Finding) -> Finding:
@@ -53,6 +57,22 @@ def is_outdated_attempt(data: ClusterData, finding: Finding) -> bool:
 
     failures = explained_failures(data, finding)
     return bool(failures) and all(map(is_outdated, failures))
+
+
+def is_reconfigured_since(data: ClusterData, finding: Finding) -> bool:
+    """Say whether the agent refused the parameters in `finding`, and the cluster cleared that when they were changed."""
+
+    def is_cleared_by_change(failure: Failure) -> bool:
+        last = failure.operations[-1].time
+        if last is None or failure.rc != OcfRc.NOT_CONFIGURED or not is_cleaned_up(data, failure):
+            return False
+        clearings = between(
+            events_about(data, [failure.resource], "fail-count-cleared"), microseconds(last), END_OF_TIME
+        )
+        return any(event.node == failure.node and event.reason == _PARAMETERS_CHANGED for event in clearings)
+
+    failures = explained_failures(data, finding)
+    return bool(failures) and all(map(is_cleared_by_change, failures))
 
 
 @per_cluster
@@ -88,6 +108,8 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
         return finding
     if is_outdated_attempt(data, finding) and not finding.claim.over_us:
         return finding._replace(steps=(), checks=(), outcome=Phrase("a later attempt failed differently"))
+    if is_reconfigured_since(data, finding) and not finding.claim.over_us:
+        return finding._replace(steps=(), checks=(), outcome=Phrase("its parameters have since been changed"))
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(steps=(), checks=())
     if all(is_lapse_of_fence_device(data, fact) for fact in facts):
