@@ -34,3 +34,10 @@ def test_a_start_that_waited_for_another_unit_is_reported_with_its_time(tmp_path
     log = line(28, "systemd[1]: Starting index.service - Index...") + result(30, "start", "not running (inactive)")
     log += line(33, "systemd[1]: Starting books.service - Cluster Controlled books...")
     assert "systemd began to start it at 02:05:33." in finding_text(tmp_path, log)
+
+
+def test_a_unit_that_only_started_at_the_same_time_is_not_made_a_dependency(tmp_path):
+    log = line(28, "systemd[1]: Starting tidy.service - Tidy...") + result(30, "start", "not running (inactive)")
+    text = finding_text(tmp_path, log)
+    assert "Have the units in After= of books.service running before books starts" in text
+    assert "Have tidy.service" not in text

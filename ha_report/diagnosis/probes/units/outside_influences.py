@@ -135,7 +135,7 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
     )
     if not awaited_units:
         return None
-    words = {"units": abbreviated_list(sorted(awaited_units)), "resource": inquiry.resource}
+    units = abbreviated_list(sorted(awaited_units))
     why = Phrase(
         "A unit is inactive while its start waits for other units. Pacemaker before 2.1.10 and 3.0.1 takes that for a failure."
     )
@@ -147,14 +147,18 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
                 late_start.line.source,
             )
         )
+    is_named_in_unit = any(name in after for name in awaited_units)
+    # Without After=, a pending unit may only have run at the same time, as that of a timer does.
+    needed = units if is_named_in_unit else Phrase("the units in After= of {unit}", unit=service.unit.name)
     step = Step(
         Phrase(
             "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.",
-            **words,
+            units=needed,
+            resource=inquiry.resource,
         )
     )
     setting = next(filter(None, (_dependency_setting(service, name, "After") for name in awaited_units)), None)
-    confidence = CERTAIN if late_start or any(name in after for name in awaited_units) else LIKELY
+    confidence = CERTAIN if late_start or is_named_in_unit else LIKELY
     fault = service.fault(
         confidence,
         Phrase("systemd was still waiting for the units that it depends on"),
@@ -164,7 +168,7 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
         UNIT_RUN_FAULT,
     )
     waiting = inquiry.fact(
-        Phrase("These were still starting on {node}: {units}.", node=service.node, **words),
+        Phrase("These were still starting on {node}: {units}.", node=service.node, units=units),
         *(line.source for line in awaited_units.values()),
     )
     return fault._replace(culprit=service.unit.name, parts=(waiting, *fault.parts))
