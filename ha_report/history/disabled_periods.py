@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import primitives_in
-from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Revision, Source
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING
 from ha_report.history.model import Observation, Span, State
@@ -15,6 +15,7 @@ from ha_report.history.settings.spans import disabled_spans
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
 
 DISABLED, REMOVED = "disabled", "removed"
+_ORPHAN_REASONS = ("it is orphaned", "it is removed")  # for which the scheduler clears a deleted resource's failures
 
 
 class _Presence(NamedTuple):
@@ -53,7 +54,7 @@ def _removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[st
         if result.operation == "start" and result.time_us is not None
     ]
     names = {result.resource for result in results if result.state != State.UNKNOWN}
-    signs = [*_presence_in_logs(data), *_presence_in_statuses(data, names), *starts]
+    signs = [*_presence_in_logs(data), *_orphans_in_logs(data, results), *_presence_in_statuses(data, names), *starts]
     spans: dict[str, list[Span]] = defaultdict(list)
     for sign in sorted(signs, key=lambda sign: sign.time_us):
         _apply_presence(spans[sign.resource], sign)
@@ -84,6 +85,18 @@ def _presence_in_logs(data: ClusterData) -> Iterator[_Presence]:
             if is_removed and names == [event.resource]:  # no configuration has it any longer
                 names += _initial_members(data).get(event.resource, ())
             yield from (_Presence(event.time_us, name, is_removed, source) for name in names)
+
+
+def _orphans_in_logs(data: ClusterData, results: Sequence[Observation]) -> Iterator[_Presence]:
+    """Yield the resources that the scheduler in `data` found deleted, unless later `results` show them created again."""
+    last_uses: dict[str, int] = {}
+    for result in results:
+        if result.time_us is not None and result.operation not in (None, "stop", "demote"):
+            last_uses[result.resource] = max(result.time_us, last_uses.get(result.resource, 0))
+    for event in timed_events_of(data, "fail-count-cleared"):
+        if event.reason in _ORPHAN_REASONS and last_uses.get(event.base_resource, 0) < event.time_us:
+            source = Source(event.file, event.line)
+            yield _Presence(event.time_us, event.base_resource, is_removed=True, source=source, is_exact=False)
 
 
 @per_cluster

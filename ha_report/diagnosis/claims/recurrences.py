@@ -15,6 +15,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.operations.model import Failure
+from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.knowledge.actions import Place
@@ -64,9 +65,12 @@ def _is_kept_separate(
 
     Rules already merge a node's identical messages, and the identical failures of one incident.
     """
-    if group and failed[number]:
-        return are_investigated_together(data, failed[group[-1]][0], failed[number][0])
     finding = claims[number]
+    if group and failed[number]:
+        earlier, later = failed[group[-1]][0], failed[number][0]
+        if finding.claim.over_us and earlier.node != later.node:  # the later title must not tell how the incident began
+            return are_of_one_incident(data, earlier, later)
+        return are_investigated_together(data, earlier, later)
     return finding.claim.topic is Topic.MESSAGE and any(claims[other].node == finding.node for other in group)
 
 
