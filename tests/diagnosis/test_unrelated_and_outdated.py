@@ -96,3 +96,10 @@ def test_an_ended_incident_is_told_with_the_node_of_its_first_failure(shown):
         command=["list"],
     )
     assert "web could not start on red" in text
+
+
+@pytest.mark.parametrize(("later", "verb"), [("", "keeps"), (start(100), "kept")], ids=["lasts", "started since"])
+def test_a_lock_file_is_told_in_the_past_once_the_server_has_started(shown, later, verb):
+    refusal = "ERROR: My data may be inconsistent. You have to remove /srv/PGSQL.lock file to force start."
+    text = shown(agent(0, refusal, program="pgsql"), result(1, "start", 1), stop(2), later)
+    assert f"lock file /srv/PGSQL.lock {verb} this former primary" in text

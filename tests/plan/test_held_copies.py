@@ -78,7 +78,7 @@ def test_a_lock_file_is_in_the_way_only_while_it_exists(tmp_path, locked, is_cle
         ]
     files = postgresql("Stopped Unpromoted", "LATEST DISCONNECT", log)
     text = output(tmp_path, files | {"node01/database_layout.txt": [*LAYOUT, f"locked {locked}"]}, "show")
-    assert ("kept this former primary" in text, f"rm {LOCK}" in text) == (locked == "yes",) * 2
+    assert ("keeps this former primary" in text, f"rm {LOCK}" in text) == (locked == "yes",) * 2
     assert "--cleanup" in text
     if locked == "no" and is_cleaned_up:
         assert "blocking: db could not start on node01: a lock" not in text

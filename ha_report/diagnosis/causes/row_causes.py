@@ -101,12 +101,22 @@ def row_cause(
         row = row._replace(confidence=LIKELY)
     elif row.longer_timeout_may_help and row.confidence != CERTAIN:
         row = row._replace(confidence=result.confidence)
-    if symptom.id == LOCK_SYMPTOM and is_lock_removed(data, inquiry.resource, inquiry.node):
-        row = row._replace(clause=Phrase("a lock file, since removed, kept this former primary from starting"))
+    if symptom.id == LOCK_SYMPTOM:
+        row = row._replace(clause=_clause_of_past_lock(inquiry, match) or row.clause)
     if match.details is not None:
         row = row._replace(details=match.details)
     has_several_causes = sum(candidate.confidence == POSSIBLE for candidate in candidates) > 1
     return _with_basis(inquiry, match, row, has_several_causes=has_several_causes), candidates
+
+
+def _clause_of_past_lock(inquiry: Inquiry, match: FoundSymptom) -> Phrase | None:
+    """Return the clause for the lock file in `match`, if the files of `inquiry` show that it is no longer in the way."""
+    if is_lock_removed(inquiry.data, inquiry.resource, inquiry.node):
+        return Phrase("a lock file, since removed, kept this former primary from starting")
+    named = match.symptom.search(match.message)
+    if inquiry.trouble.lasts or named is None:
+        return None
+    return Phrase("the lock file {lock} kept this former primary from starting", lock=named["lock"])
 
 
 def _tested_candidates(inquiry: Inquiry, match: FoundSymptom, proof: list[Evidence]) -> list[_TestedCandidate]:
