@@ -124,7 +124,7 @@ def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]
 def _ending(
     data: ClusterData, incident: Incident, outage: ServiceOutage, phases: Sequence[OutagePhase]
 ) -> Statement | None:
-    """Return what ended the last wait for a fencing or for a node to run on."""
+    """Return a statement on what ended the last wait in `phases` for a fencing, or for a node to run on."""
     waits = [phase.last for phase in phases if phase.kind in _WAITS]
     if not waits:
         return None

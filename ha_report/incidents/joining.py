@@ -1,4 +1,7 @@
-"""The rules that join troubles and outages into one incident.  Each yields pairs of positions in the list of pieces."""
+"""The rules that join troubles and outages into one incident.
+
+Each rule takes the pieces (see `trouble_pieces.py`), and yields links: pairs of positions in that list.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -55,7 +58,7 @@ def links_by_fact(_data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
 
 
 def links_by_retry(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
-    """Link a failed start to the one before it, unless the resource ran in between, or may have done so unseen."""
+    """Link each failed start among `pieces` to the previous one, unless the resource ran or may have run between."""
     latest: dict[str | None, int] = {}
     for position, piece in enumerate(pieces):
         if piece.trouble is None or piece.trouble.operation is not Operation.START:
@@ -76,7 +79,11 @@ def _has_run(data: ClusterData, resource: str | None, span: tuple[int, int]) -> 
 
 
 def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
-    """Link each outage to the failure that aborted the transition, and to those that lost their last node with it."""
+    """Link each outage among `pieces` to the cause that Pacemaker recorded, and to other outages with that cause.
+
+    The cause may be the failure that aborted the transition, a lost node or quorum, or whatever left several resources
+    with no node.
+    """
     holders: dict[object, int] = {piece.trouble.id: position for position, piece in enumerate(pieces) if piece.trouble}
     for position, piece in enumerate(pieces):
         if piece.outage is None or is_intended(piece):
@@ -109,7 +116,7 @@ def _still_lacks_primary(outage: Fact) -> bool:
 
 
 def _failure_under_repair(data: ClusterData, stop: Fact) -> str | None:
-    """Return the id of a trouble, if a change to the service that it had brought down made the cluster stop another."""
+    """Return the id of an earlier failure, if `stop` was caused by a change to the service that had failed."""
     change = aborting_change(data, stop)
     if change is None or change.resource is None:
         return None
@@ -141,7 +148,10 @@ def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -
 
 
 def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiece) -> bool:
-    """Say whether two failures came at once.  Monitors of one agent find a dead link or device each at its own time."""
+    """Say whether the failures `first` and `second` came at the same time.
+
+    Monitors of one agent may be up to an interval apart, as each finds a dead link or device in its own turn.
+    """
     if first.trouble is None or second.trouble is None:
         return False
     failures = failures_by_fact(data)
@@ -159,7 +169,7 @@ def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiec
 
 
 def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
-    """Link the failed monitors among `pieces` whose resources one command had touched since they were last seen well."""
+    """Link the failed monitors among `pieces` whose resources one command had touched since the last good check."""
     holders: dict[str, int] = {}
     for position, piece in enumerate(pieces):
         failure = piece.trouble
@@ -175,7 +185,7 @@ def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
 
 
 def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
-    """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
+    """Link each of `pieces` to the last-ending one with the same subject, unless the cluster had settled since."""
     effects = set()
     for piece in pieces:
         if piece.trouble:
@@ -202,7 +212,7 @@ def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator
 
 
 def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
-    """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
+    """Say whether `piece` continues what ended at `end_us`.  Completed or newly requested planned work does not."""
     if piece.begin_us < end_us:
         return after_trouble or not _failed_after_settling(piece, end_us)
     if piece.begin_us - end_us > SETTLED:
@@ -213,7 +223,10 @@ def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_troubl
 
 
 def _failed_after_settling(piece: TroublePiece, end_us: int) -> bool:
-    """Return whether an outage reaches back to `end_us` only because its last good monitor was the one after a start."""
+    """Say whether the failure in `piece` came after the cluster had settled from what ended at `end_us`.
+
+    The outage then reaches back to that time only because its last good monitor was the one right after a start.
+    """
     if piece.outage is None or end_us - piece.begin_us > SERVICE_STARTUP:
         return False
     facts = piece.outage.facts
@@ -231,7 +244,7 @@ class _Edge(NamedTuple):
 def links_by_rebalancing(
     data: ClusterData, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
 ) -> Iterator[Link]:
-    """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
+    """Link each unrequested move among `pieces` to the trouble or outage just before, which shifted the load."""
     moves: list[list[int]] = []
     unsettled: set[int] = set()  # the pieces of troubles that are not over
     edges: list[_Edge] = []
@@ -263,14 +276,17 @@ def links_by_rebalancing(
 
 
 def _is_restart_in_place(data: ClusterData, piece: TroublePiece) -> bool:
-    """Say whether the resource of `piece` came straight back on its node, which shifts no load."""
+    """Say whether the resource of `piece` came straight back on the same node, which shifts no load."""
     if piece.end_us - piece.begin_us >= QUICK_RECOVERY:  # it may have had to make room for a while
         return False
     return ends_on_same_node(data, piece.first_fact)
 
 
 def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:
-    """Say whether nobody asked for a move.  After a trouble, clean-ups, expired bans and older requests do not count."""
+    """Say whether nobody asked for `move`, which follows the edge `after`.
+
+    After a trouble, clean-ups, expired bans and older requests do not count as requests.
+    """
     request = request_of(data, [move])
     is_recovery = request is not None and request.kind in _RECOVERIES
     if not is_recovery and was_planned_for_change(data, move.first_fact):

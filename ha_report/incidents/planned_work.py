@@ -42,7 +42,7 @@ def _is_requested(period: Fact) -> bool:
 
 
 def unmanaged_periods(data: ClusterData) -> list[list[Fact]]:
-    """Return the holds, grouped by the request that made the resources unmanaged, if the files show its time."""
+    """Return the facts on unmanaged resources, grouped by request, where the files show the request's time."""
     by_begin: dict[object, list[Fact]] = {}
     for hold in facts_of(data, FactKind.HELD):
         if hold.hold_cause is HoldCause.UNMANAGED and hold.begin.earliest_us:
@@ -51,7 +51,7 @@ def unmanaged_periods(data: ClusterData) -> list[list[Fact]]:
 
 
 def unmanaged_services(data: ClusterData, facts: Iterable[Fact]) -> list[str]:
-    """Return the services that `facts` show as unmanaged, so that somebody may have stopped them by hand."""
+    """Return the services that `facts` show as unmanaged, and that somebody may therefore have stopped by hand."""
     names = []
     for fact in facts:
         if fact.hold_cause is not HoldCause.UNMANAGED:
@@ -64,7 +64,7 @@ def unmanaged_services(data: ClusterData, facts: Iterable[Fact]) -> list[str]:
 
 @per_cluster
 def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
-    """Map each shutdown to the first of its batch: the shutdowns that stopped several nodes at once."""
+    """Map each requested shutdown to the first of the shutdowns that stopped several nodes at once."""
 
     def is_together(run: list[Fact], shutdown: Fact) -> bool:
         return order_of(shutdown) < min(run[0].span[1], order_of(run[0]) + STACK_START_OR_STOP)
@@ -76,9 +76,9 @@ def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
 
 
 def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME) -> Fact | None:
-    """Return the request behind an outage or a failed stop, if it was made after `since_us`.
+    """Return the request made after `since_us` that caused `stop`, an outage or a failed stop; else None.
 
-    That is the change that aborted the transition.  Without that record, it is the last request that fits in time.
+    That is the change that aborted the transition.  Without such a record, it is the last request that fits in time.
     """
     if not unwatched_lines(data).isdisjoint(stop.sources):
         return _unwatched_period(data, stop)
@@ -113,7 +113,7 @@ def _concerns(data: ClusterData, request: Fact, stop: Fact) -> bool:
 
 
 def _edit_before_transition(data: ClusterData, requests: Sequence[Fact], stop: Fact) -> Fact | None:
-    """Return the edit among `requests` on which the scheduler planned `stop`, if no configuration tells what it affects.
+    """Return the edit among `requests` that made the scheduler plan `stop`, for files without a configuration.
 
     The scheduler runs after each edit.  The edit must be for a group or clone, or for a resource in the same plan.
     """
@@ -147,7 +147,7 @@ def _unwatched_period(data: ClusterData, stop: Fact) -> Fact | None:
 
 
 def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:
-    """Return the change that disabled a resource, if maintenance mode had only put its stop off."""
+    """Return the change that disabled the resource of `stop`, if maintenance mode had postponed the stop."""
     if stop.stop_cause is not StopCause.DISABLED or stop.time_us is None:
         return None
     names = name_and_parent_names(data, str(stop.resource))
@@ -162,7 +162,7 @@ def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:
 
 
 def _set_nothing_off(data: ClusterData, request: Fact, stop: Fact) -> bool:
-    """Say whether the scheduler had already run after an edit, and had seen no reason for the stop."""
+    """Say whether the scheduler had already run after the edit `request`, and had seen no reason for `stop`."""
     decision = decision_to_stop(data, stop.resource, stop.time_us)
     if decision is None or request.kind is not FactKind.CHANGED:
         return False
@@ -186,7 +186,7 @@ def _decided_us(data: ClusterData, stop: Fact) -> int:
 
 
 def return_before(data: ClusterData, stop: Fact) -> Fact | None:
-    """Return the absence or ban that ended just before a stop, so that the service moved back."""
+    """Return the absence, ban or lost ping that ended just before `stop`, and so let the service move back."""
     span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
     obstacles = _ended_obstacles(data).overlapping(*span)
     decision = decision_to_stop(data, stop.resource, stop.time_us)
@@ -234,7 +234,7 @@ def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | N
 
 
 def _is_side_effect(data: ClusterData, outage: ServiceOutage, hold: Fact) -> bool:
-    """Say whether a service stopped only because a constraint ties it to something else that somebody disabled."""
+    """Say whether the service of `outage` stopped only through a constraint on the resource disabled in `hold`."""
     is_unconfigured = has_configuration(data) and resource_of(data, str(hold.resource)) is None
     if not hold.is_intended or is_unconfigured:
         return False
@@ -288,7 +288,10 @@ def _ended_obstacles(data: ClusterData) -> TimeIndex[Fact]:
 
 @per_cluster
 def _shutdowns_by_outage(data: ClusterData) -> dict[str, Fact]:
-    """Return the shutdown for each outage that one caused: a node stops its resources before it leaves."""
+    """Map the id of each effect of a requested shutdown, such as an outage, to that shutdown.
+
+    A node stops its resources before it leaves.
+    """
     shutdowns = {}
     for shutdown in of_kind(planned_periods(data), FactKind.ABSENT):
         for effect in with_effects(data, [shutdown]):
@@ -298,7 +301,7 @@ def _shutdowns_by_outage(data: ClusterData) -> dict[str, Fact]:
 
 @per_cluster
 def _requests(data: ClusterData) -> TimeIndex[tuple[int, Fact]]:
-    """Return the requests with their times.  A period stands for the changes that began and ended it."""
+    """Return a time index of all requests.  A period such as a standby is listed at both the start and the end."""
     changes = [fact for fact in facts_of(data, FactKind.CHANGED) if fact.change_kind in (*CONFIGURATION_KINDS, RULE)]
     timed = [(order_of(fact), fact) for fact in (*facts_of(data, FactKind.CLEANED_UP), *changes)]
     for period in planned_periods(data):

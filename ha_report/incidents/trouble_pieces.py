@@ -129,7 +129,7 @@ def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
 
 
 def onset_us(begin: Bounds) -> int:
-    """Return the earliest time at which something began, unless that bound is too loose to mean anything."""
+    """Return the earliest time of `begin`, or the latest if the bounds are too far apart to mean anything."""
     if not (begin.earliest_us and begin.latest_us):
         return begin.time_us or END_OF_TIME
     return begin.earliest_us if begin.latest_us - begin.earliest_us <= WIDEST_RANGE else begin.latest_us

@@ -37,7 +37,7 @@ def counted_outages(data: ClusterData) -> Iterator[tuple[str, Fact]]:
 
 
 def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
-    """Say whether somebody asked for an interruption.  Disabling a member of a group stops the later ones, too."""
+    """Say whether the interruption in `facts` was requested.  Disabling a group's member stops the later ones, too."""
     return facts[0].is_intended or all(_stopped_with_earlier_member(data, fact) for fact in facts)
 
 
@@ -63,7 +63,7 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
 
 
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
-    """Return the outages that make up one interruption, each beginning when its resource stopped serving."""
+    """Return the `facts` of one interruption, each adjusted to begin when the resource stopped serving."""
     counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
     counted = [_across_lost_promotion(data, fact) for fact in counted]
     failure = _failure_without_outage(data, facts)
@@ -77,7 +77,7 @@ def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
 
 
 def _across_lost_promotion(data: ClusterData, outage: Fact) -> Fact:
-    """Widen an UNSEEN `outage` of a promoted instance to the next promotion: it may have been the only primary."""
+    """Return `outage` widened to the next promotion, if the unseen instance may have been the only primary."""
     if outage.kind is not FactKind.UNSEEN or outage.end is None:
         return outage
     name = str(outage.resource)
@@ -96,7 +96,7 @@ def _across_lost_promotion(data: ClusterData, outage: Fact) -> Fact:
 
 
 def _since_creation(data: ClusterData, outage: Fact) -> Fact:
-    """Limit the outage of a resource that was added, and failed its very first start."""
+    """Return `outage` beginning no earlier than the creation of a resource whose very first start failed."""
     # No run precedes it, but a failure belongs to it.
     has_never_run = outage.begin.earliest_us is None and outage.node is None and outage.follows
     if not has_never_run:
@@ -122,7 +122,10 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
 
 
 def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | None:
-    """Return the first failed start in a past outage that began before the logs.  It proves that it was meant to run."""
+    """Return the first failed start during `outage`, if that is a past outage that began before the logs.
+
+    Such a start proves that the resource was meant to run.
+    """
     has_known_origin = any((outage.begin.earliest_us, outage.node, outage.follows, outage.stop_cause))
     is_past_downtime = outage.kind is FactKind.DOWN and not outage.lasts
     if has_known_origin or not is_past_downtime:
@@ -135,13 +138,19 @@ def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | N
 
 
 def _since_failed_start(data: ClusterData, outage: Fact) -> Fact:
-    """Count an outage that began before the logs from its failed start: until then, it may have been intended."""
+    """Return `outage` counted from a failed start, if the beginning precedes the logs.
+
+    Until that start, the resource may have been stopped on purpose.
+    """
     start = _failed_start_after_unseen_stop(data, outage)
     return outage._replace(begin=Bounds(None, start.time_us)) if start else outage
 
 
 def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
-    """Say whether a clone was disabled between an orderly demotion and its next promotion, which is one outage."""
+    """Say whether `outage` is a clone's disabling between an orderly demotion and the next promotion.
+
+    That whole time already counts as one outage.
+    """
     if outage.stop_cause is not StopCause.DISABLED or outage.lasts:
         return False
     for unpromoted in facts_during(data, outage.span, FactKind.NOT_PROMOTED):
@@ -154,7 +163,7 @@ def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
 
 
 def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
-    """Say whether a time without a promoted instance is over, and no failure or lost node had a part in it."""
+    """Say whether `unpromoted`, a time without a promoted instance, is over and involved no failure or lost node."""
     has_known_cause = unpromoted.stop_cause is not None or bool(unpromoted.follows)
     if unpromoted.lasts or has_known_cause:
         return False
@@ -162,9 +171,9 @@ def _is_orderly_switch(data: ClusterData, unpromoted: Fact) -> bool:
 
 
 def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
-    """Say whether a resource was never seen to run or to fail, and nothing shows that it should run.
+    """Say whether the resource of `outage` never ran or failed, and may not be meant to run.
 
-    Either another part of its service is disabled, or it is new and its configuration is missing.
+    That is so if another part of its service is disabled, or if it is new and its configuration is missing.
     """
     name = str(outage.resource)
     service = service_of(data, name)
@@ -179,10 +188,10 @@ def _may_be_meant_to_rest(data: ClusterData, outage: Fact) -> bool:
 
 
 def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | None:
-    """Return the failure of a part that has no outage of its own, although the cluster stopped others because of it.
+    """Return the failed monitor that caused the stops in `facts`, if the failed part has no outage; else None.
 
-    It may have passed its next monitor before its own stop was due.  Or it is one of several promoted instances, and
-    clients reach nothing until the address has moved.
+    That part may have passed its next monitor before its own stop was due.  Or it is one of several promoted instances,
+    and clients reach nothing until the address has moved.
     """
     first = facts[0]
     service, stop_us = service_of(data, str(first.resource)), first.begin.earliest_us
@@ -205,13 +214,13 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
 
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:
-    """Return when the resource of an outage had been added, if the logs show it: it was not down before."""
+    """Return when the resource of `outage` was added to the configuration; None if the logs do not show that."""
     added = between(events_about(data, [str(outage.resource)], "resource-added"), START_OF_TIME, order_of(outage))
     return added[0].time_us if added else None
 
 
 def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
-    """Count an outage from the failed monitor that it followed: the stop that proves it may take minutes."""
+    """Return `outage` counted from the failed monitor that preceded the stop, as a stop may take minutes."""
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
     cause = fact_with_id(data, outage.follows)

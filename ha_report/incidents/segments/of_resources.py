@@ -207,7 +207,7 @@ def _may_have_started_unlogged(data: ClusterData, run: Fact, span: SpanUs) -> bo
 
 
 def _survived_failures(data: ClusterData, name: str) -> Iterator[SpanUs]:
-    """Yield the times from a failed monitor to a good one, without a restart in between.  A clone has other instances."""
+    """Yield the periods from a failed monitor of `name` to a good one, with no restart between; none for a clone."""
     if name in multi_node_resources(data):
         return
     for periods in history_of(data).periods.get(name, {}).values():
