@@ -212,7 +212,9 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
     bans = []
     for ban in present_state(data).facts(FactKind.BANNED):
         is_told = ban.id in told_ids or (ban.resource, ban.node) in failed
-        if (not is_told and _is_left_behind(data, ban)) or (ban.id not in told_ids and _is_hidden_by_node(data, ban)):
+        is_left_behind = not is_told and _is_left_behind(data, ban)
+        is_hidden = ban.id not in told_ids and _is_hidden_by_node(data, ban)
+        if is_left_behind or is_hidden:
             bans.append(ban)
     return bans
 

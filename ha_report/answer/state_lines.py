@@ -94,8 +94,7 @@ def state_lines_of(
     ]
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
-    has_gaps = misses_files(data) or unread_failures(data) or any(entry.is_partly_read for entry in data.inputs)
-    could_miss_failure = has_gaps or _lacks_witness(data) or _may_have_failed(data, state)
+    could_miss_failure = _has_gaps(data) or _may_have_failed(data, state)
     has_events = has_failures or bool(session_links(data))
     if not (has_events or could_miss_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
@@ -120,6 +119,12 @@ def _lacks_witness(data: ClusterData) -> bool:
     coverage = coverage_of(data)
     lacks_log = coverage.has_any_log and not all(map(coverage.has_log, nodes_with_controller(data)))
     return lacks_log and not data.snapshots and bool(long_gaps(data, START_OF_TIME, data.window_us[1] or START_OF_TIME))
+
+
+def _has_gaps(data: ClusterData) -> bool:
+    """Say whether a failure could be in what is missing from `data`: a file, its rest, an entry, or a node's log."""
+    is_partly_read = any(entry.is_partly_read for entry in data.inputs)
+    return bool(misses_files(data) or unread_failures(data) or is_partly_read or _lacks_witness(data))
 
 
 def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
@@ -327,7 +332,7 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
 def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
-    elif not state.hidden and (ends_with_interruption(data) or may_have_started(data)):
+    elif not state.hidden and _is_outdated_by_command(data):
         yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         yield StateLine("doubtful", LABELS["unsure" if state.hidden_may_run else "down"], _hidden_text(state))
@@ -353,6 +358,10 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         )
         yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)
+
+
+def _is_outdated_by_command(data: ClusterData) -> bool:
+    return ends_with_interruption(data) or may_have_started(data)
 
 
 def _resources_being_stopped(data: ClusterData) -> list[str]:

@@ -60,9 +60,10 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
             continue
         before = latest.get(fact.node)
         latest[fact.node] = position
-        if before is None or position not in stops or decision_to_stop(data, fact.resource, fact.time_us):
+        if before is None or position not in stops:
             continue
-        if _follows_directly(data, pieces[before], fact):
+        has_logged_transition = decision_to_stop(data, fact.resource, fact.time_us) is not None
+        if not has_logged_transition and _follows_directly(data, pieces[before], fact):
             yield before, position
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
-from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_MOMENT, PROCESS_REACTION, ROUNDING
+from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
 from ha_report.common.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.common.phrases import join_escaped_lines, listed
 from ha_report.common.safe_regex import lazy_compile
@@ -48,7 +48,8 @@ from ha_report.history.later_recovery import (
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
-from ha_report.history.operations.folded_failures import failures, failures_between, lines_of_agent
+from ha_report.history.operations.folded_failures import failures, lines_of_agent
+from ha_report.history.operations.neighbouring_operations import is_beside_failure
 from ha_report.history.operations.reported_failures import (
     controller_operation_events,
     errors_without_resource,
@@ -296,7 +297,7 @@ def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[s
         is_reaction = event.base_resource in covered
         if (
             is_reaction
-            or _is_beside_failure(data, event)
+            or is_beside_failure(data, event)
             or _follows_end_of_corosync(data, event)
             or _misses_stopped_heartbeat(data, event)
             or Source(event.file, event.line) in quoted
@@ -304,14 +305,6 @@ def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[s
         ):
             normalized_texts.add(normalized_text)
     return normalized_texts
-
-
-def _is_beside_failure(data: ClusterData, event: Event) -> bool:
-    """Say whether an agent logged `event` in the probe before a failure of its resource, or in the stop after that."""
-    if event.time_us is None or not event.kind.startswith("agent-"):
-        return False
-    near = failures_between(data, event.time_us - PROCESS_REACTION, event.time_us + ONE_MOMENT)
-    return any((failure.resource, failure.node) == (event.base_resource, event.writer) for failure in near)
 
 
 def _follows_end_of_corosync(data: ClusterData, event: Event) -> bool:
