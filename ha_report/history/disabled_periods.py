@@ -1,4 +1,4 @@
-"""When each resource was not meant to run: it was deleted, or by the settings it was disabled."""
+"""Finds when each resource was not meant to run, having been disabled or deleted."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -39,7 +39,7 @@ def disabled_or_removed_spans(data: ClusterData, results: Sequence[Observation])
 
 
 def _outside(disabled: Sequence[Span], removals: Sequence[Span]) -> Iterator[Span]:
-    """Yield the `disabled` spans, each up to the first of the `removals` that it meets."""
+    """Yield the `disabled` spans, each cut off where the first overlapping span of `removals` begins."""
     for span in disabled:
         ends = (each.begin_us for each in removals if each.end_us > span.begin_us and each.begin_us < span.end_us)
         end_us = min(ends, default=span.end_us)
@@ -101,7 +101,10 @@ def _orphans_in_logs(data: ClusterData, results: Sequence[Observation]) -> Itera
 
 @per_cluster
 def _initial_members(data: ClusterData) -> dict[str | None, list[str]]:
-    """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
+    """Return the primitives with which each group or clone was added.
+
+    In the logged CIB diff, their lines follow the parent's line and have no path.
+    """
     members: dict[str | None, list[str]] = {}
     current: dict[str, list[str]] = {}
     for event in sorted(events_of(data, "parent-added", "resource-added"), key=lambda item: (item.file, item.line)):

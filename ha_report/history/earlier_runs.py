@@ -141,7 +141,7 @@ def fenced_while_cut_off_us(departure: Departure, periods: Sequence[NodePeriod])
 
 
 def is_failed_monitor(data: ClusterData, result: Observation) -> bool:
-    """Say whether `result` is of a recurring monitor that failed, and not of a probe that found the resource stopped."""
+    """Say whether `result` is of a recurring monitor that failed, not of a probe that found the resource stopped."""
     failures = failures_at(data, result.resource, result.node)
     return any(not failure.is_probe and result.source in failure.first.sources for failure in failures)
 

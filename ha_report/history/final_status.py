@@ -59,14 +59,14 @@ def last_status(data: ClusterData) -> ClusterStatus | None:
 
 
 def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
-    """Say whether a status has quorum, was taken together with the last one, and has no member in common with it."""
+    """Say whether `status` has quorum, was collected together with `last`, and shares no member with `last`."""
     if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_COLLECTION:
         return False
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 
 
 def final_node_states(data: ClusterData) -> list[NodeState]:
-    """Return the nodes with their last state."""
+    """Return the state of each node at the end of the files."""
     status, history = last_status(data), history_of(data)
     if status is not None and status.snapshot.nodes:
         return [_updated_from_logs(data, node, status) for node in status.snapshot.nodes]
@@ -84,7 +84,7 @@ def final_node_states(data: ClusterData) -> list[NodeState]:
 
 
 def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus) -> NodeState:
-    """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
+    """Return the row `node` of `status`, set offline or online if the logs show a later departure or return."""
     periods = history_of(data).nodes.get(node.name)
     if not periods or not periods[-1].is_exact or not is_later(periods[-1].begin_us, status.order_us):
         return node
@@ -95,7 +95,7 @@ def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus
 
 
 def as_counted(data: ClusterData, node: NodeState) -> NodeState:
-    """Return `node` as `members_of` counts it: it may have joined or left while the files in `data` were collected."""
+    """Return `node` with the state that `members_of` counts; a node may join or leave during the collection."""
     is_up, is_away = is_node_up(data, node.name), bool(current_away_periods(data, node.name))
     if node.is_offline and is_up and not is_away:
         return node._replace(state="online")
@@ -128,7 +128,7 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
 def _updated_rows(
     data: ClusterData, name: str, old_rows: list[ResourceState], since_us: int
 ) -> Iterator[ResourceState]:
-    """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
+    """Yield the rows of the resource `name`: the `old_rows` that still hold, and one for each new active node."""
     last = history_of(data).last(name)
     running = [row for row in old_rows if row.runs]
     dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.lasts}
@@ -172,7 +172,7 @@ class NodeOutage(NamedTuple):
 
     @property
     def is_lost(self) -> bool:
-        """Whether a status or a log shows that the other nodes lost it, and it may still run."""
+        """Whether a status or a log shows that the other nodes lost this node, which may still be running."""
         return not (self.is_confirmed_down or self.is_merely_offline or self.is_unseen)
 
 
@@ -231,7 +231,7 @@ def _awaited_node_count(data: ClusterData) -> int:
 
 
 def _has_lost_unnamed_node(data: ClusterData) -> bool:
-    """Say whether a node is away that the logs know only by its id."""
+    """Say whether a node is away whose name the logs do not give, only the id."""
     return any(
         departure.back_us is None and departure.node not in history_of(data).nodes for departure in departures(data)
     )
@@ -259,7 +259,7 @@ def _logged_member_count(data: ClusterData) -> int:
 
 
 def _split_sides(data: ClusterData) -> tuple[tuple[str, ...], ...]:
-    """Return the parts of the cluster that are up and still apart; none if it is whole."""
+    """Return the sides of a split that are up and still apart; none if the cluster is whole."""
     for partition in partitions(data):
         names = [name for side in partition.sides for name in side]
         lasts = partition.end_us is None and any(current_away_periods(data, name) for name in names)

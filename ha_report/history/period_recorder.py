@@ -248,7 +248,7 @@ class PeriodRecorder:
         )
 
     def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
-        """Say whether the failure in `status` is the period `last`: a monitor that found nothing running, by the log."""
+        """Say whether the failure in `status` is the period `last`: a logged monitor that found nothing running."""
         if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
             return False
         logged_us = self._coverage.logged_until(last.node, last.begin_us)

@@ -1,4 +1,4 @@
-"""Finds when a resource may have run unobserved, because the logs that would show it are missing."""
+"""Finds when a resource may have run unobserved, because the relevant logs are missing."""
 
 from bisect import bisect_right
 from collections.abc import Iterator
@@ -111,7 +111,7 @@ def _own_operations(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
 
 
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return until when a resource may have run between two known runs; None if it certainly did not.
+    """Return until when `resource` may have run between the known runs at `begin_us` and `end_us`; None if not at all.
 
     It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
     """
@@ -181,7 +181,10 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
 
 
 def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> int:
-    """Return when a resource last stopped on a node by the last CIB, unless its history was erased after `begin_us`."""
+    """Return when `resource` last stopped on `node` by the last CIB; END_OF_TIME if the CIB does not show that.
+
+    Return START_OF_TIME if the CIB has only probes there, and no record can have been erased after `begin_us`.
+    """
     cib = _last_cib(data)
     if cib is None or (resource, node) not in cib.snapshot.last_actions:
         return END_OF_TIME
@@ -196,7 +199,7 @@ def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> i
 
 @per_cluster
 def _last_cib(data: ClusterData) -> ClusterStatus | None:
-    """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result.
+    """Return the last CIB; None if that is a scheduler input older than a status or a logged result.
 
     An input that was written while the files were being collected is as good as the CIB that was collected before it.
     """
@@ -231,7 +234,7 @@ def _is_continuous_recovery(data: ClusterData, resource: str, begin_us: int, end
 
 @per_cluster
 def _busy_times(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
-    """Return, for each start or promotion of a resource, the span of back-to-back operations that led up to it."""
+    """Return, for each start or promotion of `resource`, the preceding span of back-to-back operations."""
     spans: list[SpanUs] = []
     for result in results_of(data, resource):
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):

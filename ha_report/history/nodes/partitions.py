@@ -88,7 +88,7 @@ def departures_from_cluster(data: ClusterData) -> list[Departure]:
 
 @per_cluster
 def departures_of_absent(data: ClusterData) -> list[Departure]:
-    """Return the departures of the nodes that were really absent, not just lost by a node that was cut off.
+    """Return the departures of the nodes that were really absent, and not just lost by a node that was cut off.
 
     If only the log of the isolated node is available, its departure is inferred from its loss of all others.
     """
@@ -167,7 +167,7 @@ def _away_times(data: ClusterData) -> TimeIndex[Departure]:
 
 
 def _regained_quorum_at_once(data: ClusterData, node: str, begin_us: int) -> bool:
-    """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
+    """Say whether `node` lost quorum at `begin_us` only until the new membership was complete, as with Heartbeat."""
     last = logged_by(data, node, begin_us - LOSS_REPORTED, begin_us + PROPAGATION_DELAY, "quorum")[-1:]
     return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
 
@@ -186,7 +186,7 @@ def _nodes_on_reporters_side(data: ClusterData, group: tuple[Departure, ...]) ->
 
 
 def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tuple[str, ...], ...]:
-    """Return the nodes in groups that did not lose each other."""
+    """Return the sides of the partition `group`, largest first: sets of nodes that did not lose each other."""
     lost_pairs = {
         frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
     }
