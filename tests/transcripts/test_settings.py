@@ -81,6 +81,7 @@ def test_a_ban_lasts_until_a_command_removes_its_constraint(settings_after, comm
     [
         ("pcs resource cleanup vip", False),
         ("pcs resource cleanup vip --strict", True),
+        ("pcs resource refresh vip --force", False),
         ("pcs resource cleanup node=beta", True),
         ("pcs cluster stop alpha", False),
         ("pcs cluster stop beta", True),

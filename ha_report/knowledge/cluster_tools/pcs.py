@@ -66,7 +66,7 @@ def _resource_actions(subcommand: str, words: list[str], options: dict[str, str]
         case "restart", [resource, *_]:
             return [Action(Verb.RESTART, resource, node)]
         case "cleanup" | "refresh", _:
-            is_strict = "--strict" in options or "--force" in options
+            is_strict = "--strict" in options  # unlike that of crm_resource, its --force does not spare the group
             verb = Verb.CLEAR_FAILURES if subcommand == "cleanup" else Verb.REPROBE
             return [Action(verb, next(iter(names), None), node, pairs.get("operation"), "alone" if is_strict else None)]
         case "failcount", ["reset", *rest]:
