@@ -2,6 +2,8 @@
 
 import pytest
 
+from ha_report.diagnosis.checks.run import violations_of
+from tests.support.cluster_data import data_of
 from tests.transcripts.sessions import ALPHA_IN_STANDBY, BOTH, ON_BETA, look, screen_of, typed
 
 STANDBY = typed("pcs node standby alpha")
@@ -115,3 +117,21 @@ def test_a_ban_without_an_id_may_be_the_one_that_was_removed(tmp_path):
     rest = STANDBY, look(1, ALPHA_IN_STANDBY, "Stopped")
     assert "banned from beta" in screen_of(tmp_path, shown, *rest)
     assert "banned" not in screen_of(tmp_path, shown, typed("pcs constraint delete not-beta"), *rest)
+
+
+@pytest.mark.parametrize(
+    ("setting", "end"),
+    [
+        ("property maintenance-mode=true", "crm configure property maintenance-mode=false"),
+        ("primitive mail Dummy meta is-managed=false", "crm resource manage mail"),
+    ],
+)
+def test_check_does_not_report_a_maintenance_that_has_been_ended(tmp_path, setting, end):
+    def is_reported(*parts):
+        (tmp_path / "session.txt").write_text("".join(parts))
+        with data_of(tmp_path) as data:
+            return bool(violations_of(data, "failover", "maintenance"))
+
+    shown = f"{CRM_WITH_BAN}{setting}\n"
+    assert is_reported(shown)
+    assert not is_reported(look(0), shown, typed(end), look(1))

@@ -33,6 +33,8 @@ from ha_report.diagnosis.checks.cluster import (
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
 from ha_report.diagnosis.probes.voters import voting_only_nodes
 from ha_report.history.settings.folds import nodes_in_standby
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
+from ha_report.history.settings.present import settings_of
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
@@ -112,18 +114,20 @@ def _check_fail_counts(data: ClusterData) -> Verdicts:
 @check("maintenance", needs_configuration)
 def _check_maintenance(data: ClusterData) -> Verdicts:
     configuration = configuration_of(data)
-    if is_true(properties_of(data).get("maintenance-mode")):
+    if is_true(properties_of(data).get("maintenance-mode")) and not _has_ended(data, CLUSTER_MAINTENANCE):
         steps = set_property(data, "maintenance-mode", "false")
         yield Violation("cluster", [property_source(data, "maintenance-mode")], steps)
         return
     yield PASSED if is_configuration_complete(data) else NO_CIB
     for node, attributes in configuration.nodes.items():
-        if is_true(attributes.get("maintenance")):
+        if is_true(attributes.get("maintenance")) and not _has_ended(data, SettingKey(Kind.MAINTENANCE, node=node)):
             steps = node_command(data, "unmaintenance", node)
             yield Violation("node", _node_lines(data, node, "maintenance"), steps, node=node)
     for resource in configuration.resources:
         is_in_maintenance = is_true(resource.meta.get("maintenance"))
-        if is_in_maintenance or boolean(resource.meta.get("is-managed")) is False:
+        keys = [SettingKey(Kind.UNMANAGED, name) for name in primitives_in(data, resource.id)]
+        is_configured = is_in_maintenance or boolean(resource.meta.get("is-managed")) is False
+        if is_configured and not _has_ended(data, *keys):
             states = (state for name in primitives_in(data, resource.id) for state in states_of(data, name))
             if is_in_maintenance:
                 setting, steps = "maintenance=true", set_meta(data, resource.id, "maintenance", "false")
@@ -137,6 +141,11 @@ def _check_maintenance(data: ClusterData) -> Verdicts:
                 resource=resource.id,
                 setting=setting,
             )
+
+
+def _has_ended(data: ClusterData, *keys: SettingKey) -> bool:
+    """Say whether the settings with these `keys` are all off, as a later command or output can outdate a configuration."""
+    return bool(keys) and all(settings_of(data).setting(key).value is False for key in keys)
 
 
 def _node_lines(data: ClusterData, name: str, attribute: str) -> list[Source | None]:
