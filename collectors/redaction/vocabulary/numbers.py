@@ -69,6 +69,11 @@ def is_card(digits: str) -> bool:
     return sum(sum(divmod(product, 10)) for product in products) % 10 == 0
 
 
+def is_blank(number: str) -> bool:
+    """Return whether `number` has no bit or every bit set, as a UUID or an address does that is nobody's."""
+    return not number.strip("0-:fF")
+
+
 def is_impersonal(digits: str) -> bool:
     """Return whether the value of `digits` is that of a time, a round number or a limit of the machine."""
     if _TIME.fullmatch(digits) or _ROUND.fullmatch(digits):

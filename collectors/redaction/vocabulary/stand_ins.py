@@ -5,9 +5,10 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import count
+from itertools import count, filterfalse
 from urllib.parse import unquote
 
+from collectors.redaction.vocabulary.numbers import is_blank, is_impersonal
 from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
 from ha_report.cluster.model.core import looks_like_fence_device
 from ha_report.common.safe_regex import lazy_compile
@@ -35,8 +36,6 @@ class FoundWords:
         """Note that `word` was found as `kind`."""
         if kind is Kind.MEASURE:
             self.measures.add(word)
-        elif kind is Kind.NUMBER:
-            self.numbers.add(word)
         elif kind is Kind.PERSONAL_NUMBER:
             self.personal_numbers.add(word)
         elif kind is Kind.LIKE_STAND_IN:
@@ -62,10 +61,14 @@ def words_found_in(finder: WordFinder, text: bytes) -> FoundWords:
             words = dict.fromkeys([lines[index][find.begin : find.end] for index in indexes])
             if find.is_plain_measure:
                 found.measures.update(words)
-                continue
-            for word in words:
-                for begin, end, kind in finder.parts_of(word, find.kind):
-                    found.add(word[begin:end], kind)
+            elif find.kind is Kind.NUMBER:
+                found.numbers.update(words)
+            elif find.kind is Kind.PERSONAL_NUMBER:
+                found.personal_numbers.update(filterfalse(is_blank, words))
+            else:
+                for word in words:
+                    for begin, end, kind in finder.parts_of(word, find.kind):
+                        found.add(word[begin:end], kind)
     return found
 
 
@@ -88,15 +91,21 @@ class StandIns:
         for indexes, finds in self.finder.alike_lines(text):
             for begin, end, kind in (find for find in reversed(finds) if not find.is_plain_measure):
                 words = [lines[index][begin:end] for index in indexes]
-                published = {word: self._published(word, kind) for word in set(words)}
+                published = self._published_forms(set(words), kind)
                 for index, word in zip(indexes, words, strict=True):
-                    if published[word] != word:
+                    if word in published:
                         lines[index] = lines[index][:begin] + published[word] + lines[index][end:]
         return "\n".join(lines).encode("utf-8", "surrogateescape")
 
+    def _published_forms(self, words: set[str], kind: Kind) -> dict[str, str]:
+        """Return the new form of each of the `words` of `kind` that changes."""
+        if kind is Kind.PERSONAL_NUMBER:
+            return {word: self.by_word[word] for word in words if word in self.by_word}
+        if kind is Kind.NUMBER:
+            return {word: self.by_word[word] for word in words - self._explained if word in self.by_word}
+        return {word: new for word in words if (new := self._published(word, kind)) != word}
+
     def _published(self, text: str, kind: Kind) -> str:
-        if kind is Kind.NUMBER and text not in self.by_word:  # most are
-            return text
         for begin, end, kind_of_part in reversed(self.finder.parts_of(text, kind)):
             word = text[begin:end]
             if word in self.by_word and self._is_replaced(word, kind_of_part):
@@ -122,11 +131,11 @@ def stand_ins_for(finder: WordFinder, found: FoundWords, taken: Iterable[str], o
     digits = {word for word, kind in found.kinds.items() if kind is not Kind.RESOURCE and _DIGITS.fullmatch(word)}
     words = {word: kind for word, kind in found.kinds.items() if word not in digits}
     by_word = _of_words(words, {*taken, *found.like_stand_ins})
-    by_word |= _of_numbers(digits | found.personal_numbers | (found.numbers - found.measures), found.measures)
+    unexplained = set(filterfalse(is_impersonal, found.numbers - found.measures))
+    by_word |= _of_numbers(digits | found.personal_numbers | unexplained, found.measures)
+    explained = found.personal_numbers & (found.measures | (found.numbers - unexplained))
     names = [word for word, kind in words.items() if kind in _NAMES and word.lower() not in own]
-    return StandIns(
-        finder.with_names(names), by_word, frozenset(names), frozenset(found.personal_numbers & found.measures)
-    )
+    return StandIns(finder.with_names(names), by_word, frozenset(names), frozenset(explained))
 
 
 def plain_form(word: str) -> str:
@@ -174,13 +183,20 @@ def _of_numbers(numbers: set[str], taken: set[str]) -> dict[str, str]:
     """Return a stand-in for each of `numbers`, with the same length and separators; equally long ones keep their order."""
     by_word, by_digits, ranks = {}, dict[str, str](), defaultdict[int, Iterator[int]](lambda: count(1))
     for number in sorted(numbers):
-        digits = "".join(_DIGIT.findall(number)).lower()
+        digits = number if number.isdigit() else "".join(_DIGIT.findall(number)).lower()
         # The last bit of a UUID of DRBD tells the role, and is ignored when two are compared.
-        kept_end = digits[-1] if _DRBD_UUID.fullmatch(number) and not digits.isdigit() else ""
+        kept_end = digits[-1] if not digits.isdigit() and _DRBD_UUID.fullmatch(number) else ""
         digits = digits.removesuffix(kept_end)
         while digits not in by_digits or by_digits[digits] in taken:
             filler = "9" if digits.isdigit() else "e"
             by_digits[digits] = filler + str(next(ranks[len(digits)])).zfill(len(digits) - 1)
-        new_digits = iter((by_digits[digits] + kept_end).upper() if number.isupper() else by_digits[digits] + kept_end)
-        by_word[number] = _DIGIT.sub(lambda _, new=new_digits: next(new), number) + "".join(new_digits)  # type: ignore[misc]
+        by_word[number] = _in_shape_of(number, by_digits[digits] + kept_end)
     return by_word
+
+
+def _in_shape_of(number: str, digits: str) -> str:
+    """Return `digits` with the case and the separators of `number`."""
+    if number.isdigit():
+        return digits
+    unused = iter(digits.upper() if number.isupper() else digits)
+    return _DIGIT.sub(lambda _: next(unused), number) + "".join(unused)

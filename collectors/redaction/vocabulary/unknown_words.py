@@ -127,16 +127,15 @@ class WordFinder:
         return Find(begin, end, _kind_by_place(line, tokens[index]))
 
     def parts_of(self, text: str, kind: Kind) -> list[Find]:
-        """Return what remains of a find of `kind`, whose `text` has its real digits; the offsets are those in `text`."""
+        """Return what remains of a find of `kind`, a word or a measure, whose `text` has its real digits.
+
+        The offsets are those in `text`.
+        """
         whole = Find(0, len(text), kind)
         if kind is Kind.MEASURE:
             return [whole._replace(kind=Kind.PERSONAL_NUMBER) if numbers.is_card(text) else whole]
         if kind is Kind.IN_PHRASE or text.isalpha():
             return [whole]
-        if kind is Kind.NUMBER:
-            return [] if numbers.is_impersonal(text) else [whole]
-        if kind is Kind.PERSONAL_NUMBER:
-            return [whole] if text.strip("0-:fF") else []
         return [Find(begin, end, other or kind) for begin, end, other in self._unknown_parts(text)]
 
     def _unknown_parts_of(self, word: str) -> list[tuple[int, int, Kind | None]]:

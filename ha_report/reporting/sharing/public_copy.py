@@ -79,15 +79,20 @@ def public_names(
         found.add(word, Kind.RESOURCE)
     parts = dict.fromkeys(part for _, name in files_of(copy) for part in name.split("/"))
     found.update(words_found_in(finder, b"\n".join(os.fsencode(f"/{part}") for part in parts)))
+    blocks = (block for path in regular_files(copy).values() for block in blocks_of(path))
+    # The workers of both passes inherit the compiled patterns, and the lines that this process has examined.
+    found.update(words_found_in(finder, next(blocks, b"")))
     with Workers(partial(words_found_in, finder), cleaner.jobs, cleaner.searched_bytes) as workers:
-        for block in (block for path in regular_files(copy).values() for block in blocks_of(path)):
+        for block in blocks:
             workers.put(block, len(block), found.update)
 
     found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
     stand_ins = stand_ins_for(finder, found, taken, software_words().own)
-    replaced = set(map(plain_form, stand_ins.by_word))
-    unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
-    public = PublicNames(cleaner, stand_ins, PrefixedNames(), unused).keeping([*words_in("\n".join(kept_words))])
+    public = PublicNames(cleaner, stand_ins, PrefixedNames(), [])
+    if kept_words:
+        replaced = set(map(plain_form, stand_ins.by_word))
+        unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
+        public = replace(public, unused_words=unused).keeping([*words_in("\n".join(kept_words))])
     return replace(public, prefixed=resource_prefixes(data, public.of_name))
 
 
