@@ -9,6 +9,7 @@ import re
 import secrets
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from functools import cache
 from itertools import count
 
 from collectors.redaction import name_positions, parameter_names
@@ -342,16 +343,21 @@ class Pseudonyms:
         names = self.real_names()
         if self._find is None:
             return
+        pseudonym_of = cache(self._pseudonym_of)  # a log names its host in every line
         for number, begin, end in self._find(text.lower().decode("latin-1")):
             name = names[number]
-            begins_word = not text[begin - 1 : begin].isalnum() or name_positions.follows_escape(text, begin)
+            begins_word = (
+                not text[begin - 1 : begin].isalnum()
+                or name_positions.follows_escape(text, begin)
+                or (name in self._users and text.endswith(b" -u", 0, begin))  # mysql -uann
+            )
             if name.endswith(_BEFORE_ADDRESS):
-                if begins_word and (person := self._pseudonym_of(name)):
+                if begins_word and (person := pseudonym_of(name)):
                     yield begin, begin + name.rindex(b" "), person
             elif begins_word and not text[end : end + 1].isalnum() and self._is_meant(name, text, begin, end):
-                if pseudonym := self._pseudonym_of(name):
+                if pseudonym := pseudonym_of(name):
                     yield begin, end, pseudonym
-            elif self._is_unmistakable(name) and (pseudonym := self._pseudonym_of(name)):  # even inside a word
+            elif self._is_unmistakable(name) and (pseudonym := pseudonym_of(name)):  # even inside a word
                 if text[end : end + 1].isdigit():
                     pseudonym += b"x"  # or host1 followed by 2 would read as host12
                 yield begin, end, pseudonym

@@ -68,6 +68,7 @@ ACCOUNT_PATTERNS = tuple(
         rb"uid=" + ACCOUNT + rb"(?=, ?(?i:ou|cn|dc|o)=|\))",
         rb"(?:sAMAccountName|memberUid)=" + ACCOUNT,
         rb"\"(?:(?:remote_)?user(?:_?[nN]ame|_?[iI]d)?|login)\\?\": ?\\?\"" + ACCOUNT + rb"\\?\"",
+        rb"'(?:user(?:_?name)?|login)': ?'" + ACCOUNT + rb"'",  # as Python prints a dict
         rb" - " + ACCOUNT + rb" \[\d\d/[A-Z][a-z]{2}/\d{4}:",
         # Databases: MySQL and MariaDB, PostgreSQL with %u@%d in its prefix and in its processes' titles, and Redis.
         rb" user: '(?!unauthenticated')" + ACCOUNT + rb"'",
@@ -95,6 +96,8 @@ ACCOUNT_PATTERNS = tuple(
         rb"kill(?:all)?(?: -\w{1,10}){1,3} -[uU] " + ACCOUNT,
         rb"--user(?:name)? " + ACCOUNT + rb"(?![\w.-])(?<!start)(?<!stop)(?<!status)",
         rb"su(?<![\w-]su) (?:-|-l|--login) " + ACCOUNT,
+        rb" -U ?[\"']?" + ACCOUNT + rb"%",  # Samba's tools take USER%PASSWORD
+        rb" -u(?:(?<=mysql -u)|(?<=mariadb -u)|(?<=mysqladmin -u)|(?<=mysqldump -u)) ?[\"']?" + ACCOUNT,
         rb"setfacl[^\n]{0,40}?[ ,:](?:u|user|g|group):" + ACCOUNT + rb":",
     )
 )  # fmt: skip

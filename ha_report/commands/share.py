@@ -60,6 +60,7 @@ from reports.terminal import bug_report
 from reports.terminal.brief_view import state_and_headline
 from reports.text.control_characters import one_line
 from reports.text.formatting import count_text
+from reports.text.language import language_of
 from reports.write_report import write_files
 
 _WITH_PSEUDONYMS = "pseudonyms"  # the copy that still has its unknown words
@@ -264,6 +265,9 @@ def _add_report(
         report = contents.report
         failure = failure_of(data, report.answer.main_finding)
         details = _details(data, report, failure, copy)
+    say = language_of(language)
+    with (written / _MARKDOWN).open("a", encoding="utf-8") as markdown:
+        markdown.write("\n" + say("This archive has no report.json; index.html offers it as a download.") + "\n")
     for name in (_PAGE, _MARKDOWN):
         (written / name).rename(bundle / name)
     is_mistake = is_configuration_mistake(report.answer.main_finding, failure)

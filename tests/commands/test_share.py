@@ -78,6 +78,7 @@ def test_only_the_owner_may_read_the_three_files(outage):
 def test_the_archive_has_the_files_and_the_page_and_gives_the_same_diagnosis(outage):
     archive = outage[0] / "bug-report.tar.gz"
     assert {"index.html", "report.md", "host2/journal.log", "host1/cib.xml"} <= members(archive).keys()
+    assert "This archive has no report.json; index.html offers it" in everything_public(outage[0])
     shown = run("show", archive)
     assert (shown.exit_code, shown.stderr) == (0, "")
     assert "rsc1 failed to start on host2" in shown.stdout

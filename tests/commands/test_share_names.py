@@ -203,3 +203,10 @@ def test_the_names_that_stay_include_those_that_only_the_configuration_has():
         "Full list of resources:\n\n proxy\t(ocf::heartbeat:Dummy):\tStarted kyoto7\n",
     )
     assert re.search(r"These names stay[^.]*backup", shared())
+
+
+def test_logins_of_the_softwares_own_words_go_in_commands_and_dicts():
+    shared("job[7]: smbclient -U 'svc_mon%Vq7rTz2k'", "job[7]: {'user': 'mon'}", "job[7]: mysql -umon; crm_mon -1")
+    public = everything_public(Path())
+    assert [text for text in ("svc_mon", "'mon'", "-umon") if text in public] == []
+    assert re.search(r"mysql -uuser\d; crm_mon -1", public)

@@ -31,6 +31,9 @@ NAMES = {
     "kowalj": '10.1.1.1 - {} [23/Nov/2026:02:01:36 +0000] "GET /"',
     "rossim": "BIND dn=uid={},ou=staff",
     "nunezp": '{{"username": "{}"}}',
+    "okaforc": "login failed with {{'user': '{}'}}",
+    "lindqvist": "smbclient -L //10.1.1.3 -U '{}%'",
+    "duboisp": "mysql -u{} -e 'select 1'",
     "frontdesk": "(CID=(HOST={}))",
     "tablet-uwe": "DHCPOFFER on 10.1.1.2 to 02:00:00:00:00:01 ({}) via eth1",
 }

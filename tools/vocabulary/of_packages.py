@@ -8,7 +8,8 @@ It needs Debian with binutils.  The packages are installed in DIRECTORY, which t
 import re
 import sys
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import pairwise
 from pathlib import Path
 
 from collectors.redaction.vocabulary.words import NUMBER, PACKAGES, START
@@ -26,6 +27,7 @@ _WEAK = frozenset(
     "a an and are as at be by for from has in is it not of on or s the this to was with user host name database project".split()
 )
 _TERM = re.compile(r"[A-Za-z]{2,40}|[A-Za-z]{1,12}\d{1,4}(?:[A-Za-z]{1,12}\d?)?|\d{1,4}[A-Za-z]{1,6}")
+_FUNCTION = re.compile(r"[a-z]+(?:_+[a-z]+){2,}")  # Pacemaker logs the names of its functions
 _HEXADECIMAL = re.compile(r"(?i)(?:0?x)?[0-9a-f]*\d[0-9a-f]*")
 
 
@@ -49,7 +51,7 @@ def main(folder: Path) -> None:
     PACKAGES.write_text("\n".join([HEAD, *lines, ""]), "utf-8")
 
 
-def vocabulary_lines(texts_by_project: Mapping[str, Iterable[str]], dictionary: Dictionary) -> Iterator[str]:
+def vocabulary_lines(texts_by_project: Mapping[str, Collection[str]], dictionary: Dictionary) -> Iterator[str]:
     """Yield the lines for the words in `texts_by_project`."""
     uses, users = WordUses(), defaultdict[str, set[str]](set)
     for project, texts in texts_by_project.items():
@@ -59,6 +61,7 @@ def vocabulary_lines(texts_by_project: Mapping[str, Iterable[str]], dictionary: 
         users[package] |= CLUSTER.keys()
     words = {word for word in users if _TERM.fullmatch(word) and not _HEXADECIMAL.fullmatch(word)}
     words |= {word.capitalize() for word in words if word in dictionary.words and _is_free(word, users, dictionary)}
+    in_functions = _neighbours_in_functions(texts_by_project.get("pacemaker", ()))
     for word in sorted(words):
         is_free, is_name = _is_free(word, users, dictionary), word.lower() in dictionary.names
         if is_free:
@@ -68,9 +71,20 @@ def vocabulary_lines(texts_by_project: Mapping[str, Iterable[str]], dictionary: 
             if is_name or not word.istitle():
                 weak = _WEAK | ({NUMBER} if is_name else set())
                 before, after = before - weak, after - weak
+            before |= in_functions[word]
             if word.istitle() and not is_name and _is_free(word.lower(), users, dictionary):
                 before.add(START)
             yield from bound_line(word, before, after)
+
+
+def _neighbours_in_functions(texts: Iterable[str]) -> defaultdict[str, set[str]]:
+    """Return the weak neighbours before each word of the functions among `texts`, with their underscores."""
+    neighbours = defaultdict[str, set[str]](set)
+    for function in filter(_FUNCTION.fullmatch, texts):
+        for before, word in pairwise(function.split("_")):
+            if before in _WEAK:
+                neighbours[word].add(f"{before}_")
+    return neighbours
 
 
 def _is_free(word: str, users: Mapping[str, set[str]], dictionary: Dictionary) -> bool:

@@ -54,6 +54,7 @@ SERVICES = {
     "apache": "apache2 apache2-bin",
     "haproxy": "haproxy",
     "bind": "bind9",
+    "kea": "kea-common kea-dhcp4-server kea-dhcp6-server",
     "postfix": "postfix",
     "dovecot": "dovecot-core",
     "samba": "samba",

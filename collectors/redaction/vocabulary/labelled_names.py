@@ -10,7 +10,7 @@ _OWNERS = r"(?:[Tt]enant|[Cc]ustomer|[Pp]roject)"
 # Only a name can stand there.
 _CERTAIN = lazy_compile(
     rf"(?:(?:atabase|chema) [\"'`]|{_OWNERS}(?:(?:: |=)[\"'`]?| [\"'`]| (?=[A-Z][a-z]))|(?:[Oo]wner|[Cc]ontact|[Cc]lient)(?:: |=)(?=[A-Z][a-z]+\b)"
-    rf"|/(?:home|customers|tenants|projects)/|(?:pgdb|database|dbname|db_name)(?:\" value)?=[\"']?"
+    rf"|/(?:home|customers|tenants|projects)/|(?i:(?:tenant|customer|project|database)(?:_name)?|pgdb|db_?name)(?:\" value)?=[\"']?"
     rf"|postgres: (?:\S{{1,64}}: )?\S{{1,64}} (?=\S{{1,64}} (?:\[local\]|\S{{1,64}}\(\d+\)))){_NAME}"
 )
 _LIKELY = lazy_compile(

@@ -28,6 +28,9 @@ _VERSION = rf"\d{{1,2}}(?:\.\d{{1,3}}){{2}}(?:[-+~.][0-9a-f]{{1,40}}{_WHOLE}){{1
 _LOG_POSITION = rf"(?<![\w/])[0-9A-F]{{1,4}}/[0-9A-F]{{5,8}}{_WHOLE}"  # of PostgreSQL
 _FILE_MODE = r"(?<!\w)[-dlcbps]?(?:[-r][-w][-xsStT]){3}(?![\w-])"
 _MASK = r"\*{6}~[a-z]{0,4}\d{1,9}"
+_LOGIN_OPTION = (
+    r"(?:(?<=mysql -)|(?<=mariadb -)|(?<=mysqladmin -)|(?<=mysqldump -))u"  # the login follows without a blank
+)
 # UUIDs, keys, fingerprints, and the numbers of cards and telephones.
 _GROUPS = (
     rf"{_HEX}{{8}}(?:-{_HEX}{{4}}){{3}}-{_HEX}{{12}}|{_HEX}{{4}}(?:-{_HEX}{{4}}){{2,15}}|(?<!MAC=)(?<!:){_HEX}{{2}}(?::{_HEX}{{2}}){{6,63}}"
@@ -40,7 +43,7 @@ _TICKET = rf"(?!(?:{_CODES})-)[A-Z]{{2,10}}-\d{{2,12}}(?:-\d{{4,12}})?(?![._-]\d
 _IBAN = r"[A-Z]{2}\d\d(?: [0-9A-Z]{4}){3,7}(?: \d{1,3})?"
 _WORD_SIGN_NUMBER = r"[A-Z][a-z]{2,20}(?!#0[0-3]\d)[!#$*@]\d{1,6}"  # a usual password, whose parts could stay
 _TOKEN = lazy_compile(
-    rf"(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}"
+    rf"(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}|{_LOGIN_OPTION}"
     rf"|(?P<word>(?:{_TICKET}|{_IBAN}|{_WORD_SIGN_NUMBER}){_WHOLE}|(?:{_LETTER}+|{_ESCAPED_LETTER})+)|{_ESCAPE}"
 )
 _TAG = lazy_compile(r"</?([\w:.-]+)")
@@ -80,6 +83,8 @@ def neighbours(line: str, tokens: list[Token], index: int) -> tuple[list[str], s
     joint = line[previous.end if previous else first : token.begin]
     if previous and _are_joined(joint):
         before.append(as_neighbour(previous.text))
+    if previous and joint == "_":
+        before.append(f"{previous.text}_")
     if not (joint.endswith(("/", "_", "@")) or (previous and _INSIDE_SENTENCE.fullmatch(joint[-8:]))):
         before.append(START)
     following = tokens[index + 1] if index + 1 < len(tokens) and tokens[index + 1].end <= last else None

@@ -2,7 +2,7 @@
 
 A line with only a word makes that word *free*: it stays anywhere.  A word that could as well be a name, such as Mark or
 harvest, is *bound*: its line lists the words that the software puts before it and after it, and it stays only beside
-one of those.  Case matters, except in these neighbours.
+one of those.  A neighbour such as and_ counts only inside an identifier.  Case matters, except in the other neighbours.
 """
 
 from collections.abc import Iterable

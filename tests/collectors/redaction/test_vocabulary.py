@@ -1,13 +1,16 @@
 """Only the software's own words stay, and the stand-ins keep kind and shape.  All names and numbers are made up."""
 
 import re
+import sys
 from xml.etree import ElementTree as ET
+
+import pytest
 
 from collectors.redaction.vocabulary.stand_ins import stand_ins_for, words_found_in
 from collectors.redaction.vocabulary.unknown_words import WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from tests.support.each_row import for_each
-from tools.vocabulary import of_ha_report, of_packages
+from tools.vocabulary import of_packages
 from tools.vocabulary.package_texts import texts_of
 
 
@@ -22,6 +25,9 @@ def published(text):
         "Jan  5 04:30:57.123456 host1 pacemaker-controld[1234567]: notice: Result of start operation for vip on host1: ok",
         "2026-05-04T10:00:00.095000+09:00 host1 corosync[71]:   [TOTEM ] Token has not been received in 22517 ms",
         "heartbeat[812]: 2009/03/04_10:00:01 WARN: node host1: is dead",
+        "host1 pacemaker-schedulerd[96] (schedule_fencing_and_shutdowns) notice: No fencing will be done",
+        "host1 kea-dhcp4[80]: Kea DHCPv4 server: Dhcp4",
+        "mysql -uroot; PROJECT=default; PROJECT=$name",
         "host1 systemd[1]: Stopped target Multi-User System.",
         "kernel: EXT4-fs (nvme0n1p2): Remounting filesystem read-only; enp0s31f6 eth0 sdb1",
         "Current DC: host1 (version 2.1.5-a3f44794f94) 4.18.0-372.9.1.el8.x86_64 3.1.7-1+deb12u2",
@@ -48,6 +54,8 @@ def test_the_words_of_the_software_stay(row):
         "tried «Vq7rTz2k», «Summer24», «admin123», «password1» and «7F3A-91BC-22D0»",
         "«26492592bfcccad18170e71c72d676d59a03d9ab» «b14698b1-c45e-4982-909e-abe1b05b6a8b» «a1:b2:c3:d4:e5:f6:a7:b8»",
         'database "«members»" in /srv/«horizon»/data',
+        "PROJECT=«silent»-«spring» project_name=«global» DATABASE=«store»",
+        "mysql -u«marigold»; this and «shutdowns»",
         "«ghost123» and «marigold»host1",
     ]
 )
@@ -70,6 +78,10 @@ def test_a_stand_in_differs_from_the_words_that_stay():
 
 def test_a_number_that_one_line_explains_stays_in_all():
     assert published("sshd[73921]: done\n73921 and 73922 died") == "sshd[73921]: done\n73921 and 90001 died"
+
+
+def test_a_round_number_goes_only_where_it_is_somebodys():
+    assert published("ticket 20000\ngot 20000") == "ticket 90001\ngot 20000"
 
 
 def test_a_name_stays_only_in_a_phrase_of_the_software():
@@ -97,6 +109,17 @@ def test_the_script_takes_messages_but_neither_comments_nor_authors(tmp_path):
     assert not re.search("marigold|Etxeberria|wombat", "\n".join(lines))
 
 
+def test_the_script_binds_a_word_to_its_place_in_a_function(tmp_path):
+    dictionary = tmp_path / "usr/share/dict/american-english"
+    dictionary.parent.mkdir(parents=True)
+    dictionary.write_text("harvest\n")
+    texts = {"pacemaker": ["plan_and_harvest", "the harvest"]}
+    assert "harvest\tand_\t" in of_packages.vocabulary_lines(texts, of_packages.Dictionary(tmp_path))
+
+
+@pytest.mark.skipif(sys.version_info < (3, 11), reason="the script needs tomllib and re._parser")
 def test_the_script_takes_each_word_that_a_regex_can_match():
+    from tools.vocabulary import of_ha_report  # noqa: PLC0415 - Python 3.10 cannot import it
+
     samples = of_ha_report.samples_of(r"[Ff]ail(?:ed|ure)\s+on (?P<node>\S+)")
     assert {sample.split()[0] for sample in samples} == {"Failed", "Failure", "failed", "failure"}
