@@ -15,6 +15,8 @@ from tests.masking.secret_cib import CIB, HEAD
 pytestmark = pytest.mark.bulk
 
 REAL = re.compile(r"(?i)kyoto|osaka|acme|tanaka|172\.20\.7\.9|Qv7")
+# These have any three characters by chance: the hashes of the scripts, and the packed blocks, which "data" has unpacked.
+BASE64 = re.compile(r"""('sha256-| type="application/gzip\+base64"[^>]*>)[A-Za-z0-9+/=\s]+""")
 
 
 def analyze(*words):
@@ -40,6 +42,7 @@ def public(tmp_path_factory):
 
 def test_no_file_of_the_report_names_a_host_a_user_or_an_address(public):
     files = files_in(public)
+    files["index.html"] = BASE64.sub(r"\1", files["index.html"])
     assert {name: REAL.findall(text) for name, text in files.items()} == {name: [] for name in files}
     assert re.search(
         r"user1 cannot reach host2, host\d\.domain1\.example or 172\.[\d.]+ with version 5\.5\.2\.5", files["report.md"]
