@@ -14,6 +14,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cached_property
 
+from ha_report.common.safe_regex import meets, requirement_of
 from ha_report.files.vendor_traces import place_of
 
 # The kind of a path or section: one of these constants, or the name of a document format.
@@ -223,7 +224,8 @@ _SECTIONS: Rows = (
 def layout_of(names: Collection[str]) -> Layout | None:
     """Return the layout of a directory with these entries; None if no known collector wrote it."""
     text = "\n".join(names)
-    return next((row for row in LAYOUTS if re.search(f"^(?:{row.marker})$", text, re.MULTILINE)), None)
+    possible = (row for row in LAYOUTS if meets(text, requirement_of(row.marker)))  # cheaper than compiling each marker
+    return next((row for row in possible if re.search(f"^(?:{row.marker})$", text, re.MULTILINE)), None)
 
 
 def kind_of_section(title: str) -> str:

@@ -13,6 +13,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
 from ha_report.files.destination import write_private
@@ -33,13 +34,15 @@ DIFFERENCES = "differences.txt"  # between the nodes
 OK, EMPTY, MISSING, FAILED = "ok", "empty", "missing", "failed"
 TIMED_OUT, TRUNCATED, SKIPPED = "timed-out", "truncated", "skipped"
 # Errors of programs and node.sh that mean that root is required.
-PERMISSION_ERROR = re.compile("Permission denied|[Ii]nsufficient (?:privileges|permissions)|only root may|answers root")
+PERMISSION_ERROR = lazy_compile(
+    "Permission denied|[Ii]nsufficient (?:privileges|permissions)|only root may|answers root"
+)
 # Pacemaker's tools print this additional error both without root and when the cluster is stopped.
-PERMISSION_OR_CONNECTION_ERROR = re.compile(f"{PERMISSION_ERROR.pattern}|Transport endpoint is not connected")
+PERMISSION_OR_CONNECTION_ERROR = lazy_compile(f"{PERMISSION_ERROR.pattern}|Transport endpoint is not connected")
 # Values of `ItemRecord.problem` that get special treatment.
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
-_HUNG_MOUNT = re.compile(r"(?m)^the mount /\S+ does not answer$")  # mounts.sh writes it
+_HUNG_MOUNT = lazy_compile(r"(?m)^the mount /\S+ does not answer$")  # mounts.sh writes it
 _STATE_FILES = ("cib.xml", "crm_mon.txt", "crm_mon.xml")
 MAX_NAMED = 6  # files in a sentence
 _MAX_HASHED_BYTES = 1 << 20  # bytes; of a larger file only the size is compared, as a window may need little of it

@@ -248,6 +248,10 @@ class Symptom:
         """Say quickly whether `regex` may match in a text."""
         return any(map(text.__contains__, self.anchors))
 
+    def is_worth_searching(self, text: str) -> bool:
+        """Say whether to search `text`: a built-in `regex` is not compiled for a text that lacks one of its literals."""
+        return "pattern" in vars(self) or self.is_site_specific or meets(text, requirement_of(self.regex))
+
     def search(self, text: str) -> re.Match[str] | None:
         """Return the match of `regex` in a text; the expression is compiled only if an anchor is in the text."""
         return self.pattern.search(text) if self.has_anchor_in(text) else None

@@ -99,7 +99,7 @@ def _address(text: str, source: Source, name: str) -> Iterator[Address]:
             label=label,
             source=source,
         )
-    elif found := _NEW_INET6.fullmatch(text) or _OLD_INET6.fullmatch(text):
+    elif "inet6" in text and (found := _NEW_INET6.fullmatch(text) or _OLD_INET6.fullmatch(text)):
         scope = None
         if found["scope"]:
             word = found["scope"].lower()

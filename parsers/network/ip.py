@@ -239,7 +239,9 @@ def _label(scope: re.Match[str] | None) -> str | None:
 
 def _route_to(destination: str, rest: str, source: Source) -> Route:
     """Return a route from its destination and the text after it."""
-    words = {name: match[1] for name, pattern in _WORD_AFTER.items() if (match := pattern.search(rest))}
+    words = {
+        name: match[1] for name, pattern in _WORD_AFTER.items() if name in rest and (match := pattern.search(rest))
+    }
     via = _VIA.search(rest)
     return Route(
         destination=destination,

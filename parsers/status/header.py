@@ -11,7 +11,7 @@ from parsers.status.printed_times import read_time
 _ORIGIN = lazy_compile(r"(?: by (?P<user>\S+))?(?: via (?P<program>\S+))?(?: on (?P<node>\S+))?$")
 # What stands for the program if the cluster itself wrote the CIB.  2.1.7 to 3.0.1 repeat the user there.
 _OWN_PROGRAMS = ("crmd", "attrd", "cib", "pacemaker-controld", "pacemaker-attrd", "pacemaker-based", "hacluster")
-_SECOND_FIELD = lazy_compile(r"\s(?=Last change:)")  # 1.1.14 and 1.1.15 print it behind "Last updated"
+_SECOND_FIELD = "Last change:"  # 1.1.14 and 1.1.15 print it behind "Last updated"
 _FIELD = lazy_compile(
     r"(?P<name>Stack|Current DC|Version|Last updated|Last change|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
 )
@@ -86,8 +86,8 @@ class StatusHeader:
             self._read_dc(value)
         elif match["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
-            for second_field in _SECOND_FIELD.split(value, maxsplit=1)[1:]:
-                self.take(second_field, zone)
+            if _SECOND_FIELD in value:
+                self.take(value[value.index(_SECOND_FIELD) :], zone)
         elif match["name"] == "Last change":
             self._read_last_change(value, zone)
         elif match["name"] == "Stack" and value:

@@ -22,9 +22,14 @@ _BAN = lazy_compile(
     r"(?P<id>\S+)\s+prevents (?P<resource>\S+) from running (?P<role>as \w+ |in \w+ role )?on (?P<node>[^\s@]+)\S*(?: \(\S+\))?"
 )
 _RED_NODE = lazy_compile(r"(?:Remote|Guest)?Node (?P<node>[^\s:@]+).*\(health is RED\)")
-_NEAR_FAILURES = lazy_compile(
-    r"Failed (?:Resource )?[Aa]ctions:|Daemon Status:"
-)  # their heading, and what pcs prints below
+# Their heading, and what pcs prints below.
+_NEAR_FAILURES = (
+    "Failed actions:",
+    "Failed Actions:",
+    "Failed Resource actions:",
+    "Failed Resource Actions:",
+    "Daemon Status:",
+)
 _MOVED = "their move constraints are still in place:"
 _QUOTED = lazy_compile(r"'([^'\s]+)'")
 _STOPPED_MEMBERS = lazy_compile(r"Stopped \((?:not installed|invalid parameter)")
@@ -64,13 +69,13 @@ def _read_mark(line: StatusLine, clone: str | None, marks: StatusMarks, source: 
 
 def _read_remark(text: str, marks: StatusMarks, source: Source) -> None:
     """Add to `marks` what `text`, which is no line of a resource, says at `source`."""
-    if ban := _BAN.fullmatch(text):
+    if "prevents " in text and (ban := _BAN.fullmatch(text)):
         listed = ListedBan(ban["id"], ban["resource"], ban["node"], bool(ban["role"]), None, source)
         marks.bans = marks.bans or []
         marks.bans.append(listed)
     elif text.lower() == "negative location constraints:":
         marks.bans = marks.bans or []
-    elif _NEAR_FAILURES.fullmatch(text):
+    elif text in _NEAR_FAILURES:
         marks.lists_failures = True
     elif red := _RED_NODE.match(text):
         marks.red_nodes[red["node"]] = source

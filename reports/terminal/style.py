@@ -28,8 +28,8 @@ COLOURS = {
 }
 NEVER_STARTS_LINE = "、。，．：；？！）］｝」』】〉》ーぁぃぅぇぉっゃゅょァィゥェォッャュョ々"
 NEVER_ENDS_LINE = "（［｛「『【〈《"
-_FIRST_WIDE = "\u2e80"  # for a quick test, since _WIDE takes 4 ms to compile
-_WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
+_FIRST_WIDE, _LAST_WIDE = "\u2e80", "\uffe6"  # for a quick test, since _WIDE takes 4 ms to compile
+_WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-{_LAST_WIDE}]"
 _OPENING = rf"[{NEVER_ENDS_LINE}(\[]"
 _CLOSING = rf"[{NEVER_STARTS_LINE})\]]|[:;,.](?![!-~])"  # not the start of "::1" or ".pgpass"
 _NARROW_WORD = rf"(?:(?![(\[]?{_WIDE})\S)+"
@@ -82,7 +82,7 @@ class Terminal(NamedTuple):
 
 def wrapped(text: str, width: int, first: str, later: str, *, cuts_words: bool = True) -> list[str]:
     """Return lines of at most `width` columns; `first` begins the first line, `later` the others.  Longer words are cut, or stick out."""
-    if max(text, default="") < _FIRST_WIDE or not re.search(_WIDE, text):
+    if not any(_FIRST_WIDE <= char <= _LAST_WIDE for char in set(text)) or not re.search(_WIDE, text):
         return textwrap.wrap(
             text,
             width,

@@ -12,6 +12,7 @@ from ha_report.common.times import TimeWord
 from reports.text.formatting import ZoneWord
 
 _FIRST_MARK = 0xF0000
+_ANY_DIGIT = str.maketrans(dict.fromkeys("0123456789", r"\d"))
 MARK = lazy_compile("[\U000f0000-\U0010fffd]")
 
 
@@ -47,5 +48,5 @@ class TimeMarks:
 
 def _pattern_of(rest: str) -> str:
     """Return a regex for the `rest` of a word, in which a line may have ended and a chart may have replaced the colons."""
-    digits_alike = re.sub(r"\d", r"\\d", re.escape(rest))  # so that all times share two compiled patterns
+    digits_alike = re.escape(rest).translate(_ANY_DIGIT)  # so that all times share two compiled patterns
     return digits_alike.replace(r"\ ", r"\s+").replace(":", "[:∶]")

@@ -291,7 +291,8 @@ def _candidate_symptoms(program: str | None, text: str) -> tuple[Symptom, ...]:
 def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
     """Return the first symptom that matches the message, with the values in it."""
     for symptom in _candidate_symptoms(program, text.translate(_NO_DIGITS)):
-        if (match := symptom.pattern.search(text)) is not None and has_usable_values(symptom, match):
+        match = symptom.pattern.search(text) if symptom.is_worth_searching(text) else None
+        if match is not None and has_usable_values(symptom, match):
             names = {**_disk_of_servant(program, text), **match.groupdict()}
             return symptom, _cleaned_values(names)
     return None

@@ -3,9 +3,9 @@
 Sources: ui_resource.py, ui_node.py, ui_maintenance.py and ui_configure.py of crmsh 4.4; `fuzzy_get` in its command.py.
 """
 
-import re
 from collections.abc import Sequence
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.cluster_tools import requests
 from ha_report.knowledge.cluster_tools.requests import Actions
@@ -30,7 +30,7 @@ _SWITCHES = {  # the meta attribute and value that each command sets
     "manage": ("is-managed", "true"),
 }
 _OPTIONS_WITH_VALUE = ("-D", "--display", "-o", "--opt", "-H", "--history")
-_LIFETIME = re.compile(r"P[\dT]\w*")  # a duration of ISO 8601
+_LIFETIME = lazy_compile(r"P[\dT]\w*")  # a duration of ISO 8601
 
 
 def spelt_out(arguments: Sequence[str]) -> list[str]:
