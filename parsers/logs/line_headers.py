@@ -11,7 +11,7 @@ from ha_report.cluster.model.core import LineFields
 from ha_report.common.numerals import whole_number
 from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFormat, LogLine, LogTimestamp
-from parsers.text.dates import MONTHS, offset_s
+from parsers.text.dates import month_number, offset_s
 
 _TIME_OF_DAY = lazy_compile(r"\d\d:\d\d:\d\d")
 _FORMATS_WITHOUT_TIME = tuple(line_format for line_format in FORMATS if not line_format.has_time)
@@ -174,7 +174,7 @@ def parse_stamp(text: str, fraction: str | None = None, offset: int | None = Non
     if match is None:
         return None
     part = match.groupdict()
-    month = int(part["month"]) if "month" in part else MONTHS.get(part["mon"].rstrip("."), 0)
+    month = int(part["month"]) if "month" in part else month_number(part["mon"].rstrip(".")) or 0
     day, hms = int(part["day"]), part["hms"]
     hour, minute, second = int(hms[:2]), int(hms[3:5]), int(hms[6:])
     if not (month in range(1, 13) and day in range(1, 32)):

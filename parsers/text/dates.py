@@ -5,6 +5,9 @@ Sources: coreutils date(1) in its several locales, hb_report's time.txt, crm_mon
 
 import calendar
 import time
+from contextlib import suppress
+from functools import cache
+from itertools import product
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, ZONE_OFFSETS_S
@@ -32,6 +35,7 @@ MONTHS = {
     )
     for name in (*names.split(), f"{number}月", f"{number}월", f"Th{number:02}", f"Thg {number}")
 }
+_LATIN_CODE_PAGES = ("cp1252", "cp1250", "cp1254", "iso8859_2")  # for letters, cp1254 is ISO-8859-9
 
 # The look-behind for the start of a word appears after its first character: so the search can jump to the next such
 # character.
@@ -47,7 +51,7 @@ _JAPANESE = lazy_compile(
 )
 # The day before the month, as in most languages: "Mo 23. Nov 02:01:39 CET 2026", "Mon 23 Nov 2026 02:01:39 AM UTC".
 _DAY_FIRST = lazy_compile(
-    r"(\d(?<!\d\d)\d?)\.? ([^\W\d_]{3,10})\.?,? (?:((?:19|20)\d\d),? )?(\d\d):(\d\d):(\d\d)(?: ([AP])M)?,?"
+    r"(\d(?<!\d\d)\d?)\.? ((?:[^\W\d_]|\ufffd){3,10})\.?,? (?:((?:19|20)\d\d),? )?(\d\d):(\d\d):(\d\d)(?: ([AP])M)?,?"
     r"(?: ([A-Z]{3,5}|[+-]\d\d(?:\d\d)?))?(?: ((?:19|20)\d\d))?(?!\d)"
 )
 _JOURNAL_HEADER = lazy_compile(
@@ -55,6 +59,29 @@ _JOURNAL_HEADER = lazy_compile(
 )
 _MINUTES_AND_SECONDS = lazy_compile(r":\d\d:\d\d.*")  # with the rest of the line
 _NOON = 12
+
+
+def month_number(name: str) -> int | None:
+    """Return the number of the month that is abbreviated as `name`; None for any other word."""
+    if name.isascii() or name in MONTHS:
+        return MONTHS.get(name)
+    return _misread_months().get(name)
+
+
+@cache
+def _misread_months() -> dict[str, int]:
+    """Return the numbers of months by their names in a code page that was not detected, or was taken for a similar one.
+
+    A month is often the only foreign word in a log, and one letter cannot tell a code page: "août" reads as "aoűt".
+    """
+    months = {}
+    for (name, number), code_page in product(MONTHS.items(), _LATIN_CODE_PAGES):
+        with suppress(UnicodeEncodeError):
+            written = name.encode(code_page)
+            months[written.decode("utf-8", "surrogateescape")] = number
+            for encoding in ("utf-8", *_LATIN_CODE_PAGES):
+                months[written.decode(encoding, "replace")] = number
+    return months
 
 
 def latest_date(text: str) -> int | None:
@@ -97,7 +124,7 @@ def _dates(text: str) -> list[tuple[int, int | None]]:
         for year, month, day, hour, minute, second, zone in _JAPANESE.findall(text):
             dates.append((_naive_us(year, month, day, hour, minute, second), ZONE_OFFSETS_S.get(zone)))
     for day, name, early_year, hour, minute, second, meridiem, zone, late_year in _DAY_FIRST.findall(text):
-        month, year = MONTHS.get(name) or MONTHS.get(name[:3]), early_year or late_year
+        month, year = month_number(name) or month_number(name[:3]), early_year or late_year
         if month and year:
             offset = ZONE_OFFSETS_S.get(zone, offset_s(zone))
             dates.append((_naive_us(year, month, day, _hour(hour, meridiem), minute, second), offset))

@@ -11,6 +11,7 @@ from parsers.text.forms.model import lines_in
 _XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 _WIDE_ENCODINGS = ("utf-16", "utf-16-le", "utf-16-be", "utf-32")  # these write ASCII with NULs
 _CODE_PAGES = ("cp932", "euc_jis_2004", "cp949", "gb18030", "cp1250", "cp1251", "cp1252", "cp1254", "koi8_r")
+_LATIN_LETTERS = lazy_compile(rb"[A-Za-z]{2}")  # one alone may be the second byte of a kanji
 _MIN_CONFIDENCE = 0.005  # chardet gives a single word about 0.02, and stray bytes less than this
 # ISO-2022-JP (RFC 1468) has only ASCII bytes, and switches to kanji or half-width katakana by an escape sequence.
 ISO_2022_JP = "iso2022_jp_ext"  # the plain codec lacks those katakana, which Windows writes
@@ -25,10 +26,12 @@ def encoding_of(head: bytes) -> str | None:
         wide = _detect(head, _WIDE_ENCODINGS)
         if wide or is_binary(head):
             return wide
+    if head.isascii() and not is_iso_2022_jp(head):
+        return None
     if _XML_DECLARATION.match(head):
         return None  # see text_of_xml
     if head.isascii():
-        return ISO_2022_JP if is_iso_2022_jp(head) else None
+        return ISO_2022_JP
     if len(head) >= HEAD_BYTES:  # it may end within a character
         head = head[: head.rfind(b"\n") + 1] or head
     # chardet expects prose.  Given a whole log, it takes the few foreign words for noise.
@@ -36,7 +39,9 @@ def encoding_of(head: bytes) -> str | None:
     not_utf_8 = [word for word in words if "\N{REPLACEMENT CHARACTER}" in word.decode("utf-8", "replace")]
     if len(not_utf_8) <= len(words) / 2:
         return None  # UTF-8, perhaps with some damage
-    return _detect(b" ".join(not_utf_8), _CODE_PAGES)
+    # It scores pairs of bytes: the blank that ends a Latin word tells "it’s" from "it" with a kanji.
+    sample = b" ".join(word + b" " if _LATIN_LETTERS.search(word) else word for word in not_utf_8)
+    return _detect(sample, _CODE_PAGES)
 
 
 def _detect(data: bytes, encodings: tuple[str, ...]) -> str | None:

@@ -9,7 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import MONTH_NAMES, SECOND, instant, named_zone
 from parsers.logs.line_headers import microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime
-from parsers.text.dates import MONTHS, offset_s
+from parsers.text.dates import month_number, offset_s
 
 _MONTH_NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
 _TIME = (
@@ -77,7 +77,7 @@ def _possible_dates(groups: _Parts) -> list[tuple[int, int, bool | None]]:
     """Return month, day and whether the day comes first, for each way in which the date can be read."""
     if "name" in groups:
         name = groups["name"]
-        month = MONTHS.get(name) or MONTHS.get(name[:3])
+        month = month_number(name) or month_number(name[:3])
         return [(month, int(groups["day"]), None)] if month else []
     if "first" not in groups:
         return [(int(groups["month"]), int(groups["day"]), None)]
