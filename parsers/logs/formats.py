@@ -61,7 +61,8 @@ def _without_group_names(regex: str) -> str:
 _HMS = r"(?P<hms>\d\d:\d\d:\d\d)"
 _FRACTION = r"(?:[.,](?P<fraction>\d{1,9}))?"
 # Months as C's strftime %b writes them in the locale of a service: "Dec", "Dez", "déc.", "12月", "ธ.ค.", "Thg 12".
-_MONTH = r"[^\W\d_]{3,6}\.?|\d{1,2}[月월]|[ก-์]{1,3}\.[ก-ฮ]\.|Th(?:g )?\d{1,2}"
+# The last alternative has bytes of a code page that could not be detected.
+_MONTH = r"[^\W\d_]{3,6}\.?|\d{1,2}[月월]|[ก-์]{1,3}\.[ก-ฮ]\.|Th(?:g )?\d{1,2}|[A-Za-z\ufffd\udc80-\udcff]{3,5}\.?"
 _BSD = rf"(?P<mon>{_MONTH}) *(?P<day>\d{{1,2}})[日일]? (?:(?P<year>\d{{4}}) )?{_HMS}"
 _ISO = rf"(?P<year>\d{{4}})-(?P<month>\d\d)-(?P<day>\d\d)[T ]{_HMS}"
 _GLUE = rf"(?P<year>\d{{4}})/(?P<month>\d\d)/(?P<day>\d\d)_{_HMS}"
