@@ -1,4 +1,4 @@
-"""Tries each step on a copy of the settings, which needs no CIB, and keeps those that change something or may."""
+"""Drops the commands that would change nothing, by trying each step on a copy of the settings.  This needs no CIB."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -22,7 +22,10 @@ _NEEDLESS = (Outcome.VOID, Outcome.REQUESTED)
 
 
 def effective_steps(data: ClusterData, steps: Steps) -> Steps:
-    """Return `steps` without the commands that change nothing.  Those that were just typed give way to one status check."""
+    """Return `steps` without the commands that change nothing.
+
+    Steps that the user has just typed are replaced by one check of the status.
+    """
     settings = present_state(data).settings
     kept: list[Step] = []
     repeated: list[Step] = []
@@ -43,7 +46,7 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
 
 
 def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
-    """Return what each of `actions` does in its turn, and the settings after all of them."""
+    """Apply `actions` to `settings` in turn, and return the outcome of each action and the final settings."""
     outcomes = {}
     for action in actions:
         outcomes[action], settings = settings.tried(action)
@@ -51,10 +54,10 @@ def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, 
 
 
 def _has_to_stay(step: Step, earlier: Sequence[Step], later: Steps) -> bool:
-    """Say whether `step` is needed even if the settings are as it wants them.
+    """Say whether `step` is needed even though the settings already have the values that the step sets.
 
-    A stop or standby guards the work on a machine after it.  And a resource can fail again between the plan's own
-    clean-up and a further repair.
+    A stop or standby guards the `later` work on a machine.  And a resource can fail again between an `earlier` clean-up
+    and a further repair.
     """
     if step.is_clean_up:
         clean_ups = [index for index, each in enumerate(earlier) if each.is_clean_up]
@@ -64,7 +67,10 @@ def _has_to_stay(step: Step, earlier: Sequence[Step], later: Steps) -> bool:
 
 
 def _changes_cib(data: ClusterData, step: Step, earlier: Sequence[Step]) -> bool:
-    """Say whether `step` changes a current CIB.  That shows more than the settings, such as defaults and templates."""
+    """Say whether `step` changes the current CIB after the `earlier` steps.
+
+    The CIB shows more than the settings, such as defaults and templates.
+    """
     state = starting_state(data)
     before = state and state.after(action for each in earlier for action in each.actions)
     after = before and before.after(step.actions)
@@ -76,7 +82,7 @@ def _is_repair(step: Step) -> bool:
 
 
 def _without_needless_commands(settings: Settings, step: Step) -> Iterator[Step]:
-    """Yield what is left of `step` and its alternatives, if anything."""
+    """Yield `step` with only the commands and alternatives that change `settings`; nothing if none does."""
     choices = [each for choice in (step, *step.alternatives) if (each := _needed_part(settings, choice))]
     if choices:
         yield replace(choices[0].in_place_of(step), alternatives=tuple(choices[1:]))
@@ -101,14 +107,17 @@ def _needed_part(settings: Settings, choice: Step) -> Step | None:
 
 
 def _reminder(step: Step, earlier: Sequence[Step]) -> Iterator[Step]:
-    """Yield what is left of a clean-up that was typed before the repair of its cause."""
+    """Yield a reminder to repeat `step`, if that is a typed clean-up and an `earlier` step repairs the cause."""
     if step.is_clean_up and any(_is_repair(each) and each.restores == step.restores for each in earlier):
         sentence = Phrase("If the status lists a new failure, repeat the clean-up once the cause is repaired.")
         yield Step(sentence).in_place_of(step)
 
 
 def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Sequence[Step]) -> Steps:
-    """Put the check before all `steps` but the saving of data: the typed commands may have made them needless."""
+    """Return `steps` with a status check, in place of the `repeated` steps that the user has already typed.
+
+    Only the saving of data precedes the check, as the typed commands may have made the other steps needless.
+    """
     check = Step.search(Phrase("Check the status, as the result of the last command is not shown:"), advice.watch(data))
     saving = [step for step in steps if step.purpose is Purpose.PROTECT]
     others = [step for step in steps if step.purpose is not Purpose.PROTECT]
@@ -118,7 +127,7 @@ def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Seque
 
 
 def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
-    """Return the step that ends maintenance mode, if it would outlast the `restoring` steps and keep them from working."""
+    """Return the steps that end the cluster's maintenance mode, if the `restoring` steps cannot work otherwise."""
     _, settings = _tried(present_state(data).settings, (action for step in restoring for action in step.actions))
     waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
     if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):

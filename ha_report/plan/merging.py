@@ -46,7 +46,7 @@ def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
 
 
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:
-    """Drop repeated steps, except a stop that is needed again.
+    """Yield `steps` without repeats, but keep a repeated stop that later work needs.
 
     Two repairs may each stop and start the same thing.  The second stop is a repeat, so it is held back, together with
     the repeats after it.  They are all kept if new work comes before the next start, and dropped otherwise.

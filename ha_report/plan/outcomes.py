@@ -1,4 +1,4 @@
-"""Rehearses a finished plan, and says after each step what the cluster will do."""
+"""Rehearses a finished plan on a copy of the CIB, and adds to each step what the cluster will then do."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -76,7 +76,10 @@ def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
 
 
 def _without_lost_scores(data: ClusterData, before: SettledCluster, after: SettledCluster) -> SettledCluster:
-    """Void the promotion score of each PostgreSQL server that was stopped, as pgsql_replication_stop() does."""
+    """Return `after` without the promotion score of any PostgreSQL server stopped since `before`.
+
+    The agent's pgsql_replication_stop() voids that score.
+    """
     stops = (each for each in operations_between(before, after) if each.task == "stop")
     losses = [
         Action(Verb.DELETE_TRANSIENT_ATTRIBUTE, node=stop.node, name=f"master-{stop.resource}")

@@ -1,7 +1,8 @@
-"""Carries a plan on until each copy of replicated data follows its primary again.
+"""Extends a plan until each copy of replicated data follows its primary again.
 
-A copy that needs new data is held back before any step could start it.  The rest of its recipe follows in one piece,
-once the service is back and the causes are repaired.
+A "copy" is the data of one resource on one node, and its "recipe" is the steps that make it rejoin.  A copy that needs
+new data is held back before any step could start it.  The rest of its recipe follows in one piece, once the service is
+back and the causes are repaired.
 """
 
 from collections.abc import Sequence
@@ -35,7 +36,7 @@ _URGENT = (Purpose.PROTECT, Purpose.RESTORE, Purpose.REJOIN)
 
 
 def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]) -> Steps:
-    """Add the recipes for the copies of the resources that a plan deals with."""
+    """Return `steps` with a recipe added for each copy that needs one, of the resources that the steps deal with."""
     for resource in replicated_resources(data) if steps else ():
         if agent := recipe_agent(data, resource):
             for node in sorted({*cluster_nodes(data), *copy_history(data, resource)}):
@@ -47,7 +48,7 @@ def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]
 
 
 def _with_limit_stated(steps: Steps, resource: str, bundle: str, findings: Sequence[Finding]) -> Steps:
-    """Say that there is no recipe, after the steps for a broken copy in a container."""
+    """Return `steps` with a caution that there is no recipe, if a copy of `resource` in `bundle` is broken."""
     lasting = (each for each in findings if each.resource == resource and each.claim.over_us is None)
     broken = (each for each in lasting if each.claim.failures or each.claim.at_end.lacks_redundancy)
     told = {step.key for step in steps}
@@ -77,7 +78,7 @@ class _Replica:
         self._damage = [each for each in self._own if each.symptom in recipe_for(agent).cured_by_copy]
 
     def added_to(self, steps: Steps) -> Steps:
-        """Return a plan with the recipe, if the copy needs one."""
+        """Return `steps` with this copy's recipe added, if the copy needs one."""
         is_concerned = any(self._is_about_resource(step) or self._brings_node_back(step) for step in steps)
         if successor(self._data, self._resource):  # also the end of the whole cluster's maintenance replaces it
             is_concerned = is_concerned or any(map(self._may_start, steps))
@@ -99,7 +100,7 @@ class _Replica:
         return *self._with_standby_adopted(steps[:end], rejoin), *added, *steps[end:]
 
     def _need(self, steps: Steps) -> Rejoin | None:
-        """Return the least that suffices, given what the findings ask for and the state of the copy."""
+        """Return the mildest means of rejoining that suffices, given `steps`, the findings and the copy's state."""
         advised = (*steps, *(step for finding in self._lasting for step in finding.steps))
         needs = [step.rejoin for step in advised if step.rejoin and self._is_of_recipe(step)]
         if means := self._means_by_state(steps):
@@ -189,7 +190,7 @@ class _Replica:
         return *steps, hold
 
     def _is_replaced(self, step: Step, taken_over: set[Action]) -> bool:
-        """Say whether the recipe does the work of a step, or makes it needless."""
+        """Say whether the recipe makes `step` needless.  `taken_over` are the resuming actions that the recipe runs."""
         if self._is_of_recipe(step) or step.key == (LOCK_NOTICE, self._resource, self._node):
             return True
         if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
@@ -206,7 +207,7 @@ class _Replica:
         return max((number for number, step in enumerate(steps, 1) if precedes(step)), default=0)
 
     def _is_erased(self) -> bool:
-        """Say whether the data is gone, and the server does not fetch it by itself."""
+        """Say whether this copy's data is gone, and the server will not fetch the data automatically."""
         if (layout := layout_of(self._data, self._resource, self._node)) and layout.is_unfinished:
             return True
         erasure = erasure_of(self._data, self._resource, self._node)

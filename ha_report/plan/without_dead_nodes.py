@@ -125,7 +125,7 @@ def _shows_life(data: ClusterData, node: str) -> bool:
 
 
 def _counted_votes(data: ClusterData) -> int | None:
-    """Return the votes that are present by corosync's own status."""
+    """Return the number of votes present, according to corosync's last status without quorum."""
     counts = (stack.total_votes for stack in reversed(stack_facts(data)) if stack.quorate is False)
     return next(filter(None, counts), None)
 
