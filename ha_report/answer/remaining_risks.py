@@ -23,7 +23,6 @@ from ha_report.copies.copy_sentences import gap_clause
 from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
-from ha_report.diagnosis.claims.undated_outputs import are_of_unknown_age
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
@@ -31,6 +30,7 @@ from ha_report.history.transcripts import ends_with_interruption, nodes_being_st
 from ha_report.history.unlogged_operations import last_witness_left_us
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.undated_outputs import are_of_unknown_age
 from ha_report.results.finding import Finding
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text

@@ -1,21 +1,16 @@
-"""An output without a time proves a moment.  Beside a dated, healthy status, nothing shows that this moment is now."""
+"""Marks a finding that rests only on outputs of unknown age, and lets it advise no change."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import Evidence, Snapshot, Source
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
-from ha_report.incidents.service_state import service_state
+from ha_report.incidents.undated_outputs import healthy_status, is_undated
 from ha_report.knowledge.confidence import POSSIBLE
-from ha_report.logs.reader.status_lines import lines_of_status
 from ha_report.results.finding import Aspect, Finding, Part, Topic
 from ha_report.results.step import Step, StepKind
 
 _OF_CLUSTER = (Topic.MESSAGE, Topic.NETWORK, Topic.SPLIT)  # a healthy status speaks against these
-_SOS_OUTPUTS = "sos_commands/"
 
 
 def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
@@ -25,10 +20,10 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
         return finding
     is_of_cluster = finding.claim.topic in _OF_CLUSTER
     if not finding.evidence or not all(
-        _is_undated(data, line, is_of_cluster=is_of_cluster) for line in finding.evidence
+        is_undated(data, line, is_of_cluster=is_of_cluster) for line in finding.evidence
     ):
         return finding
-    if (status := _healthy_status(data)) is None:
+    if (status := healthy_status(data)) is None:
         return finding
     sentence = Phrase(
         "This output is of unknown age. The status of {time} shows all nodes online, and nothing down.",
@@ -44,54 +39,3 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     if not is_of_cluster:
         return aged
     return aged._replace(confidence=POSSIBLE, severity="warning" if finding.severity == "error" else finding.severity)
-
-
-def are_of_unknown_age(data: ClusterData, lines: Sequence[Source]) -> bool:
-    """Say whether `lines` on a fault of a node are all from outputs that may be older than a healthy status."""
-    are_undated = bool(lines) and all(_is_undated(data, line, is_of_cluster=False) for line in lines)
-    return are_undated and _healthy_status(data) is not None
-
-
-def _is_undated(data: ClusterData, line: Evidence | Source, *, is_of_cluster: bool) -> bool:
-    """Say whether neither a time, a collector nor its place in a paste dates `line`.
-
-    A node's folder counts as collected at once, unless the status in it speaks against the line.
-    """
-    if _SOS_OUTPUTS in line.file or line.file.startswith(tuple(data.manifests)):
-        return False
-    statuses = [status for status in data.snapshots if status.file == line.file]
-    if statuses:
-        return is_of_cluster and all(line.line < _line_of_time(data, each) for each in statuses)
-    is_dated_by_folder = not is_of_cluster and line.file in _files_of_nodes(data)
-    return line.file in _files_without_times(data) and not is_dated_by_folder
-
-
-def _line_of_time(data: ClusterData, status: Snapshot) -> int:
-    """Return the line in which `status` gives its time; 0 if it has none."""
-    return next((line.line for line in lines_of_status(data, status) if "Last updated" in line.text), 0)
-
-
-@per_cluster
-def _files_of_nodes(data: ClusterData) -> frozenset[str]:
-    return data.collected | {file.file for file in data.facts if file.node and file.file.startswith(f"{file.node}/")}
-
-
-@per_cluster
-def _files_without_times(data: ClusterData) -> frozenset[str]:
-    """Return the inputs that have no times, except those with a configuration, which holds until it is changed."""
-    undated = {file.path for file in data.inputs if file.first_time_us is None}
-    return frozenset(undated - {file.file for file in data.facts if isinstance(file.facts, Configuration)})
-
-
-@per_cluster
-def _healthy_status(data: ClusterData) -> Snapshot | None:
-    """Return the last dated status, if it shows several nodes, all online, and nothing is down or split by then."""
-    outputs = (each for each in data.current_snapshots if each.format != "cib")
-    dated = [each for each in outputs if each.time_us and each.nodes]
-    if not dated:
-        return None
-    status, state = max(dated, key=lambda each: each.time_us or 0), service_state(data)
-    are_together = len(status.nodes) > 1 and all(node.is_active for node in status.nodes)
-    # The logs may go on after the status.
-    has_trouble = state.outages or state.members.down or state.members.is_split
-    return status if are_together and not has_trouble else None
