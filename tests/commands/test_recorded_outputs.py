@@ -68,7 +68,7 @@ def outputs(folder):
         done = CliRunner().invoke(main, shlex.split(command))
         assert not done.exception or isinstance(done.exception, SystemExit), command
         yield (
-            f"$ ha-report {command}\n{done.output.replace(__version__, 'VERSION')}"
+            f"$ ha-report {command}\n{done.output.replace(__version__, 'VERSION').replace(str(Path.cwd()), '.')}"
             + f"exit status {done.exit_code}\n" * bool(done.exit_code)
         )
 
