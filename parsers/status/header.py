@@ -70,13 +70,13 @@ class StatusHeader:
                 setattr(self, name, value)
 
     def last_edit(self) -> LastEdit | None:
-        """Return the last change of the configuration, if the header says when a user made it."""
+        """Return the last change of the configuration, if the header dates a change by a user."""
         if self.edit is None or self.time_us is None:
             return None
         return LastEdit(self.time_us - self.edit.time_us, self.edit.user, self.edit.program, self.edit.node)
 
     def take(self, bare: str, zone: tzinfo) -> bool:
-        """Read a line; return whether it belongs to the header."""
+        """Read the line `bare`, and return whether that line belongs to the header."""
         match = _FIELD.fullmatch(bare)
         if match is None:
             self._read_counts(bare)
@@ -129,5 +129,5 @@ class StatusHeader:
 
 
 def begins_snapshot(bare: str) -> bool:
-    """Return whether a line appears only at the top of an output, so that a new snapshot begins with it."""
+    """Say whether the line `bare` appears only at the top of an output, and so begins a new snapshot."""
     return _FIRST_LINE.match(bare) is not None

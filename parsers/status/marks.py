@@ -1,4 +1,4 @@
-"""Reads what a status remarks on its settings: flags, bans, maintenance mode, red health, and the warning of pcs on moves.
+"""Reads the settings that a status shows: flags, bans, maintenance mode, red health, and the warning of pcs on moves.
 
 Sources: `ban_list`, `cluster_maint_mode_text` and `node_text` in lib/pengine/pe_output.c of Pacemaker 2.1; `print_ban` in
 tools/crm_mon.c of 1.1; `_move_constraints_warnings` in pcs/lib/commands/status.py.
@@ -36,7 +36,7 @@ _STOPPED_MEMBERS = lazy_compile(r"Stopped \((?:not installed|invalid parameter)"
 
 
 def add_marks(lines: Sequence[str], excerpts: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
-    """Note in each of the `excerpts` the remarks among its `lines`.  Commands were typed at the `step_lines`."""
+    """Add the flags and remarks in `lines` to the `excerpts` concerned.  Commands were typed at `step_lines`."""
     placed = [excerpt for excerpt in excerpts if excerpt.line]
     if not placed or not any(map(_ANY_MARK.search, lines)):
         return

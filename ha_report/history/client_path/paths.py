@@ -1,4 +1,4 @@
-"""Puts the answers together, for each started address on its node and on each spare node."""
+"""Runs all checks for each started address, on the present node and on each spare node."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources, resource_of
@@ -52,7 +52,7 @@ def present_paths(data: ClusterData) -> list[Path]:
 
 @per_cluster
 def paths_to(data: ClusterData) -> dict[str, list[Path]]:
-    """Return the present paths by their addresses, and by the services that listen on them."""
+    """Return the present paths by resource: each path is listed under the address and under every listening service."""
     pairs = ((name, path) for path in present_paths(data) for name in (path.resource, *path.services))
     return {name: [path for _, path in own] for name, own in grouped(pairs, lambda pair: pair[0]).items()}
 
@@ -108,7 +108,10 @@ def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwor
 
 
 def _allowing_for_move(data: ClusterData, held: Check, tie: Tie, node: str) -> Check:
-    """Doubt a missing address if a move may have begun between the status and the look: its service has left, too."""
+    """Return the check `held`, weakened if the address may have moved between the status and the look at `node`.
+
+    The sign of a move is that the address's service has left too.
+    """
     if held.verdict is not Verdict.BROKEN:
         return held
     single = tie.services - multi_node_resources(data)
@@ -129,7 +132,7 @@ def spare_paths(data: ClusterData, path: Path) -> list[Path]:
 
 @per_cluster
 def path_on_spare(data: ClusterData, path: Path, node: str) -> Path:
-    """Return what the path would be on another node, if the service listened there as it does now."""
+    """Return what `path` would be on the spare `node`, if the service listened there on the same ports."""
     network, resource, tie = network_at(data, node, None), resource_of(data, path.resource), tie_of(data, path.resource)
     peers = [path.node, *(other for other in _other_nodes(data, node) if other != path.node)]
     checks = [
@@ -147,5 +150,5 @@ def path_on_spare(data: ClusterData, path: Path, node: str) -> Path:
 
 
 def faults_of(data: ClusterData, *questions: Question) -> list[tuple[Path, Check]]:
-    """Return the present faults that answer some of the questions, each with its path."""
+    """Return (path, check) for each present fault that concerns one of `questions`."""
     return [(path, check) for path in present_paths(data) for check in path.faults if check.question in questions]

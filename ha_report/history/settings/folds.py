@@ -1,4 +1,4 @@
-"""Gathers the records of each kind of setting, and folds them.
+"""Gathers and folds the records of each kind of setting.
 
 The history of resources is built from these folds, so nothing here may ask for it.  Failures do: see `failures.py`.
 """
@@ -92,7 +92,7 @@ def is_put_in_standby(data: ClusterData, node: str) -> bool:
 
 
 def nodes_in_standby(data: ClusterData) -> set[str]:
-    """Return the nodes in `data` that are in standby for any reason, or will be when they rejoin."""
+    """Return the nodes that are in standby for any reason, or will be on rejoining."""
     return {node.name for node in data.nodes if node.is_in_standby or node.is_offline_in_standby}
 
 

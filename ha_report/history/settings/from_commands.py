@@ -1,4 +1,4 @@
-"""The records that typed commands report: requests, until an output shows their result."""
+"""The records that typed commands give: requests, until an output shows the result."""
 
 from collections.abc import Iterator
 
@@ -38,7 +38,10 @@ def _all_requests(data: ClusterData) -> list[SettingRecord]:
 
 
 def _with_current_node(data: ClusterData, command: TypedCommand, action: Action, status: Snapshot | None) -> Action:
-    """Give a ban that names no node the one on which `status` shows its resource, unless that failed before `command`."""
+    """Return `action`, giving a ban without a node the node on which `status` shows the resource.
+
+    The ban is unchanged if the resource failed between that status and `command`, and so may have moved.
+    """
     if action.verb is not Verb.BAN or action.node or not action.resource or status is None:
         return action
     group = lineage_of(data).members(lineage_of(data).levels(action.resource)[-1])
@@ -63,7 +66,7 @@ def _requests(data: ClusterData, command: TypedCommand, action: Action) -> Itera
 
 
 def _constraint(record: SettingRecord, action: Action, command: TypedCommand) -> Constraint:
-    """Return the constraint that `command` makes by `action`, as the crm shell would show it."""
+    """Return the constraint that `command` creates by `action`, in the crm shell's syntax."""
     kind, resource, node, name = record.key
     role = "role=Promoted " if action.name == "Promoted" else ""
     score, short_score = ("-INFINITY", "-inf") if kind is Kind.BAN else ("INFINITY", "inf")

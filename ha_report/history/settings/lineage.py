@@ -47,7 +47,7 @@ class Lineage:
         return parent if parent and name in self._cloned and self._members[parent] == [name] else name
 
     def primitives(self, name: str) -> list[str]:
-        """Return the primitives in the resource `name`, which may be one itself."""
+        """Return the primitives in the resource `name`; for a primitive, just `name`."""
         return [member for member in self.members(name) if member not in self._members]
 
 

@@ -1,4 +1,4 @@
-"""Maps an action, whether typed or planned, to the settings that it changes.
+"""Maps an action, whether typed or planned, to the settings affected.
 
 Sources: tools/crm_resource.c, crm_resource_ban.c and crm_resource_runtime.c of Pacemaker; pcs/lib/cib/resource/common.py.
 """
@@ -53,7 +53,7 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
 
 
 def _ended_with_cluster(node: str) -> Iterator[SettingRecord]:
-    """Yield the end of what the CIB forgets when the cluster stops on `node`: its transient attributes and its history."""
+    """Yield the end of the transient attributes and the history of `node`, which a cluster stop there erases."""
     for kind in NODE_MODES.values():
         yield _request(SettingKey(kind, "", node, None), Holder(node, UNTIL_REBOOT), value=False)
     yield _request(SettingKey(Kind.FAILURE, None, node, None), value=False)
@@ -91,7 +91,7 @@ def _meta_requests(action: Action, resource: str, lineage: Lineage) -> Iterator[
 
 
 def _released_levels(action: Action, resource: str, levels: list[str], lineage: Lineage) -> list[str]:
-    """Return those `levels` of a primitive whose attribute no longer counts after `action` on `resource`."""
+    """Return the `levels` of a primitive whose attribute no longer counts after `action` on `resource`."""
     if action.name == "is-managed":  # all tools apply it to the members, and a value overrides the parents'
         return levels
     if action.verb is Verb.SET_META_OF_MEMBERS:

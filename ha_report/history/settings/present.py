@@ -1,4 +1,4 @@
-"""The settings at the end of the files, and copies of them on which the planner tries its steps."""
+"""The settings at the end of the files, and copies on which the planner tries out steps."""
 
 from enum import Enum
 from typing import NamedTuple
@@ -43,7 +43,7 @@ class Settings:
         self._data, self._changed, self._done = data, changed or {}, done
 
     def setting(self, key: SettingKey) -> Setting:
-        """Return the value of `key`, with its certainty, start and proof."""
+        """Return the setting `key`, with value, certainty, start and proof."""
         return self._changed.get(key) or self._fold(key.kind).settings.get(key, Setting())
 
     def is_on(self, key: SettingKey) -> bool:
@@ -65,7 +65,7 @@ class Settings:
         return [action for command in open_commands(self._data) for action in command.actions]
 
     def tried(self, action: Action) -> Trial:
-        """Return what `action` would do, and the settings after it."""
+        """Return what `action` would do, and the resulting settings."""
         changed, outcomes = dict(self._changed), set()
         for record in records_of_action(action, lineage_of(self._data)):
             settings = self.matching(record.key) if record.key.is_pattern else {record.key: self.setting(record.key)}
