@@ -122,7 +122,7 @@ class _Replica:
         return Means.COPY if self._damage or self._is_erased() or is_locked(*place) else Means.START
 
     def _could_overtake_primary(self, steps: Steps) -> bool:
-        """Say whether the plan restores the last primary, and lets this stale copy compete with it."""
+        """Say whether `steps` restore the last primary, and let this stale copy compete for promotion."""
         primary = awaited_primary(self._data, self._resource, self._node)
         if primary is None or not self._is_to_return(steps):
             return False
@@ -176,7 +176,7 @@ class _Replica:
         return *self._with_hold(before, hold), *remaining, *others[end:]
 
     def _with_standby_adopted(self, steps: Sequence[Step], rejoin: Rejoin | None) -> Steps:
-        """Make the end of the node's standby a part of the recipe, if it comes last and no service waits for it."""
+        """Return `steps` with a final end of standby made part of `rejoin`, unless a service waits for that step."""
         for last in steps[-1:]:
             if last.purpose is Purpose.REPAIR and last.actions == (self._end_of_standby,):
                 return *steps[:-1], replace(last, purpose=Purpose.REJOIN, rejoin=rejoin)
