@@ -115,7 +115,7 @@ def _early_status_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
 
 
 def _lacks_witness(data: ClusterData) -> bool:
-    """Say whether the logs would not show the failures of a node for a while, as its own log is missing."""
+    """Say whether a node's log is missing, so that for a while no log would show that node's failures."""
     coverage = coverage_of(data)
     lacks_log = coverage.has_any_log and not all(map(coverage.has_log, nodes_with_controller(data)))
     return lacks_log and not data.snapshots and bool(long_gaps(data, START_OF_TIME, data.window_us[1] or START_OF_TIME))
@@ -146,7 +146,7 @@ def outage_lines(data: ClusterData, outages: Sequence[Outage]) -> Iterator[State
 
 
 def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
-    """Return the facts that show an outage, with the planned stops before them; without any, the last failure."""
+    """Return the facts that show `outage`, with any preceding planned stops; without such facts, the last failure."""
     present = present_state(data)
     if outage.trouble == "not monitored":
         return present.facts(FactKind.MAINTENANCE)
@@ -162,7 +162,7 @@ def _outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
 
 
 def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
-    """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
+    """Yield the lines on `nodes`: to be fenced, in separate partitions or clusters, down, lost or offline."""
     unclean = _unclean_members(data, nodes)
     if unclean:
         yield _line_on_unclean_members(data, unclean)
@@ -190,7 +190,7 @@ def node_lines(data: ClusterData, nodes: Sequence[NodeOutage]) -> Iterator[State
 
 
 def _unclean_members(data: ClusterData, nodes: Sequence[NodeOutage]) -> list[str]:
-    """Return the nodes that a status shows as "UNCLEAN (online)", as it does after a failed stop."""
+    """Return which of `nodes` a status shows as "UNCLEAN (online)", as happens after a failed stop."""
     members = {row.name for row in data.nodes if "(online)" in row.lowercase_state}
     return [node.name for node in nodes if node.name in members and not node.is_confirmed_down]
 
@@ -247,7 +247,7 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
 
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
-    """Return a line that lists the names in `facts` with their start times; a common time is given once."""
+    """Return a line that lists each name in `facts` with the time the trouble began; a common time is given once."""
     begins: dict[str, Bounds] = {}
     all_facts: list[Fact] = []
     for name, own_facts in facts.items():
@@ -259,7 +259,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
     names, clock = list_text(list(facts)), time_formatter(data)
 
     def noting_planned_stop(time: str, *owners: str) -> str:
-        """Add a remark to a time if the outage of any of these names began with a planned stop."""
+        """Return `time`, with a remark if the outage of any of `owners` began with a planned stop."""
         for owner in owners:
             if any(planned_stop_before(data, fact) for fact in facts[owner]):
                 return Phrase("{time} (including a planned stop)", time=time)
@@ -285,7 +285,7 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
-    """Return when the first of some facts began; None if only the last status shows it."""
+    """Return when the first of `facts` began; None if the time is unknown, or is only that of the last status."""
     outages = [since_failed_check(data, fact) for fact in facts if not _is_mere_gap(fact)]
     first = min(outages, key=order_of, default=None)
     if first is None or first.time_us is None:
@@ -306,13 +306,13 @@ def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
 
 
 def _is_mere_gap(fact: Fact) -> bool:
-    """Say whether the files only lose sight of a resource, as when it moves to a node whose log is missing."""
+    """Say whether `fact` only means that the files lose sight of a resource, as on a node without a log."""
     has_no_reason = fact.follows is None and fact.stop_cause is None
     return fact.kind is FactKind.UNSEEN and has_no_reason
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
-    """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
+    """Yield the lines on the cluster as a whole, such as a split, an all-clear or an unknown state."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
         yield StateLine(
@@ -405,7 +405,7 @@ def _unconfirmed_recovery_line(data: ClusterData, services: Sequence[InDoubt]) -
 
 
 def _unread_resources_text(data: ClusterData) -> str | None:
-    """Return why the last status does not show all resources; None if it does, or if there is no status."""
+    """Return why the last status does not show all resources; None if all are shown, or there is no status."""
     status = last_status(data)
     if status and status.snapshot.limited_to:
         return Phrase("crm_mon was told to show only a part of the cluster")
@@ -462,7 +462,7 @@ def _stopped_line(data: ClusterData, kind: str, label: str, names: Sequence[str]
 
 
 def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
-    """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
+    """Return the ids of the facts that show which resources run: the unended runs, and the present outages."""
     last_runs = {(run.resource, run.node): run for run in facts_of(data, FactKind.RAN)}
     unended = [run for run in last_runs.values() if run.end is None or run.end.latest_us is None]
     outages = present_state(data).facts(FactKind.DOWN, FactKind.UNSEEN)
@@ -498,7 +498,7 @@ def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[Sta
 
 
 def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
-    """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
+    """Yield the line on the time of `state`, with a caveat if only logs show that state."""
     if state.time_us is None:
         return
     time_us = state.confirmed_us or _latest_known_time_us(data, state, state.time_us)
@@ -513,7 +513,7 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
 
 
 def _latest_known_time_us(data: ClusterData, state: ServiceState, state_us: int) -> int:
-    """Return the time of the state, or of a pasted failure or an operation in the CIB if one of these is later."""
+    """Return the latest of `state_us`, the failed operations' times and, given a status, the outages' times."""
     times_us = [state_us]
     for failed in data.failed_operations:
         if failed.time:

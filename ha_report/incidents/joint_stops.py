@@ -68,13 +68,13 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
 
 
 def _follows_directly(data: ClusterData, earlier: TroublePiece, stop: Fact) -> bool:
-    """Say whether `stop` came no later than the cluster needs to get to it, and before `earlier` was over."""
+    """Say whether `stop` followed `earlier` within the time that a stop may take, and before `earlier` was over."""
     is_in_time = order_of(stop) - order_of(earlier.first_fact) <= longest_stop_us(data, str(stop.resource))
     return is_in_time and onset_us(stop.begin) <= max(fact.span[1] for fact in (earlier.first_fact, *earlier.shared))
 
 
 def _orderly_stops(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, Fact]]:
-    """Yield the position and first stop of each outage among `pieces` that no trouble of its own began."""
+    """Yield the position and first stop of each outage in `pieces` not begun by the resource's own trouble."""
     for position, piece in enumerate(pieces):
         if piece.outage is None or is_intended(piece):
             continue
@@ -84,7 +84,10 @@ def _orderly_stops(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterato
 
 
 def _follows_own_trouble(data: ClusterData, stop: Fact) -> bool:
-    """Say whether `stop` is due to a failure of its resource or the loss of its node.  A failed stop was asked for."""
+    """Say whether `stop` is due to a failure of that resource or the loss of that node.
+
+    A failed stop or demotion does not count, as the cluster had asked for it.
+    """
     if stop.follows is None:
         return False
     is_failed_stop = fact_with_id(data, stop.follows).operation in (Operation.STOP, Operation.DEMOTE)
@@ -92,7 +95,7 @@ def _follows_own_trouble(data: ClusterData, stop: Fact) -> bool:
 
 
 def _pieces_by_resource(pieces: Sequence[TroublePiece]) -> dict[str, TimeIndex[int]]:
-    """Return the positions of the failures and unintended outages of each resource, by their time."""
+    """Return, by resource, a time index of the positions in `pieces` of failures and unintended outages."""
     rows = []
     for position, piece in enumerate(pieces):
         if not is_intended(piece):
