@@ -142,7 +142,7 @@ def nodes_with_controller(data: ClusterData) -> list[str]:
 
 @per_cluster
 def cut_off_without_log(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
+    """Return when `node` was cut off, and so followed a separate DC, while the node's log is missing."""
     history = history_of(data)
     times = (
         (period.begin_us, period.end_us or END_OF_TIME)
@@ -178,7 +178,7 @@ def _lacks_witness(data: ClusterData, absence: Absence) -> bool:
 
 
 def _is_merely_unseen(absence: Absence) -> bool:
-    """Say whether a node is unclean at the end of the files, and nobody saw it leave."""
+    """Say whether `absence` is only an unclean state at the end of the files, with no departure observed."""
     is_only_unclean = all(period.state is Membership.UNCLEAN for period in absence.periods)
     return is_only_unclean and absence.onset is Onset.UNKNOWN and absence.end is None
 
@@ -195,14 +195,14 @@ def lone_starter_missing(data: ClusterData, node: str) -> str | None:
 
 
 def is_away_at_end(data: ClusterData, node: str) -> bool:
-    """Say whether a witness shows that a node is no member at the end of the files, and nothing shows it to be up."""
+    """Say whether a witness shows that `node` is no member at the end of the files, and nothing shows `node` up."""
     if not current_away_periods(data, node) or is_node_up(data, node):
         return False
     return not any(_lacks_witness(data, absence) for absence in absences_of(data, node)[-1:])
 
 
 def is_witnessed_since(data: ClusterData, time_us: int | None) -> bool:
-    """Say whether the files show the end state of all nodes: by their logs, or by a status that follows a time."""
+    """Say whether the files show the final state of all nodes: by logs, or by a status from `time_us` or later."""
     if last_witness_left_us(data):
         return False
     if time_us is None or any(is_same_or_later(status.order_us, time_us) for status in statuses(data)[-1:]):
@@ -220,7 +220,7 @@ def is_witnessed_since(data: ClusterData, time_us: int | None) -> bool:
 
 @per_cluster
 def last_witness_left_us(data: ClusterData) -> int | None:
-    """Return when the last node with a log left for good, if others went on and no later status shows them."""
+    """Return when the last node with a log left for good, if other nodes went on and no later status shows a member."""
     history = history_of(data)
     logged_nodes = [node for node in history.nodes if coverage_of(data).has_log(node)]
     last_absences = [absence for node in logged_nodes for absence in absences_of(data, node)[-1:]]
@@ -252,7 +252,7 @@ def _spans_with_logged_dc(data: ClusterData) -> list[SpanUs]:
 
 
 def _dc_or_election_times(data: ClusterData, node: str) -> Iterator[SpanUs]:
-    """Yield when a node was the DC by its own log, or took part in an election."""
+    """Yield when `node` was the DC or took part in an election, according to the node's own log."""
     events = between(
         written_by(data, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), START_OF_TIME, END_OF_TIME - 1
     )
