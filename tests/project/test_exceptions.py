@@ -19,7 +19,7 @@ vaguer | names | pair
     + unknown
 
 # The cause is lost.
-wrong | label | lone
+vaguer | label | lone
     missed: lacks 'port'
 """
 
@@ -63,7 +63,7 @@ def test_a_case_must_have_the_listed_differences_and_no_other(check, case, diffe
 @pytest.mark.parametrize(
     ("verdict", "outcome"),
     [
-        (("missed", "lacks 'port'"), "wrong: The cause is lost."),
+        (("missed", "lacks 'port'"), "vaguer: The cause is lost."),
         (("missed", "lacks 'port'; lacks 'red'"), "fails"),
         (("wrong", "says 'disk'"), "fails"),
         (("right", ""), "fails"),
@@ -76,9 +76,9 @@ def test_a_known_miss_is_an_expected_failure_only_while_it_stays_the_same(verdic
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("wrong |", "bad |", ":12: expected"),
+        ("vaguer | label", "wrong | label", ":12: expected"),
         ("| label", "| lable", ":12: expected"),
-        ("wrong | label | lone\n", "", ":12: expected"),
+        ("vaguer | label | lone\n", "", ":12: expected"),
         ("# The cause is lost.\n", "", "lone needs a reason"),
         ("    red is up\n", "", "pair needs a reason above it, and a difference"),
     ],
