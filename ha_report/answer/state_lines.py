@@ -361,7 +361,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
 
 
 def _is_outdated_by_command(data: ClusterData) -> bool:
-    return ends_with_interruption(data) or may_have_started(data)
+    return ends_with_interruption(data) or bool(may_have_started(data))
 
 
 def _resources_being_stopped(data: ClusterData) -> list[str]:
