@@ -17,7 +17,7 @@ Cluster Summary:
   * Stack: corosync
   * Current DC: red (version 2.1.5) - partition with quorum
   * Last updated: Mon May  4 10:10:00 2026
-  * Last change:  Mon May  4 {changed} 2026 by {user} via crm_resource on red
+  * Last change:  Mon May  4 {changed} 2026 by {user} on red
   * 2 nodes configured
   * {count}
 
@@ -30,7 +30,7 @@ Active Resources:
 FENCE = "fence\t(stonith:fence_virsh):\t Started red"
 
 
-def crm_mon(count, active="No active resources", changed="10:05:00", user="root"):
+def crm_mon(count, active="No active resources", changed="10:05:00", user="root via crm_resource"):
     return {"crm_mon.txt": SUMMARY.format(count=count, active=active, changed=changed, user=user)}
 
 
@@ -171,7 +171,13 @@ def test_no_resource_is_called_disabled_if_the_count_leaves_it_open(read, count)
 
 @pytest.mark.parametrize(
     ("changed", "user", "incidents"),
-    [("10:05:00", "root", 0), ("10:04:00", "root", 1), ("10:05:01", "root", 1), ("10:05:00", "hacluster", 1)],
+    [
+        ("10:05:00", "root via crm_resource", 0),
+        ("10:04:00", "root via crm_resource", 1),
+        ("10:05:01", "root via crm_resource", 1),
+        ("10:05:00", "hacluster via crmd", 1),  # the cluster itself
+        ("10:05:00", "hacluster via crm_resource", 0),  # someone in a web interface
+    ],
 )
 def test_a_move_is_planned_work_if_it_follows_the_last_change_of_the_status_at_once(read, changed, user, incidents):
     files = crm_mon("1 resource instance configured", "web\t(ocf:heartbeat:apache):\t Started blue", changed, user)

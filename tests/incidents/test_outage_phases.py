@@ -1,10 +1,11 @@
 """The phases of an outage fill it, and are explained by the partition that acted."""
 
+from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.course import course_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.outage_phases import phases_of
 from ha_report.placement.cib_at_time import scheduler_inputs
+from ha_report.views.build_report import build_report
 from tests.commands.sharing import run
 from tests.support.all_cases import FOLDERS, each_case
 from tests.support.cluster_data import data_of
@@ -33,8 +34,8 @@ def test_the_phases_of_an_outage_add_up_to_its_length(case):
 def test_the_wait_for_a_watchdog_is_named(tmp_path):
     (tmp_path / "messages").write_text(WATCHDOG)
     with data_of(tmp_path) as data:
-        reasons = course_of(data, incidents_of(data)[0]).reasons
-    assert any("40 s for the watchdog to reset red" in reason.text for reason in reasons)
+        [entry] = build_report(data, findings_of(data), version="0").incidents
+    assert any("40 s for the watchdog to reset red" in delay.text for delay in entry.course.delays)
     assert "red was fenced by blue, after a wait of 40 s for the watchdog" in run("show", tmp_path).output
 
 

@@ -106,6 +106,9 @@ def test_a_row_of_the_list_names_the_failures_of_other_resources(tmp_path):
         f"2026-03-03T10:00:0{second} red crmd: [74]: notice: Operation {key}: unknown error (node=red, call=3, rc=1)\n"
         for second, key in enumerate(keys)
     )
+    members = [key.partition("_")[0] for key in keys]
+    primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
+    (tmp_path / "crm_configure.txt").write_text(f"{primitives}group shop {' '.join(members)}\n")
     [row] = [line for line in wide_list(log_in(tmp_path, *lines)).splitlines() if line.startswith("1 ")]
     title = row.partition("vip could not start")[2]
     named = [name for name in ("web", "db", "nfs", "mail", "dns") if name in title]

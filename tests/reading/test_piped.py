@@ -22,7 +22,7 @@ def shown(*sources, **given):
 def test_standard_input_is_a_source():
     done = shown("-", input=RESULT)
     assert done.returncode == 0, done.stderr
-    assert "r_ip could not start on node02: " in done.stdout
+    assert "02:01:35  r_ip failed to start on node02\n" in done.stdout
     assert "  stdin:1\n" in done.stdout
 
 

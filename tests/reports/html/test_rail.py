@@ -65,8 +65,8 @@ def test_alike_failures_stand_only_beside_their_cause(report):
 
 def test_incidents_without_a_row_are_counted_and_the_overview_has_all(report):
     rail, tree = rail_in(report), tree_of(render(report))
-    assert (rail.other_count, len(rail.others), rail.left_out) == (RESTARTS, MAX_TABS - 1, 3)
-    assert len(tree.findall(".//table[@id='incidents-table']/tbody/tr")) == RESTARTS + 1
+    assert (rail.other_count, len(rail.others), rail.left_out) == (RESTARTS, MAX_TABS - 2, 4)  # web and mail have tabs
+    assert len(tree.findall(".//table[@id='incidents-table']/tbody/tr")) == RESTARTS + 2
     assert text_lines(of_class(tree, "pill")[0]) == ["2 services down"]
 
 

@@ -133,6 +133,7 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
+NO_PROGRAM.insert(7, NO_PROGRAM[4].replace("02:30:00", "02:30:02"))  # the start needs the program, too
 
 
 def test_the_summary_states_the_cause_and_no_section_an_earlier_incident(sections):
@@ -178,9 +179,11 @@ def test_a_long_timeline_keeps_its_fault_and_says_that_it_is_shortened(sections)
         result(f"{10 + number // 3}:{number % 3 * 20:02}", "start", "node01", "error").replace("web", f"app{number}")
         for number in range(1, 20)
     ]
-    timeline = sections(lines, "")["Timeline"]
-    assert "02:10:00 | A health check found web" in timeline
-    assert f"the main {MAX_LINKS} of" in sections(lines, "")["all"]
+    members = ["web", *(f"app{number}" for number in range(1, 20))]
+    primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
+    found = sections(lines, f"{primitives}group shop {' '.join(members)}\n")
+    assert "02:10:00 | A health check found web" in found["Timeline"]
+    assert f"the main {MAX_LINKS} of" in found["all"]
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():
