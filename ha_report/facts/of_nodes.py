@@ -83,7 +83,8 @@ def _is_back_alone(data: ClusterData, absence: Absence) -> bool | None:
         return True
     if absence == absences_of(data, node)[-1] and any(view.overlooked_by for view in last_views(data)):
         return None  # the nodes greeted each other, but share no membership
-    if _has_met_others(data, node, since_us - NEW_MEMBERSHIP, back_us + LOSS_REPORTED):
+    first_contact_us = min([since_us - NEW_MEMBERSHIP, *(end.boot.time_us for end in absence.boots[-1:])])
+    if _has_met_others(data, node, first_contact_us, back_us + LOSS_REPORTED):
         return False
     if alone_until_us(data, node, back_us + NEW_MEMBERSHIP):
         return True
@@ -102,7 +103,8 @@ def _has_met_others(data: ClusterData, node: str, begin_us: int, end_us: int) ->
 def _members_in(data: ClusterData, event: Event) -> set[str | None]:
     """Return the nodes that a line shows in one membership."""
     if event.kind == "membership":
-        ids = event.value_text.split() if "Members[" in event.text else []
+        joined = (event.reason or "").partition("joined:")[2].partition("left:")[0]
+        ids = (event.value_text if "Members[" in event.text else joined).split()
         names = {node_names(data).get(node_id, node_id) for node_id in ids}
         return {event.writer, *names} if len(names) > 1 else set()
     is_member = event.kind in ("dc-set", "action-confirmed") or event.value in (*MEMBER_STATES, *ACTIVE_NODE_STATES)

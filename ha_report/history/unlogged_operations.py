@@ -168,6 +168,8 @@ def absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 
 def _lacks_witness(data: ClusterData, absence: Absence) -> bool:
     """Say whether only nodes without quorum show an absence, so that the cluster may have gone on at the other side."""
+    if absence.node in data.stray_nodes:  # its own files show it in another cluster
+        return False
     if is_view_of_minority(data, absence):
         return True
     if not (_is_merely_unseen(absence) and is_blocked_by_lost_quorum(data)):

@@ -120,7 +120,7 @@ def test_a_state_change_during_the_audit_is_reported_last(status):
     ("own_view", "lack"),
     [
         (cib(red=UNJOINED, blue=UNJOINED, head='have-quorum="0"'), "no DC: Current state not known"),
-        (cib(red=LOST, head='have-quorum="0" dc-uuid="2"'), "no quorum: Down now: web"),
+        (cib(red=LOST, head='have-quorum="0" dc-uuid="2"'), "no quorum: May be down: web"),
     ],
 )
 def test_a_node_outside_the_cluster_has_a_peer_with_quorum_asked(status, own_view, lack):

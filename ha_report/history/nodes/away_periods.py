@@ -12,6 +12,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING, SETTLED
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod, begin_order
+from ha_report.history.nodes.boots import boots_by_node
 from ha_report.history.nodes.partitions import Partition, partitions
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
 from ha_report.history.periods import history_of
@@ -64,7 +65,15 @@ def _follows_gap(data: ClusterData, last: NodePeriod, period: NodePeriod) -> boo
         return False
     is_departure = period.state in (Membership.FENCED, Membership.LOST, Membership.SHUT_DOWN)
     is_new_boot = period.state is Membership.BOOTED and last.state not in (Membership.FENCED, Membership.SHUT_DOWN)
+    if is_new_boot and _was_down_since(data, period, last.begin_us):
+        return False
     return (is_departure or is_new_boot) and coverage_of(data).has_long_gap(last.begin_us, period.begin_us)
+
+
+def _was_down_since(data: ClusterData, booted: NodePeriod, time_us: int) -> bool:
+    """Say whether the boot before the period `booted` is known, and had ended by `time_us`."""
+    boots = (boot for boot in boots_by_node(data).get(booted.node, ()) if boot.time_us == booted.begin_us)
+    return any(boot.previous_us and boot.last_us and boot.last_us <= time_us for boot in boots)
 
 
 def _is_in_own_log(data: ClusterData, period: NodePeriod) -> bool:

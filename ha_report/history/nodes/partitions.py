@@ -34,6 +34,7 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.common.numerals import natural_sort_key
 from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.nodes.boots import boots_by_node
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
@@ -265,9 +266,21 @@ def _has_quorum(data: ClusterData) -> bool | None:
     quorate_values = {file.facts.quorate for file in data.facts if isinstance(file.facts, StackFacts)} - {None}
     if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values
-    if all(snapshot.cluster.quorum is None for snapshot in data.snapshots) and _has_started_without_quorum(data):
-        return False
+    if all(snapshot.cluster.quorum is None for snapshot in data.snapshots):
+        if _has_started_without_quorum(data):
+            return False
+        if data.cluster.quorum is False and _has_booted_since_quorum_report(data):
+            return None
     return data.cluster.quorum
+
+
+def _has_booted_since_quorum_report(data: ClusterData) -> bool:
+    """Say whether the last node to report on quorum has booted since, so that the report no longer holds."""
+    reports = timed_events_of(data, "quorum", "no-quorum")
+    if not reports:
+        return False
+    last = reports[-1]
+    return any(boot.time_us > last.time_us for boot in boots_by_node(data).get(str(last.writer), ()))
 
 
 @per_cluster

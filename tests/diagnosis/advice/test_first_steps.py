@@ -66,6 +66,10 @@ def test_one_side_of_a_split_brain_is_stopped_while_it_lasts():
             path.write_text("".join(line for line in lines if not re.match(r"Nov 23 02:0(4:[45]|[5-9])", line)))
         for path in folder.glob("node*/crm_mon.txt"):
             path.unlink()
+        with (folder / "node02" / "pacemaker.log").open(
+            "a"
+        ) as log:  # without a status, only this shows that it went on
+            log.write("Nov 23 02:04:39.000 node02 pacemaker-controld  [95] (throttle_send_command) \tinfo: New load\n")
         lasting = diagnosed(folder)[0]
     assert "Split brain: node01 and node02 lost contact at 02:04:32" in lasting.title
     stop = ("systemctl stop pacemaker corosync", "interrupts", Place.UNKNOWN)
