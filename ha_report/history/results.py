@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.configured_tolerances import longest_stop_us
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     START_OF_TIME,
@@ -73,7 +74,9 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
     confirmed = [event for event in reports if _fills_gap(data, event, coverage, logged)]
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
-    failures = (each for each in data.failed_operations if each not in dated_by_log and _adds_information(each, logged))
+    failures = (
+        each for each in data.failed_operations if each not in dated_by_log and _adds_information(data, each, logged)
+    )
     recorded = [_observation_of_record(data, failed) for failed in failures if not is_only_remembered(data, failed)]
     stops = {(event.base_resource, event.node, event.time_us) for event in confirmed if event.operation == "stop"}
 
@@ -196,7 +199,7 @@ class _LoggedResults:
 
     def __init__(self, results: Sequence[Event]) -> None:
         self.sources = {Source(event.file, event.line) for event in results}
-        self.resource_node_pairs = {(event.base_resource, event.node) for event in results}
+        self.first_results = {(event.base_resource, event.node): event for event in reversed(results)}
         self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
         self._untimed: set[tuple[object, ...]] = set()
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
@@ -255,17 +258,26 @@ class _LoggedResults:
         return event.base_resource, event.node, event.operation, call
 
 
-def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
+def _adds_information(data: ClusterData, failed: FailedOperation, logged: _LoggedResults) -> bool:
     """Say whether the record `failed` is missing from the `logged` results of the node.
 
-    A record without a call and a time may be old, and counts only if the node logged no result for the resource.
+    A record without a call and a time may be old.  Such a record counts only if the node logged no result for the
+    resource, or if the log begins with the recovery.
     """
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
         return False
     if logged.has_failure_in_same_second(failed):  # the log's time is more precise
         return False
     is_dated = failed.time is not None and failed.call is not None
-    return is_dated or (base_name(failed.resource), failed.node) not in logged.resource_node_pairs
+    first = logged.first_results.get((base_name(failed.resource), failed.node))
+    return is_dated or first is None or _is_stop_after_failed_start(data, first, failed)
+
+
+def _is_stop_after_failed_start(data: ClusterData, result: Event, failed: FailedOperation) -> bool:
+    """Say whether `result` is of the stop with which the cluster answered the start `failed`."""
+    if (failed.operation, result.operation) != ("start", "stop") or failed.time is None or result.time_us is None:
+        return False
+    return 0 <= result.time_us - microseconds(failed.time) <= longest_stop_us(data, result.base_resource)
 
 
 def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
