@@ -8,7 +8,7 @@ from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.cluster.grouping import in_runs
-from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, RULE
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, SLOW_COMMAND, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
@@ -25,6 +25,7 @@ from ha_report.incidents.logged_dependencies import names_in_logged_constraints
 from ha_report.incidents.model import ServiceOutage, of_kind
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.trouble_pieces import onset_us
+from ha_report.knowledge.typed_commands import meaning_of
 
 
 @per_cluster
@@ -103,7 +104,30 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     for request in requests:
         if _concerns(data, request, stop):
             return request
-    return change or _edit_before_transition(data, requests, stop)
+    return change or _edit_before_transition(data, requests, stop) or _disabling_command(data, stop, since_us)
+
+
+def _disabling_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
+    """Return the command after `since_us` that disabled the resource of `stop` or what may be its group.
+
+    A system log lacks the edit, but has sudo's line, and the scheduler's decision that no node may run the resource.
+    """
+    decision = decision_to_strand(data, stop)
+    if decision is None or stop.follows:
+        return None
+    names = name_and_parent_names(data, str(stop.resource))
+    span = max(since_us, decision.time_us - SLOW_COMMAND), decision.time_us
+    for command in reversed(facts_during(data, span, FactKind.CHANGED)):
+        if any(name in names or may_be_parent(data, name) for name in _disabled_by_command(data, command)):
+            return command
+    return None
+
+
+def _disabled_by_command(data: ClusterData, fact: Fact) -> list[str]:
+    """Return the resources that the command in `fact` disables; none for any other kind of fact."""
+    meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
+    actions = meaning.actions if meaning else ()
+    return [action.resource for action in actions if action.disables and action.resource]
 
 
 def _concerns(data: ClusterData, request: Fact, stop: Fact) -> bool:
@@ -212,6 +236,9 @@ def ends_on_same_node(data: ClusterData, stop: Fact) -> bool:
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
     """Say whether a service was down because of a schedule, a disabled resource, or a stop of the whole cluster."""
     if request and request.change_kind == RULE:
+        return True
+    typed = _disabled_by_command(data, request) if request else []
+    if any(may_be_parent(data, name) or top_of(data, name) == outage.service for name in typed):
         return True
     # Without a configuration, what somebody disabled may be the group of the service.
     may_be_disabled = request and _is_disabling(data, request) and may_be_parent(data, request.resource)

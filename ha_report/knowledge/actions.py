@@ -140,11 +140,15 @@ class Action(NamedTuple):
         return self.resumes or meets_rule or self.verb in _RELEASING_VERBS or (sets_option and not self.stops)
 
     @property
+    def disables(self) -> bool:
+        """Whether the action tells the cluster to keep a resource stopped."""
+        return (self.verb, self.name, self.value) == (Verb.SET_META, "target-role", "Stopped")
+
+    @property
     def stops(self) -> bool:
         """Whether its purpose is to stop or restart a resource, a unit or a node."""
-        disables = (self.verb, self.name, self.value) == (Verb.SET_META, "target-role", "Stopped")
         restarts_unit = (self.verb, self.value) == (Verb.CHANGE_MACHINE, "restart")
-        return disables or restarts_unit or self.verb in (Verb.STOP_NODE, Verb.RESTART)
+        return self.disables or restarts_unit or self.verb in (Verb.STOP_NODE, Verb.RESTART)
 
     @property
     def settles_fencing(self) -> bool:
