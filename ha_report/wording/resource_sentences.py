@@ -138,6 +138,8 @@ def _describe_ongoing_outage(slots: Slots) -> Phrase:
 
 
 def _describe_unknown_period(slots: Slots) -> Phrase:
+    if not slots.fact.lasts:  # the files show what came afterwards
+        return Phrase("{service} may have been down {length|}", service=slots.resources, length="")
     return Phrase("It is not known whether {resources} ran anywhere afterwards", **slots.words)
 
 

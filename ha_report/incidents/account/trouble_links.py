@@ -257,7 +257,9 @@ def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
     """Return a link in `role` for the first outage of an `incident` in which nothing failed."""
     # A resource that was deleted has stopped, but has no outage.
     stop: ServiceOutage | Incident = incident.outages[0] if incident.outages else incident
-    stopped = group_similar(fact._replace(end=None) for fact in stop.facts)[0]
+    # The link tells no length of a stop.  An unseen period keeps its end, after which the state is known again.
+    beginnings = (fact if fact.kind is FactKind.UNSEEN else fact._replace(end=None) for fact in stop.facts)
+    stopped = group_similar(beginnings)[0]
     return link_of(role, stop.begin, describe_start(stopped, None), stopped)
 
 
