@@ -34,8 +34,11 @@ def write_report(contents: ReportContents, dest: Path, *, force: bool = False, l
     return dest / "index.html"
 
 
-def write_files(contents: ReportContents, folder: Path, language: str) -> None:
-    """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English."""
+def write_files(contents: ReportContents, folder: Path, language: str, *, links_files: bool = True) -> None:
+    """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English.
+
+    `links_files` is False for a page that is passed on without the other files.
+    """
     report = contents.report
     json_fields = report_json.encoded_fields(report)
     write_private(folder / "events.csv", events_csv.render(contents.events))
@@ -43,4 +46,5 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     write_private(folder / "report.md", ticket.render(report, language))
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
     with (folder / "events.csv").open(encoding="utf-8", newline="") as as_csv:
-        write_private(folder / "index.html", page.render(report, language, as_csv, json_fields, contents.logs))
+        text = page.render(report, language, as_csv, json_fields, contents.logs, links_files=links_files)
+    write_private(folder / "index.html", text)

@@ -261,7 +261,7 @@ def _add_report(
         data.sources = [bundle.name]
         incident = incident_in_copy(data, copy.subject.renamed(copy.names.of_name))
         contents = report_on(data, question=Question(incident), logs=logs)
-        write_files(contents, written, language)
+        write_files(contents, written, language, links_files=False)
         report = contents.report
         failure = failure_of(data, report.answer.main_finding)
         details = _details(data, report, failure, copy)

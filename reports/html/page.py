@@ -108,6 +108,8 @@ def render(
     events_csv: Iterable[str] | None = None,
     json_fields: dict[str, str] | None = None,
     logs: PageLogs | None = None,
+    *,
+    links_files: bool = True,
 ) -> str:
     """Return the text of index.html.  It embeds the lines of `events_csv`, and report.json, made of `json_fields` if given."""
     texts = exported_texts(report, language_of(language))
@@ -132,6 +134,7 @@ def render(
         logs=logs,
         texts=texts,
         has_csv=bool(events_csv),
+        links_files=links_files,
         downtime_text=partial(downtime_text, compact=True),
         services_text=services_text,
         has_rows=bool(report.timeline or report.story or report.charts),

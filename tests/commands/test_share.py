@@ -75,6 +75,13 @@ def test_only_the_owner_may_read_the_three_files(outage):
         assert {(member.uid, member.uname, member.gname) for member in tar} == {(0, "", "")}
 
 
+def test_the_page_links_no_file_that_the_archive_lacks(outage):
+    with tarfile.open(outage[0] / "bug-report.tar.gz") as tar:
+        [page] = [tar.extractfile(member).read().decode() for member in tar if member.name.endswith("index.html")]
+    assert "Made by ha-report" in page
+    assert [name for name in ("report.json", "events.csv", "postmortem.md") if f'href="{name}"' in page] == []
+
+
 def test_the_archive_has_the_files_and_the_page_and_gives_the_same_diagnosis(outage):
     archive = outage[0] / "bug-report.tar.gz"
     assert {"index.html", "report.md", "host2/journal.log", "host1/cib.xml"} <= members(archive).keys()
