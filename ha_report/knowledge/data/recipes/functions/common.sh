@@ -121,13 +121,14 @@ measure_room_for_copy() {
     [ "$(stat -c %d "$volume")" != "$(stat -c %d "${saved_in:-${data%/*}/}")" ] || room_kb=$((room_kb - $1))
 }
 
-# Stops unless the new copy fits.  $1 is its size in kB, if that is known; $2 is what is still to be saved.
+# Stops unless the new copy fits.  $1 kB are still to be saved; $2 is the copy's size in kB, if that is known.
 check_room_for_copy() {
-    measure_room_for_copy "$2"
-    if [ -z "$1" ]; then
+    measure_room_for_copy "$1"
+    if [ -z "${2-}" ]; then
         say "There will be $room_kb kB for the data of $primary. This script cannot tell how much that is."
-    elif [ "$1" -ge "$room_kb" ]; then
-        stop "The data of $primary needs $1 kB, and $data would have $room_kb kB. Make room, or set saved_in in this script."
+    elif [ "$2" -ge "$room_kb" ]; then
+        stop "The data of $primary needs $2 kB, and $data would have $room_kb kB." \
+            "Make room, or set saved_in in this script."
     fi
 }
 
@@ -148,7 +149,7 @@ finish_saving() {
 save_and_remove_files() {
     sizes=$(for_data_files -exec du -sk {} +) || stop "Could not measure the data."
     check_room "$sizes"
-    check_room_for_copy '' "$needed_kb"
+    check_room_for_copy "$needed_kb"
     keep_off_node
     [ -n "$sizes" ] || return 0
     run mkdir -m 700 "$saved.part"

@@ -108,7 +108,7 @@ accepts_replication() {
     as_owner timeout 10 "$psql" -XAtw -d "$source $source_options replication=true" -c IDENTIFY_SYSTEM
 }
 
-# Begins a copy and drops it.  For -P, the primary first measures each of its directories.  The copy takes two connections.
+# Begins a copy and drops it.  For -P, the primary first measures its directories.  The copy takes two connections.
 check_primary() {
     answer=$({
         as_owner "$pg_basebackup" -w -d "$source $source_options" -D - -F tar -X fetch -c fast -P | {
@@ -133,7 +133,7 @@ save_data() {
     sizes=$(du -sk "$data" "$wal/" "$data"/pg_tblspc/*/ 2>/dev/null)
     [ -n "$sizes" ] || [ ! -e "$data" ] || stop "Could not measure the data."
     check_room "$sizes"
-    check_room_for_copy "$copy_kb" "$needed_kb"
+    check_room_for_copy "$needed_kb" "$copy_kb"
     keep_off_node
     [ -e "$data" ] || run install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$data"
     run cp -aT --reflink=auto "$data" "$saved.part"
@@ -149,7 +149,7 @@ save_data() {
 
 resume() {
     say "An earlier run has saved the old data in $saved."
-    check_room_for_copy "$copy_kb" 0
+    check_room_for_copy 0 "$copy_kb"
     keep_off_node
 }
 
