@@ -104,5 +104,8 @@ def _search_steps(data: ClusterData, problem: Problem) -> Steps:
         return (Step(sentence, kind=StepKind.SEARCH),)
     if not problem.resources:
         return ()
-    sentence = Phrase("Look for what keeps {service} off the other nodes:", service=problem.resources[0])
-    return for_this_cluster(data, [Step.search(sentence, constraints_of(data, problem.resources[0]))])
+    service = problem.resources[0]
+    search = Step.search(
+        Phrase("Look for what keeps {service} off the other nodes:", service=service), constraints_of(data, service)
+    )
+    return for_this_cluster(data, [search])
