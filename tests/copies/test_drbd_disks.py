@@ -86,6 +86,7 @@ def test_each_state_has_one_finding_and_only_a_primary_is_blocked(tmp_path, file
 @pytest.mark.parametrize("is_fencing_on", [True, False])
 def test_after_a_split_brain_fencing_is_turned_on_only_if_it_is_off(tmp_path, is_fencing_on):
     files = drbd(link="connection:StandAlone", peer="")
+    files["crm_mon.txt"] += files.pop("drbd_info.txt")  # an output of unknown age would advise no change
     files["cib.txt"].append(f"property stonith-enabled={str(is_fencing_on).lower()}")
     with logs(tmp_path, files) as data:
         [finding] = drbd_findings(data)

@@ -119,6 +119,6 @@ def test_the_time_without_a_drbd_peer_is_read_from_the_log_of_the_primary(tmp_pa
 )
 def test_a_drbd_copy_that_will_not_catch_up_by_itself_is_reported(tmp_path, peer, words, never):
     status = ["r0 role:Primary", "  disk:UpToDate", "  node02 role:Secondary", f"    replication:{peer}"]
-    text = report(tmp_path, cluster("drbd") | {"drbd_info.txt": status})
+    text = report(tmp_path, cluster("drbd") | {"node01/drbd_info.txt": status})
     assert words in text
     assert never not in text

@@ -203,7 +203,7 @@ def test_a_cluster_without_a_name_of_its_own_is_called_by_its_nodes(tmp_path, wr
 def test_a_folder_that_holds_other_things_is_left_alone(tmp_path, write_bundle):
     (tmp_path / "mine").mkdir()
     (tmp_path / "mine/letter").write_text("x")
-    with pytest.raises(UserError, match="no index"):
+    with pytest.raises(UserError, match="holds other files than an index"):
         index(tmp_path / "mine", write_bundle("one"))
     assert [path.name for path in (tmp_path / "mine").iterdir()] == ["letter"]
 
