@@ -9,7 +9,9 @@ from parsers.recognise import HEAD_BYTES, is_binary
 from parsers.text.forms.model import lines_in
 
 _XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
-_WIDE_ENCODINGS = ("utf-16", "utf-16-le", "utf-16-be", "utf-32")  # these write ASCII with NULs
+_MARKED_ENCODINGS = ("utf-16", "utf-32")  # these begin with a byte-order mark
+_WIDE_ENCODINGS = (*_MARKED_ENCODINGS, "utf-16-le", "utf-16-be")  # these write ASCII with NULs
+_MIN_ASCII_RATIO = 1 / 3  # of the characters in a cluster's text, in whatever language
 _CODE_PAGES = ("cp932", "euc_jis_2004", "cp949", "gb18030", "cp1250", "cp1251", "cp1252", "cp1254", "koi8_r")
 _LATIN_LETTERS = lazy_compile(rb"[A-Za-z]{2}")  # one alone may be the second byte of a kanji
 _MIN_CONFIDENCE = 0.005  # chardet gives a single word about 0.02, and stray bytes less than this
@@ -23,7 +25,7 @@ def encoding_of(head: bytes) -> str | None:
     if head.startswith(codecs.BOM_UTF8):
         return "utf-8-sig"
     if b"\0" in head:
-        wide = _detect(head, _WIDE_ENCODINGS)
+        wide = _wide_encoding(head)
         if wide or is_binary(head):
             return wide
     if head.isascii() and not is_iso_2022_jp(head):
@@ -42,6 +44,17 @@ def encoding_of(head: bytes) -> str | None:
     # It scores pairs of bytes: the blank that ends a Latin word tells "it’s" from "it" with a kanji.
     sample = b" ".join(word + b" " if _LATIN_LETTERS.search(word) else word for word in not_utf_8)
     return _detect(sample, _CODE_PAGES)
+
+
+def _wide_encoding(head: bytes) -> str | None:
+    """Return the form of UTF-16 or UTF-32 that `head` is written in; None if it is in neither."""
+    encoding = _detect(head, _WIDE_ENCODINGS)
+    if encoding is None or encoding in _MARKED_ENCODINGS:
+        return encoding
+    # Almost any binary data decodes as UTF-16, to Chinese characters in which no name could be found and replaced.
+    text = head.decode(encoding, "replace")
+    ascii_count = sum(" " <= character <= "~" for character in text)
+    return encoding if ascii_count >= len(text) * _MIN_ASCII_RATIO else None
 
 
 def _detect(data: bytes, encodings: tuple[str, ...]) -> str | None:
