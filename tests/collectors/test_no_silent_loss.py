@@ -80,9 +80,10 @@ def test_each_item_that_is_killed_or_emptied_is_reported(collect, collect_in_pro
     rows = chance.sample(ITEMS, len(ITEMS))
     faults = {row.file: FAULTS[(place + turn) % len(FAULTS)] for place, row in enumerate(rows)}
     only_items(*(with_fault(row, faults[row.file], chance) for row in rows))
-    on_the_way = " ".join(f"out/{name}" for name, fault in faults.items() if fault == "emptied on the way")
+    on_the_way = "|".join(f"out/{name}" for name, fault in faults.items() if fault == "emptied on the way")
+    # A slow node sends in several batches.  Only the files of the current one have been measured, and are on the way.
     patch_program(
-        f'tar() {{ for file in {on_the_way}; do [ ! -e "$box/$file" ] || : >"$box/$file"; done; command tar "$@"; }}'
+        f'tar() {{ for file; do case $file in {on_the_way}) : >"$box/$file" ;; esac; done; command tar "$@"; }}'
     )
     done = collect_in_process(*OPTIONS, "x")
     may_be_empty = {row.file for row in rows if row.prints == Prints.SOMETIMES}
