@@ -147,7 +147,9 @@ def test_the_data_of_a_service_is_never_copied_from_the_other_node(examine):
 def test_a_fault_of_all_nodes_is_repaired_on_all_in_one_step(examine):
     said, closed = "cannot read /etc/tally/seal.key: Permission denied", paths("/etc/tally/seal.key ---------- clerk")
     account = "# ha-report: accounts\nclerk\tuid=731(clerk) gid=731(clerk)\n"
-    later = failed_start("node01", said, minute=6), ""
+    # Without a line of node02 up to the second start, the service might have run there in between.
+    idle = "2026-11-23T02:06:31+00:00 node02 pacemaker-controld[9]:  notice: State transition S_TRANSITION_ENGINE -> S_IDLE\n"
+    later = failed_start("node01", said, minute=6), idle
     finding = examine(said, "user=clerk", later, paths=(closed, closed), accounts=(account, account))
     assert finding.title.endswith("the permissions of /etc/tally/seal.key deny clerk access")
     assert "could not start on node02 or node01" in finding.title
