@@ -10,6 +10,7 @@ from ha_report.cluster.event_lookups import START_OF_TIME, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up
@@ -96,6 +97,8 @@ def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus
 
 def as_counted(data: ClusterData, node: NodeState) -> NodeState:
     """Return `node` with the state that `members_of` counts; a node may join or leave during the collection."""
+    if node.is_unclean and separated_nodes(data):  # up or not, the other side still waits for it
+        return node
     is_up, is_away = is_node_up(data, node.name), bool(current_away_periods(data, node.name))
     if node.is_offline and is_up and not is_away:
         return node._replace(state="online")

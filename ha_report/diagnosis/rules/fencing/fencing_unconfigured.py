@@ -47,7 +47,6 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
 from ha_report.facts.model import ids_of
 from ha_report.history.changes.earlier_settings import was_fencing_off
-from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.last_state import is_disabled_or_unmanaged
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import Departure, departures
@@ -120,10 +119,8 @@ def _findings_before_first_start(data: ClusterData, proof: tuple[Evidence, ...])
 
 
 def _has_yet_to_form(data: ClusterData, unclean: list[str]) -> bool:
-    """Say whether the nodes that are `unclean` or apart are up, and nothing has run that fencing could recover."""
-    separated = separated_nodes(data)
-    missed = unclean or (separated.nodes if separated else ())
-    return bool(missed) and all(is_idle_outsider(data, node) for node in missed) and not _has_started_any(data)
+    """Say whether the nodes that a cluster waits for are up, and nothing has run yet that fencing could recover."""
+    return bool(unclean) and all(is_idle_outsider(data, node) for node in unclean) and not _has_started_any(data)
 
 
 def _has_started_any(data: ClusterData) -> bool:
