@@ -45,7 +45,7 @@ def test_a_finding_names_its_trouble_and_its_incident():
     with data_of(MORNING) as data:
         claims = {finding.rule: finding.claim for finding in findings_of(data)}
         assert (claims["node-lost"].links.incidents, claims["service-died"].links.incidents) == ((1,), (2,))
-        trouble = decided_troubles(data)[claims["service-died"].earlier.trouble_id]
+        trouble = decided_troubles(data)[claims["service-died"].reasoning.trouble_id]
         assert (trouble.resource, trouble.node, trouble.operation) == ("shop", "node01", "monitor")
 
 

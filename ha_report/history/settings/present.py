@@ -89,6 +89,9 @@ class Settings:
             return Outcome.CHANGES
         if not record.value and not set(before.suspects).isdisjoint(record.holders):
             return Outcome.UNKNOWN
+        defaults = {holder.attribute for holder in before.to_release if not holder.owner}
+        if not record.value and any(holder.attribute in defaults for holder in record.holders):
+            return Outcome.UNKNOWN  # the command may override the resource default, or change the default itself
         command = before.last.command if before.last and before.certainty is Certainty.REQUESTED else None
         return Outcome.REQUESTED if command in open_commands(self._data) else Outcome.VOID
 

@@ -17,13 +17,17 @@ STATUS = """Cluster Summary:
   * Stack: corosync
   * Current DC: red (version 2.1.5-a3f44794f94) - partition with quorum
   * Last updated: Mon May  4 10:05:00 2026
-
+{banner}
 Node List:
   * Online: [ red ]
 
 Full List of Resources:
   * Resource Group: g:
     * db\t({agent}):\t {state}
+"""
+BANNER = """
+              *** Resource management is DISABLED ***
+  The cluster will not attempt to start, stop or recover services
 """
 PS_HEADER = "$ ps axwwf\n PID PPID USER CLS RTPRIO NI STAT WCHAN %CPU %MEM RSS STARTED TIME COMMAND\n"
 
@@ -60,7 +64,8 @@ class GreenCluster:
         (folder / "red/cib.xml").write_text(CIB.format(agent=attributes, **pairs))
         start = logged("10:00:00", "pacemaker-controld[9]:  notice: Result of start operation for db on red: ok")
         (folder / "red/journal.log").write_text(start + log + logged("10:05:00", "cron[3]: tick"))
-        self.having(crm_mon=STATUS.format(agent=agent, state=state))
+        banner = BANNER if "maintenance-mode=true" in settings.get("cluster", "") else ""
+        self.having(crm_mon=STATUS.format(agent=agent, state=state, banner=banner))
         begin, end = (datetime(2026, 5, 4, hour, 5, tzinfo=timezone.utc) for hour in (9, 10))
         nodes = [NodeRecord("red", state=COMPLETE)]
         Manifest(version="0.7.0", cluster="c", begin=begin, end=end, created=end, asked={}, nodes=nodes).save(folder)
