@@ -10,6 +10,7 @@ from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
 from reports.findings.remedy_steps import labelled_commands
 from reports.summary.answer_data import Answer
 
+_MAX_REPEATED_COMMANDS = 20  # with more, the findings on many resources would each list the clean-ups of all
 _VAGUE_VERBS = (
     Verb.CHANGE_MACHINE,
     Verb.CHANGE_CLUSTER,
@@ -49,6 +50,7 @@ class PlanReferences:
     def __init__(self, answer: Answer) -> None:
         self._plan = answer.plan
         self._work = [set(_work_in(step)) for step in answer.plan]
+        self._clean_ups = {number for number, step in enumerate(answer.plan, 1) if step.is_clean_up}
         self._blocks = {block.headline.finding.number: block for block in answer.blocks if block.headline.finding}
 
     def steps_for(self, finding: Finding) -> FindingSteps:
@@ -57,7 +59,17 @@ class PlanReferences:
         steps = block.steps if block else self._with_prerequisites(self._matching(finding))
         if not (block or steps):
             return FindingSteps((), advice_of(finding))
-        return FindingSteps(tuple(number for number, step in enumerate(self._plan, 1) if step in steps), steps)
+        numbers = tuple(number for number, step in enumerate(self._plan, 1) if step in steps)
+        return FindingSteps(numbers, steps if block else tuple(self._share_of(finding, number) for number in numbers))
+
+    def _share_of(self, finding: Finding, number: int) -> Step:
+        """Return the plan's step `number`; of a clean-up of many resources, only the part that `finding` asks for."""
+        step = self._plan[number - 1]
+        if len(step.commands) > _MAX_REPEATED_COMMANDS and number in self._clean_ups:
+            for own in finding.steps:
+                if own.is_clean_up and self._work[number - 1].issuperset(_work_in(own)):
+                    return own.in_place_of(step)
+        return step
 
     def _matching(self, finding: Finding) -> list[Step]:
         """Return the steps that do what `finding` asks for, or that restore what it keeps down."""

@@ -5,6 +5,8 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
+from ha_report.views.build_report import build_report
+from reports.findings.plan_references import PlanReferences
 from tests.scaling.line_counts import faster_than_linear, lines_run
 from tests.support.cluster_data import data_of
 
@@ -65,3 +67,14 @@ def test_of_many_resources_that_failed_within_a_minute_the_first_are_named_and_t
     assert "r10 failed on red in the same way" in causes["r11"]
     assert "r9" not in causes["r11"]
     assert "in the same way" not in causes["r12"]
+
+
+def test_a_finding_does_not_repeat_the_clean_ups_of_many_others(tmp_path):
+    with data_of(status(tmp_path / "in", [0] * 21)) as data:
+        report = build_report(data, findings_of(data), version="0")
+    [finding] = [each for each in report.findings if each.resource == "r7"]
+    steps = PlanReferences(report.answer).steps_for(finding)
+    assert [line for line in steps.remedy if "--cleanup" in line] == [
+        "$ crm_resource --cleanup --resource r7 --node red"
+    ]
+    assert len(report.answer.plan[steps.numbers[-1] - 1].commands) == 21
