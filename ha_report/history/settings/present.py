@@ -1,6 +1,7 @@
 """The settings at the end of the files, and copies on which the planner tries out steps."""
 
 from enum import Enum
+from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -15,6 +16,8 @@ from ha_report.knowledge.actions import Action, Verb
 
 # What these do is not told by the settings alone: a node also leaves, and a resource is also probed or deleted.
 _WITH_OTHER_EFFECTS = (Verb.STOP_NODE, Verb.FENCE, Verb.REPROBE, Verb.DELETE_RESOURCE, Verb.SITE_COMMAND, Verb.UNKNOWN)
+
+_ByResource = dict[str | None, dict[SettingKey, Setting]]
 
 
 class Outcome(Enum):
@@ -37,14 +40,14 @@ class Settings:
     """Answers what holds for each key.  An instance never changes."""
 
     def __init__(
-        self, data: ClusterData, changed: dict[SettingKey, Setting] | None = None, done: frozenset[Action] = frozenset()
+        self, data: ClusterData, changed: _ByResource | None = None, done: frozenset[Action] = frozenset()
     ) -> None:
         """A copy has the keys that were `changed` by the actions that are `done`."""
         self._data, self._changed, self._done = data, changed or {}, done
 
     def setting(self, key: SettingKey) -> Setting:
         """Return the setting `key`, with value, certainty, start and proof."""
-        return self._changed.get(key) or self._fold(key.kind).settings.get(key, Setting())
+        return self._changed.get(key.resource, {}).get(key) or self._fold(key.kind).settings.get(key, Setting())
 
     def is_on(self, key: SettingKey) -> bool:
         """Say whether `key` is shown to be on, or was last requested to be."""
@@ -52,7 +55,8 @@ class Settings:
 
     def matching(self, pattern: SettingKey) -> dict[SettingKey, Setting]:
         """Return the settings that have any record, and whose keys fit `pattern`."""
-        keys = dict.fromkeys([*self._fold(pattern.kind).keys_of(pattern.resource), *self._changed])
+        groups = self._changed.values() if pattern.resource is None else [self._changed.get(pattern.resource, {})]
+        keys = dict.fromkeys(chain(self._fold(pattern.kind).keys_of(pattern.resource), *groups))
         return {key: self.setting(key) for key in keys if pattern.covers(key)}
 
     def keys_on(self, kind: Kind) -> list[SettingKey]:
@@ -71,8 +75,9 @@ class Settings:
             settings = self.matching(record.key) if record.key.is_pattern else {record.key: self.setting(record.key)}
             for key, before in settings.items():
                 if key not in record.spared:
-                    changed[key] = setting_after(before, record._replace(key=key))
-                    outcomes.add(self._outcome(before, changed[key], record))
+                    after = setting_after(before, record._replace(key=key))
+                    changed[key.resource] = {**changed.get(key.resource, {}), key: after}
+                    outcomes.add(self._outcome(before, after, record))
         if action.verb in _WITH_OTHER_EFFECTS or not outcomes:
             outcomes = {Outcome.UNKNOWN}
         if outcomes == {Outcome.UNKNOWN} and action in self.requests and action not in self._done:
