@@ -8,7 +8,9 @@ from operator import is_
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.software_versions import parse_version
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.cib.elements import ImplicitElement, child, children, implied_settings
 from ha_report.placement.cib.fail_counts import FAILURE_ATTRIBUTE, expected_rc
 from ha_report.placement.cib.resources import KINDS
@@ -75,9 +77,15 @@ def recorded_failures(cluster: ClusterModel) -> Iterator[tuple[str, str]]:
 
 
 def cleared_with(cluster: ClusterModel, name: str) -> set[str]:
-    """Return the resources that a clean-up of one covers: its whole group or clone."""
+    """Return the resources that a clean-up of `name` covers: its whole group or clone, unless the DC is too old."""
     resource = resource_named(cluster, name)
-    return {base_name(part.id) for part in resource.top.walk()} if resource else {name}
+    if resource is None:
+        return {name}
+    version = parse_version(cluster.options.get("dc-version", ""))
+    since = Form.CLEANUP_OF_WHOLE_GROUP.value.pacemaker
+    is_too_old = version and since and version < since
+    covered = resource if is_too_old else resource.top
+    return {base_name(part.id) for part in covered.walk()}
 
 
 def _is_failure(result: Element) -> bool:
