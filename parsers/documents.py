@@ -27,7 +27,16 @@ from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_sections, cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
-from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SAR, SYSTEM_READERS, TITLE, pasted_outputs, reader_of
+from parsers.readers_by_format import (
+    FORMATS_WITH_TIMES,
+    READERS,
+    SAR,
+    SYSTEM_READERS,
+    TITLE,
+    pasted_outputs,
+    read_as,
+    reader_of,
+)
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, formats_in, has_sections, text_format, xml_format
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like_status
@@ -155,13 +164,14 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         _read_xml(_without_comments(text).encode(), xml, file, zone, document)
         return
     has_status = looks_like_status(body)
-    paste = read_paste(text.split("\n"), file, zone, has_status=has_status)
+    lines = text.split("\n")
+    paste = read_paste(lines, file, zone, has_status=has_status)
     _add_paste(paste, document)
-    lines = paste.lines
-    if paste.transcript:
-        body = text_to_recognise("\n".join(lines).lstrip("\n"))
+    read = paste.outputs.read if paste.outputs else partial(read_as, lines, file)
+    if paste.outputs:
+        body = text_to_recognise(paste.outputs.text_of_present().lstrip("\n"))
     known_format = kind if kind in READERS else text_format(body)
-    facts = reader_of(known_format)(lines, file) if known_format in READERS else None
+    facts = read(known_format) if known_format in READERS else None
     if isinstance(facts, Snapshot):
         document.snapshots.append(facts)
     elif facts is not None:
@@ -171,10 +181,11 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
             document.undecoded += facts.undecoded
         document.facts += _system_facts(facts, known_format, lines, file)
     if isinstance(facts, NetworkFacts):  # people paste the configuration of an address together with the routes
-        document.facts += [reader_of(name)(lines, file) for name in formats_in(body, _CONFIGURATION_FORMATS)[:1]]
-    document.facts += pasted_outputs(lines, body, file, known_format)
-    if paste.before_edits and not any(map(_is_shown_configuration, document.facts)):
-        document.facts.append(paste.before_edits)
+        document.facts += [read(name) for name in formats_in(body, _CONFIGURATION_FORMATS)[:1]]
+    document.facts += pasted_outputs(lines, body, file, known_format, read)
+    lasting = paste.outputs.lasting_constraints() if paste.outputs else None
+    if lasting and not any(map(_is_shown_configuration, document.facts)):
+        document.facts.append(lasting)
     if known_format != "disks" and file.rpartition("/")[2] == _SYSSTATS:
         document.facts += _disks_in_sysstats(lines, file)
 

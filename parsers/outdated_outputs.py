@@ -4,6 +4,7 @@ An output holds until a change of what it shows, until a later status differs, o
 """
 
 from collections.abc import Iterator, Sequence
+from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
@@ -16,15 +17,22 @@ from parsers.text.steps import Step
 
 _LEAVE_NODES_ALONE = (Effect.CLEAN_UP, Effect.CONFIGURE, Effect.MAINTAIN, Effect.ENABLE)  # and their replicas
 _SWITCHES = (Effect.BAN, Effect.MOVE, Effect.ENABLE, Effect.DISABLE, Effect.MAINTAIN)
-_ERROR_LINES = 4  # that a status command prints where no cluster runs
+ERROR_LINES = 4  # that a status command prints where no cluster runs
+
+
+class Standing(Enum):
+    """What an output is worth at the end of its session."""
+
+    PRESENT = "present"
+    OVER = "over"
+    EDITED = "edited"  # a configuration that was edited since, and that no later run of its command has replaced
 
 
 class OutdatedOutputs(NamedTuple):
-    """The lines that no longer hold, by their numbers."""
+    """What no longer holds."""
 
-    states: set[int]  # they show a state of a node that is over, or a configuration that was edited since
-    messages: set[int]  # they report no problem, whatever their words
-    edited: set[int]  # those of `states` that show a configuration which no later run of its command has replaced
+    standings: dict[int, Standing]  # of the outputs that are not of the present, by the line of their command
+    messages: set[int]  # the lines that report no problem, whatever their words
 
 
 class _LastChanges(NamedTuple):
@@ -47,27 +55,27 @@ def outdated_outputs(
     last_changes = _last_changes_in(in_order, last_output)
     statuses = [step for step in in_order if isinstance(step, ShownStatus)]
     connections = ConnectionChanges(steps, in_order, last_output)
-    states: set[int] = set()
+    standings: dict[int, Standing] = {}
     messages: set[int] = set()
-    edited: set[int] = set()
     for step in _expected_errors(steps, in_order):
-        states.update(step.output[:_ERROR_LINES])
-        messages.update(step.output[:_ERROR_LINES])
+        if step.output:
+            standings[step.line] = Standing.OVER
+        messages.update(step.output[:ERROR_LINES])
     ends_well = bool(statuses) and not has_failures and _runs_everything(statuses[-1].snapshot)
     last_runs = {(step.host, step.command): step.line for step in steps}
     for step in steps:
         is_outdated = step.line < _end_of_state(step, last_changes, has_failures=has_failures)
         is_replaced = step.effect is Effect.CONFIGURATION and step.line < last_runs[step.host, step.command]
-        if is_replaced or (is_outdated and not connections.still_holds(step, lines)):
-            states.update(step.output)
-        if step.effect is Effect.CONFIGURATION and is_outdated and not is_replaced:
-            edited.update(step.output)
+        has_ended = is_replaced or (is_outdated and not connections.still_holds(step, lines))
+        if has_ended and step.output:  # of several commands on a line, only the last has an output
+            is_edited = step.effect is Effect.CONFIGURATION and not is_replaced
+            standings[step.line] = Standing.EDITED if is_edited else Standing.OVER
         is_over = step.line < max(last_changes.anything, last_runs[step.host, step.command])
         # After a failure, or while something is stopped, any earlier message may be the reason.
         if step.has_prompt and (_is_noise(step) or (ends_well and is_over)):
             messages.update(step.output)
         messages.update(_remarks_on_settings(step, lines))
-    return OutdatedOutputs(states, messages, edited)
+    return OutdatedOutputs(standings, messages)
 
 
 def _last_changes_in(in_order: Sequence[TypedCommand | ShownStatus], last_output: int) -> _LastChanges:
@@ -114,9 +122,7 @@ def _runs_everything(status: Snapshot) -> bool:
 def _remarks_on_settings(step: Step, lines: Sequence[str]) -> Iterator[int]:
     """Yield those `lines` in which a tool warns of the setting that `step` has just changed, as it does of each ban."""
     if step.is_change and step.effect in _SWITCHES:
-        yield from (
-            number for number in step.output[:_ERROR_LINES] if lines[number - 1].lower().startswith("warning: ")
-        )
+        yield from (number for number in step.output[:ERROR_LINES] if lines[number - 1].lower().startswith("warning: "))
 
 
 def _is_noise(step: Step) -> bool:

@@ -79,6 +79,11 @@ def reader_of(text_format: str) -> Callable[..., Any]:
     return reader
 
 
+def read_as(lines: Sequence[str], file: str, text_format: str) -> Any:
+    """Return what the reader of `text_format` finds in all `lines` of `file`."""
+    return reader_of(text_format)(lines, file)
+
+
 def system_format(head: str) -> str | None:
     """Return the operating system format that a text's first line indicates, if any."""
     if is_sar_text(head):
@@ -91,16 +96,23 @@ def system_format(head: str) -> str | None:
 
 
 def pasted_outputs(
-    lines: Sequence[str], head: str, file: str, known_format: str | None = None
+    lines: Sequence[str],
+    head: str,
+    file: str,
+    known_format: str | None = None,
+    read: Callable[[str], Any] | None = None,
 ) -> list[MachineFacts | StackFacts | Configuration]:
-    """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
+    """Return the facts in command outputs that were pasted into a text of another format, `known_format`.
+
+    A session has its own way to `read` a format.
+    """
     # A reader reads all its formats in one pass, so each runs once.  That of `known_format` has run already.
     format_by_reader = {READERS[name]: name for name in formats_in(head, _PASTED_FORMATS)}
     if known_format in READERS:
         format_by_reader.pop(READERS[known_format], None)
     outputs = []
     for name in format_by_reader.values():
-        facts = reader_of(name)(lines, file)
+        facts = read(name) if read else read_as(lines, file, name)
         if isinstance(facts, StackFacts) or any(facts):
             outputs.append(facts)
     return [*outputs, *_typed_configuration(lines, head, file)]

@@ -10,7 +10,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.cluster.model.configuration import Configuration, NetworkFacts, UnansweredStatus
+from ha_report.cluster.model.configuration import NetworkFacts, UnansweredStatus
 from ha_report.cluster.model.core import Event, OperationRecord, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import (
     ShownAddresses,
@@ -22,11 +22,12 @@ from ha_report.cluster.model.transcript import (
 )
 from ha_report.common.command_effects import NETWORK_OUTPUTS, Effect
 from ha_report.files.sudo_arguments import LEFT_OUT, without_private_arguments
-from ha_report.history.settings.constraints import keys_of_constraint
 from ha_report.knowledge.typed_commands import Meaning
+from parsers.combined_facts import combined_networks
 from parsers.outdated_outputs import outdated_outputs
 from parsers.quoted_commands import doubtful_lines, without_printed_commands
 from parsers.readers_by_format import reader_of
+from parsers.session_outputs import SessionOutputs, read_output
 from parsers.status.marks import add_marks
 from parsers.status.partial_statuses import name_members_of_clones
 from parsers.status.sequence import sequence_of
@@ -42,10 +43,9 @@ class Paste(NamedTuple):
     """What a text holds at its end, and how it came to that."""
 
     snapshots: list[Snapshot]  # the views of nodes that are apart, then the latest
-    lines: Sequence[str]  # with empty lines in place of the outputs that no longer hold
     networks: dict[str, NetworkFacts]  # of the nodes whose prompt is above a whole listing
     transcript: Transcript | None = None  # None if it shows one moment
-    before_edits: Configuration | None = None  # the bans and preferences of a configuration that was edited since
+    outputs: SessionOutputs | None = None  # likewise
 
 
 def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: bool) -> Paste:
@@ -60,7 +60,7 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     unanswered = _final_unanswered_status(steps, pasted, file, nodes)
     is_script = not has_status and not any(step.host for step in steps)  # whose comments look like prompts
     if is_script or not (changes or unanswered or _has_repeated_status(steps, pasted)):
-        return Paste(pasted.at_one_moment(), lines, _networks_by_node(lines, steps, file, nodes))
+        return Paste(pasted.at_one_moment(), _networks_by_node(lines, steps, file, nodes))
 
     # Put the statuses and the commands in order.
     doubtful = doubtful_lines(steps, _status_lines(pasted))
@@ -77,10 +77,10 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
         latest.fencings += _fencings_listed_earlier(statuses, sequence.present)
     in_order = _with_failures(sequence.steps, failures)
 
-    # Leave out whole outputs that no longer hold, so that no reader takes them for the present.
+    # Decide which outputs no longer hold.
     with_mentioned = sorted([*in_order, *mentioned], key=lambda step: step.source.line)
     outdated = outdated_outputs(steps, with_mentioned, last_output, lines, has_failures=bool(failures))
-    current_lines = ["" if number in outdated.states else line for number, line in enumerate(lines, 1)]
+    holding = [step for step in steps if step.line not in outdated.standings]
 
     # The transcript has all steps, and the lines that report no problem.
     side_commands = _side_commands([step for step in steps if step.line not in doubtful], file, nodes)
@@ -90,22 +90,8 @@ def read_paste(lines: Sequence[str], file: str, zone: tzinfo, *, has_status: boo
     if lost := sequence.lost_cluster:  # it has a finding of its own
         harmless.update(range(lost.source.line, lost.source.line + _LINES_OF_ERROR))
     transcript = Transcript(tuple(all_steps), frozenset(harmless), sequence.lost_cluster)
-    networks = _networks_by_node(current_lines, steps, file, nodes)
-    return Paste(sequence.present, current_lines, networks, transcript, _settings_in(lines, outdated.edited, file))
-
-
-def _settings_in(lines: Sequence[str], numbers: set[int], file: str) -> Configuration | None:
-    """Return the bans and preferences that the `lines` with these `numbers` show.
-
-    The history decides by their position whether they still hold.  Without ids it could not tell which one was removed.
-    """
-    if not numbers:
-        return None
-    shown = reader_of("crm-configure")(
-        [line if number in numbers else "" for number, line in enumerate(lines, 1)], file
-    )
-    rows = tuple(row for row in shown.constraints if keys_of_constraint(row))
-    return Configuration(shown.source_format, constraints=rows) if rows and all(row.id for row in rows) else None
+    outputs = SessionOutputs(lines, file, steps, outdated.standings)
+    return Paste(sequence.present, _networks_by_node(lines, holding, file, nodes), transcript, outputs)
 
 
 def _nodes_by_short_name(pasted: PastedStatuses) -> dict[str, str]:
@@ -274,9 +260,9 @@ def _shown_addresses(
 ) -> Iterator[TranscriptStep]:
     for step in steps:
         host = _host_of(step, nodes) if step.effect in NETWORK_OUTPUTS else None
-        if host is None:
+        if host is None or not step.output:
             continue
-        network = reader_of("ip-addr")([lines[number - 1] for number in step.output], file)
+        network = read_output(reader_of("ip-addr"), lines, step.output, file)
         addresses = tuple(row.address for row in network.addresses if row.scope not in ("host", "link"))
         if addresses:
             yield ShownAddresses(Source(file, step.line), host, addresses)
@@ -286,11 +272,9 @@ def _networks_by_node(
     lines: Sequence[str], steps: Sequence[Step], file: str, nodes: dict[str, str]
 ) -> dict[str, NetworkFacts]:
     """Return what the whole listings show of the network of each node."""
-    outputs: dict[str, list[str]] = {}
+    listings: dict[str, list[NetworkFacts]] = defaultdict(list)
     for step in steps:
         node = nodes.get(short_host_name(step.host or ""))
         if node and step.effect is Effect.NETWORK_LISTING and any(lines[number - 1] for number in step.output):
-            own = outputs.setdefault(node, [])
-            own += [""] * (step.output.start - 1 - len(own))  # to keep the line numbers
-            own += [lines[number - 1] for number in step.output]
-    return {node: reader_of("ip-addr")(own, file)._replace(undecoded=()) for node, own in outputs.items()}
+            listings[node].append(read_output(reader_of("ip-addr"), lines, step.output, file))
+    return {node: combined_networks(own)._replace(undecoded=()) for node, own in listings.items()}

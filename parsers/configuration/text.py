@@ -1,6 +1,6 @@
 """Reads the configuration that `crm configure show` or `pcs config` prints; the headings of pcs distinguish the two."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.common.safe_regex import lazy_compile
@@ -13,10 +13,15 @@ _PCS = lazy_compile(
 
 def read(lines: Sequence[str], file: str) -> Configuration:
     """Return the configuration in the lines; an empty one for any other text."""
+    return reader_for(lines)(lines, file)
+
+
+def reader_for(lines: Sequence[str]) -> Callable[[Sequence[str], str], Configuration]:
+    """Return the reader for the shell that printed `lines`."""
     if any(_PCS.fullmatch(line) for line in lines):
         from parsers.configuration import pcs  # noqa: PLC0415 - a cluster has one of the two shells
 
-        return pcs.read(lines, file)
+        return pcs.read
     from parsers.configuration import crm  # noqa: PLC0415
 
-    return crm.read(lines, file)
+    return crm.read

@@ -37,11 +37,21 @@ _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
 
 def read_state(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the connections in the output."""
-    rows = *_connections(lines, file), *_connections_in_events(lines, file)
-    return MachineFacts(drbd_connections=tuple(_with_captions(rows, lines)))
+    rows = connections_in(lines, file, device_names(lines))
+    return MachineFacts(drbd_connections=tuple(with_captions(rows, lines)))
 
 
-def _with_captions(rows: Sequence[DrbdConnection], lines: Sequence[str]) -> Iterator[DrbdConnection]:
+def device_names(lines: Sequence[str]) -> dict[str, str]:
+    """Return the resource of each minor number that a table in `lines` names."""
+    return {match["device"]: match["name"] for match in map(_TABLE.match, lines) if match and match["name"]}
+
+
+def connections_in(lines: Sequence[str], file: str, names: dict[str, str]) -> tuple[DrbdConnection, ...]:
+    """Return the connections in `lines`, without captions; `names` has the resource of each minor number."""
+    return *_connections(lines, file, names), *_connections_in_events(lines, file)
+
+
+def with_captions(rows: Sequence[DrbdConnection], lines: Sequence[str]) -> Iterator[DrbdConnection]:
     """Give each device's first output below a caption its name.  A further one may be of another node."""
     captions = [(number, name) for number, line in enumerate(lines, start=1) if (name := name_in_caption(line.strip()))]
     first_outputs: dict[tuple[int, str], Source] = {}
@@ -52,12 +62,11 @@ def _with_captions(rows: Sequence[DrbdConnection], lines: Sequence[str]) -> Iter
         yield row._replace(caption=captions[index - 1][1]) if index and is_first else row
 
 
-def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
+def _connections(lines: Sequence[str], file: str, names: dict[str, str]) -> list[DrbdConnection]:
     """Return a row for each peer.  DRBD 9 prints a resource, its volumes, and then each peer with its volumes."""
     rows: list[DrbdConnection] = []  # includes a stateless row per resource, the template for its peers' rows
     resource_index, host = None, None
     shown: set[str] = set()  # since the last prompt
-    names = {match["device"]: match["name"] for match in map(_TABLE.match, lines) if match and match["name"]}
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
         if prompt := parse_any_prompt(line.strip()):

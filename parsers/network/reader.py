@@ -60,13 +60,22 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
             unknown, saw_known_line = [], True
         elif saw_known_line:
             unknown.append(source)
-    return NetworkFacts(
-        interfaces=_merge_by_key((row.name, row) for row in rows if isinstance(row, Interface)),
-        addresses=_merge_by_key(((row.interface, row.address), row) for row in rows if isinstance(row, Address)),
+    network = NetworkFacts(
+        interfaces=tuple(row for row in rows if isinstance(row, Interface)),
+        addresses=tuple(row for row in rows if isinstance(row, Address)),
         routes=tuple(row for row in rows if isinstance(row, Route)),
         neighbours=tuple(row for row in rows if isinstance(row, Neighbour)),
         pings=tuple(run.build() for run in ping.runs),
         undecoded=tuple(undecoded),
+    )
+    return without_repeats(network)
+
+
+def without_repeats(network: NetworkFacts) -> NetworkFacts:
+    """Return `network` with one row for each interface and each address."""
+    return network._replace(
+        interfaces=_merge_by_key((row.name, row) for row in network.interfaces),
+        addresses=_merge_by_key(((row.interface, row.address), row) for row in network.addresses),
     )
 
 

@@ -1,0 +1,99 @@
+"""Combines the facts that one reader found in several outputs of a session.  Each function takes them in order."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import fields, replace
+from itertools import chain
+from typing import Any, TypeVar
+
+from ha_report.cluster.model.configuration import (
+    Configuration,
+    ConfiguredResource,
+    MachineFacts,
+    NetworkFacts,
+    StackFacts,
+)
+from ha_report.cluster.model.core import Snapshot
+
+_Value = TypeVar("_Value")
+
+
+def combined_networks(parts: Sequence[NetworkFacts]) -> NetworkFacts:
+    """Return the rows of all `parts`, with one for each interface and address."""
+    from parsers.network.reader import without_repeats  # noqa: PLC0415 - readers are loaded at their first use
+
+    return without_repeats(NetworkFacts(*_joined_columns(parts)))
+
+
+def combined_machines(parts: Sequence[MachineFacts]) -> MachineFacts:
+    """Return the rows of all `parts`."""
+    return MachineFacts(*_joined_columns(parts))
+
+
+def combined_stacks(parts: Sequence[StackFacts]) -> StackFacts:
+    """Return the rows of all `parts`, and the last value that they give for each setting."""
+    values: dict[str, Any] = {}
+    for field in fields(StackFacts):
+        known = [value for part in parts if (value := getattr(part, field.name)) is not None]
+        if not known:
+            continue
+        if field.default == ():
+            values[field.name] = tuple(chain.from_iterable(known))
+        elif isinstance(known[0], dict):
+            values[field.name] = _last_values(known)
+        else:
+            values[field.name] = known[-1]
+    return replace(StackFacts(**values), source=parts[0].source)
+
+
+def combined_attributes(parts: Sequence[Snapshot]) -> Snapshot:
+    """Return the properties, and the attributes of each node, as the last of `parts` that has them shows them."""
+    return replace(
+        parts[0],
+        properties=_last_values(part.properties for part in parts),
+        attributes=_last_values(part.attributes for part in parts),
+    )
+
+
+def combined_configurations(parts: Sequence[Configuration]) -> Configuration:
+    """Return one configuration from `parts`.  As within one, a resource's last definition counts, and an option's first."""
+    resources: dict[str, ConfiguredResource] = {}
+    nodes: dict[str, dict[str, str]] = {}
+    for part in parts:
+        for resource in part.resources:
+            lacks_template = resource.kind == "primitive" and resource.agent is None
+            if not (lacks_template and resource.id in resources):
+                resources.pop(resource.id, None)
+                resources[resource.id] = resource
+        for node, attributes in part.nodes.items():
+            is_complete = part.source_format == "crm"  # pcs also lists nodes without their attributes
+            nodes[node] = attributes if is_complete else nodes.get(node, {}) | attributes
+    return Configuration(
+        source_format=parts[0].source_format,
+        resources=tuple(resources.values()),
+        constraints=tuple(row for part in parts for row in part.constraints),
+        properties=_first_values(part.properties for part in parts),
+        rsc_defaults=_first_values(part.rsc_defaults for part in parts),
+        op_defaults=_first_values(part.op_defaults for part in parts),
+        nodes=nodes,
+        cluster_name=next((part.cluster_name for part in parts if part.cluster_name), None),
+        property_sources=_first_values(part.property_sources for part in parts),
+        rsc_default_sources=_first_values(part.rsc_default_sources for part in parts),
+        op_default_sources=_first_values(part.op_default_sources for part in parts),
+        undecoded=tuple(source for part in parts for source in part.undecoded),
+    )
+
+
+def _joined_columns(parts: Sequence[Iterable[Any]]) -> list[tuple[Any, ...]]:
+    return [tuple(chain.from_iterable(column)) for column in zip(*parts, strict=True)]
+
+
+def _first_values(tables: Iterable[dict[str, _Value]]) -> dict[str, _Value]:
+    values: dict[str, _Value] = {}
+    for table in tables:
+        for name, value in table.items():
+            values.setdefault(name, value)
+    return values
+
+
+def _last_values(tables: Iterable[dict[str, _Value]]) -> dict[str, _Value]:
+    return {name: value for table in tables for name, value in table.items()}
