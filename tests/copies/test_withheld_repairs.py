@@ -3,10 +3,11 @@
 import pytest
 
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.recipe_values import is_in_standby, recipe_values
+from ha_report.diagnosis.advice.recipe_values import recipe_values
 from ha_report.diagnosis.advice.recipes import steps_to_rejoin
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data, unlock_last_primary
 from ha_report.history.operations.folded_failures import failures
+from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import Means, Verb
 from ha_report.results.step import Rejoin, commands_in, lines_of
 from tests.copies.lost_replica import BROKEN, LOST
@@ -160,7 +161,7 @@ def test_a_segment_is_fetched_only_from_another_node_that_has_it(tmp_path, holde
 def test_a_recipe_starts_or_releases_only_a_node_that_needs_it(tmp_path, role, starts, ends_standby):
     with logs(tmp_path, postgresql(f"{role} Promoted")) as data:
         commands = [*commands_in(steps_to_rejoin(data, Rejoin("db", "node01", Means.COPY)))]
-        assert not is_in_standby(data, "node02")
+        assert "node02" not in nodes_in_standby(data)
     assert any(each.action.verb is Verb.START_NODE for each in commands) is starts
     assert any(each.text == "crm node online node01" for each in commands) is ends_standby
 

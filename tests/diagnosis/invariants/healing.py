@@ -66,6 +66,7 @@ def _places(data, nodes):
     """Return the role of each resource on each node that is to run it."""
     history, places = history_of(data), {}
     names = {*history.periods, *(base_name(row.id) for row in data.resources)}
+    names |= {failure.resource for failure in failures(data)}  # one that the scheduler only repeats has no period
     for name in sorted(names):
         roles = {period.role for periods in history.periods.get(name, {}).values() for period in periods}
         is_clone = name in multi_node_resources(data)
