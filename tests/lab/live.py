@@ -1,5 +1,6 @@
 """A cluster of the lab, and a workstation in its network that collects from it over a real sshd."""
 
+import importlib.metadata
 import importlib.util
 import io
 import json
@@ -98,6 +99,9 @@ class Lab:
                 place = Path(importlib.util.find_spec(name).origin)
                 place = place.parent if place.name == "__init__.py" else place
                 tar.add(place, f"{name.replace('.', '/')}{place.suffix}")
+            for file in importlib.metadata.files("chardet"):
+                if len(file.parts) == 1:  # its compiled code lies beside the package
+                    tar.add(file.locate(), file.name)
             program = tarfile.TarInfo("program")
             program.size = len(PROGRAM)
             tar.addfile(program, io.BytesIO(PROGRAM.encode()))
