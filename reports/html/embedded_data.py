@@ -39,8 +39,16 @@ class DataBlock(NamedTuple):
 def data_block(name: str, value: object) -> DataBlock:
     """Return data as an element of the page."""
     text = encodable(json.dumps(value, ensure_ascii=False, separators=(",", ":"), allow_nan=False))
-    if len(text) > MAX_UNCOMPRESSED_LENGTH:
-        return _compressed_block(name, [text])
+    return _json_block(name, [text])
+
+
+def _json_block(name: str, parts: Iterable[str]) -> DataBlock:
+    """Return the JSON that consists of `parts` as an element, compressed if it is long."""
+    remaining, text = iter(parts), ""
+    for part in remaining:
+        text += part
+        if len(text) > MAX_UNCOMPRESSED_LENGTH:
+            return _compressed_block(name, chain([text], remaining))
     # Neither "</script" nor "<!--" may appear in a script (HTML, "Restrictions for contents of script elements").
     return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
 
@@ -48,7 +56,7 @@ def data_block(name: str, value: object) -> DataBlock:
 def text_block(name: str, parts: Iterable[str]) -> DataBlock:
     """Return the text that consists of `parts` as an element of the page, in which it is one string of JSON."""
     without_quotes = (as_json(part)[1:-1] for part in parts)
-    return _compressed_block(name, chain('"', without_quotes, '"'))
+    return _json_block(name, chain('"', without_quotes, '"'))
 
 
 def _compressed_block(name: str, parts: Iterable[str]) -> DataBlock:
@@ -69,7 +77,7 @@ def report_blocks(
     fields = (json_fields or encoded_fields(report)) | {"findings": "".join(json_list(map(as_json, findings)))}
     return [
         data_block("events-data", event_columns(report)),
-        _compressed_block("report-data", json_parts(report.events, fields)),
+        _json_block("report-data", json_parts(report.events, fields)),
     ]
 
 
