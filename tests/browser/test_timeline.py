@@ -21,9 +21,9 @@ def opened_whole(browser, address):
 
 
 def test_a_month_is_zoomed_to_the_incident_and_one_button_shows_all(browser, timelines):
-    opened(browser, timelines["a month"] + "#incident=1")
+    opened(browser, timelines["a month"] + "#incident=29")  # one failure a day
     begin, end = view(browser)
-    assert begin < 86_400 < end
+    assert begin < 29 * 86_400 < end
     assert end - begin < 60
     found(browser, "[data-do=all]").click()
     begin, end = view(browser)
