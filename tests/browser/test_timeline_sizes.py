@@ -111,7 +111,7 @@ def test_what_happened_in_a_large_cluster_is_seen_and_the_rest_is_folded(browser
 
 
 def test_a_printout_of_everything_shows_the_whole_period(browser, timelines):
-    opened(browser, timelines["a month"] + "#incident=1")
+    opened(browser, timelines["a month"] + "#incident=29")
     on_paper(browser, "all")
     browser.execute_script("dispatchEvent(new Event('beforeprint'))")
     begin, end = view(browser)
