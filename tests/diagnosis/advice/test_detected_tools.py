@@ -4,6 +4,7 @@ import pytest
 
 from ha_report.cluster.cluster_data import FileFacts, Readings
 from ha_report.cluster.model.configuration import Version, VersionFacts
+from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis.advice import tools_and_versions as tools
 from ha_report.diagnosis.advice.own_layouts import fitting_command
 from ha_report.knowledge.tool_versions import Form
@@ -100,4 +101,4 @@ def test_the_name_of_a_daemon_dates_a_pacemaker_of_unknown_version(tmp_path, dae
 
 @pytest.mark.parametrize(("pcs", "has_form"), [("0.10.6", False), ("0.10.7", True)])
 def test_a_shell_has_a_form_from_the_very_release_that_brought_it(pcs, has_form):
-    assert tools.accepts(with_packages(pacemaker="2.1.5", pcs=pcs), Form.PCS_DEFAULTS_UPDATE) is has_form
+    assert accepts(with_packages(pacemaker="2.1.5", pcs=pcs), Form.PCS_DEFAULTS_UPDATE) is has_form
