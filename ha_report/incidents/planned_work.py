@@ -104,7 +104,8 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
     for request in requests:
         if _concerns(data, request, stop):
             return request
-    return change or _edit_before_transition(data, requests, stop) or _disabling_command(data, stop, since_us)
+    recorded = change or _edit_before_transition(data, requests, stop)
+    return recorded or _disabling_command(data, stop, since_us)
 
 
 def _disabling_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:

@@ -61,7 +61,8 @@ def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
     claim = finding.claim
     if claim.over_us is not None or claim.depth >= Depth.QUOTATION:
         return False
-    if is_lifted_lock(data, finding) or is_outdated_attempt(data, finding) or is_reconfigured_since(data, finding):
+    is_superseded = is_outdated_attempt(data, finding) or is_reconfigured_since(data, finding)
+    if is_lifted_lock(data, finding) or is_superseded:
         return False
     if claim.topic == Topic.HELD_BACK:  # even a notice, as of a resource that somebody disabled
         return not claim.scope.is_mere_preference

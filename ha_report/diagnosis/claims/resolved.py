@@ -64,7 +64,9 @@ def is_reconfigured_since(data: ClusterData, finding: Finding) -> bool:
 
     def is_cleared_by_change(failure: Failure) -> bool:
         last = failure.operations[-1].time
-        if last is None or failure.rc != OcfRc.NOT_CONFIGURED or not is_cleaned_up(data, failure):
+        if last is None or failure.rc != OcfRc.NOT_CONFIGURED:
+            return False
+        if not is_cleaned_up(data, failure):
             return False
         clearings = between(
             events_about(data, [failure.resource], "fail-count-cleared"), microseconds(last), END_OF_TIME
