@@ -185,3 +185,9 @@ def test_a_start_that_fails_its_first_check_does_not_end_the_time_since_which_a_
         }
     )
     assert since in state_lines(data)[0]
+
+
+def test_beside_an_offline_node_a_whole_status_shows_that_an_unnamed_resource_does_not_run(read):
+    text = ACTIVE_ONLY.format(flag="").replace("[ blue red ]", "[ red ]\n  * OFFLINE: [ blue ]")
+    lines = state_lines(read(files={"crm_mon.txt": text + "\nMigration Summary:\n"}))
+    assert "Also not running: 1 resource that the status does not name" in lines
