@@ -10,11 +10,16 @@ from reports.html.embedded_data import COMPRESSED, JSON, data_block, report_bloc
 from tests.reports.sample_data import NO_ROUTE, START, VERSION, cluster_data, crowded, hostile, nic_none
 
 
+def text_of(made):
+    """Return the JSON in a block, without the packing or escaping that a script element needs."""
+    if made.type == JSON:
+        return str(made.text).replace("\\u003c", "<")
+    return gzip.decompress(base64.b64decode(made.text)).decode()
+
+
 def read(made):
     """Return what a script reads of a block."""
-    if made.type == JSON:
-        return json.loads(made.text)
-    return json.loads(gzip.decompress(base64.b64decode(made.text)))
+    return json.loads(text_of(made))
 
 
 def data_of(report):
@@ -49,10 +54,12 @@ def test_a_line_in_two_logs_is_quoted_from_one():
     assert shown_by["node02/ha-log", 115] == ("node02/pacemaker.log", 365)
 
 
-def test_report_json_is_embedded_as_it_is_written():
-    report = build_report(nic_none(), [NO_ROUTE], version=VERSION)
+@pytest.mark.parametrize(("events", "form"), [(10, JSON), (5_000, COMPRESSED)])
+def test_report_json_is_embedded_as_it_is_written(events, form):
+    report = build_report(crowded(events), [NO_ROUTE], version=VERSION)
     _events, made = report_blocks(report)
-    assert gzip.decompress(base64.b64decode(made.text)).decode() == report_json.render(report)
+    assert made.type == form
+    assert text_of(made) == report_json.render(report)
 
 
 def test_the_parts_of_a_text_are_read_as_one():
