@@ -257,7 +257,7 @@ def load(
 
 
 def _finding_row(finding: Finding, steps: FindingSteps) -> list[object]:
-    cells = {
+    cells = finding.wording._asdict() | {
         "confidence": finding.confidence_in_cause,
         "remedy": steps.remedy,
         "verify": paste_safe_lines(finding.checks),

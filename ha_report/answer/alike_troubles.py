@@ -5,7 +5,9 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect, Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from reports.summary.answer_data import AlikeTroubles
 
 # Failures with the same ending may still have different causes, so up to this many are reported one by one.
@@ -38,7 +40,9 @@ def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
 
 def _is_comparable(finding: Finding) -> bool:
     """Return whether `finding` is on a resource, and names a cause or says only how the operation ended."""
-    has_only_ending = finding.basis is Basis.NONE and all(part.aspect is not Aspect.SAID for part in finding.parts)
+    has_only_ending = finding.basis is Basis.NONE and all(
+        part.aspect is not Aspect.SAID for part in finding.wording.parts
+    )
     return bool(finding.resource and _clauses(finding)) and (finding.basis.names_cause or has_only_ending)
 
 

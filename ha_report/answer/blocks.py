@@ -23,7 +23,8 @@ from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 from reports.summary.answer_data import Block, Headline, NodeLines, RelatedTrouble
 
@@ -173,7 +174,7 @@ class _Division:
         It does if the headline's finding caused it, or if it is a related trouble and the headline explains no outage.
         """
         leading = self._causes.headline.finding
-        cause = finding.claim.links.caused_by
+        cause = finding.links.caused_by
         leading_number = leading.number if leading else None
         if cause is not None and cause == leading_number:
             return True
@@ -216,7 +217,7 @@ class _Division:
         """Place the related troubles.  One that keeps no block's service down goes to the headline's block."""
         explained = {finding.number for finding in self._causes.findings if finding.basis.names_cause} - {None}
         for related in self._causes.related_troubles:
-            if _is_bare_node_trouble(related.finding) and related.finding.claim.links.caused_by in explained:
+            if _is_bare_node_trouble(related.finding) and related.finding.links.caused_by in explained:
                 continue  # it would say "cause unknown" right next to its cause
             if related.finding.number not in self._by_cause:
                 drafts = self._drafts_of(related.finding.claim.outages) or [self._leading]

@@ -18,7 +18,8 @@ from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from reports.summary.answer_data import DataLoss, Headline, RelatedTrouble
 
 ALSO_BLOCKING = Phrase("Also blocking")

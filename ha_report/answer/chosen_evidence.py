@@ -17,7 +17,9 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.incidents.cause_objects import CauseObjects, objects_of_cause
 from ha_report.incidents.decided_troubles import as_decided, trouble_of_finding
 from ha_report.logs.lines.message_form import clause_of, without_varying_numbers
-from ha_report.results.finding import Aspect, Basis, Finding, Part, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
 
 _CLUES_FOR_KNOWN_CAUSE = 3
@@ -53,8 +55,8 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
 
 def _has_found_nothing(finding: Finding, evidence: TroubleEvidence) -> bool:
     """Say whether a finding has no cause, no open question, and no message to quote."""
-    has_message = evidence.said or any(part.words for part in finding.parts)
-    return finding.basis is Basis.NONE and not (has_message or finding.open_question)
+    has_message = evidence.said or any(part.words for part in finding.wording.parts)
+    return finding.basis is Basis.NONE and not (has_message or finding.wording.open_question)
 
 
 def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
@@ -73,7 +75,7 @@ def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
 def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: CauseObjects | None) -> TroubleEvidence:
     """Return `evidence` with the clues that mention none of the cause's `objects` marked as bystanders."""
     if objects is None:
-        quoted = {part.speaker for part in finding.parts if part.words}  # such a program is no bystander
+        quoted = {part.speaker for part in finding.wording.parts if part.words}  # such a program is no bystander
         unusual = []
         for clue in evidence.unusual:
             unusual.append(clue._replace(is_bystander=False) if clue.program in quoted else clue)
@@ -125,7 +127,7 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
     for turn, section in enumerate(_SECTIONS_IN_TURN):
         clues = []
         for clue in _worthwhile(section, finding, evidence):
-            if not _is_in_explanation(section, clue, finding.parts):
+            if not _is_in_explanation(section, clue, finding.wording.parts):
                 clues.append(clue)
         clues_per_round = 2 if section == "said" else 1  # the service's own messages get two turns
         for rank, clue in enumerate(_without_repeats(clues, finding)):
@@ -168,7 +170,7 @@ def _minor_clues_on_resource(
         return [clue for clue in minor if clue.is_by_person]
     if section == "differs" or finding.basis.names_cause:
         return []
-    is_unexplained = finding.basis is Basis.NONE and not finding.open_question
+    is_unexplained = finding.basis is Basis.NONE and not finding.wording.open_question
     if section == "said" and is_unexplained:  # the service's complaints, if any, have led nowhere
         return minor
     has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
@@ -177,7 +179,7 @@ def _minor_clues_on_resource(
 
 def _without_repeats(clues: Sequence[Clue], finding: Finding) -> list[Clue]:
     """Return `clues` without the messages that repeat the cause or a quotation of `finding`, or a better clue."""
-    gists = {_gist(part.words) for part in finding.parts if part.words}
+    gists = {_gist(part.words) for part in finding.wording.parts if part.words}
     kept = []
     for clue in clues:
         if clue.program is None:  # a sentence of ours, not a message
@@ -209,7 +211,7 @@ def _is_in_cause(clue: Clue, finding: Finding) -> bool:
     message = " ".join(clause_of(clue.text).split())
     if message in quoted_in_cause:
         return True
-    is_line_quoted = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.parts)
+    is_line_quoted = any(part.words and not set(part.proof).isdisjoint(clue.proof) for part in finding.wording.parts)
     return is_line_quoted and message[-_QUOTED_TAIL_LENGTH:] in quoted_in_cause
 
 

@@ -14,7 +14,8 @@ from ha_report.evidence.said import partly_searched_logs
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.of_failures import failed_facts
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 def gaps_for(

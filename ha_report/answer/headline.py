@@ -18,7 +18,8 @@ from ha_report.incidents.account.later_troubles import lasting_troubles
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import Statement
 from reports.summary.answer_data import Headline, RelatedTrouble
 

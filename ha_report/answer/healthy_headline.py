@@ -23,7 +23,9 @@ from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Aspect, Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from reports.findings.labelled_parts import labelled_parts
 from reports.summary.answer_data import Headline
 from reports.text.formatting import list_text, window_text

@@ -19,7 +19,8 @@ from ha_report.incidents.account.of_lapses import client_service_name, lapse_lin
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.wording.times import is_vague
 from reports.summary.answer_data import StateLine
 
@@ -100,7 +101,7 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
     """Say whether the title of `finding` adds a reason to `link`, and is not already shown above the events."""
     if finding is None or finding.number in shown_numbers:
         return False
-    has_reason = finding.basis is not Basis.NONE or finding.open_question is not None
+    has_reason = finding.basis is not Basis.NONE or finding.wording.open_question is not None
     return has_reason and not _is_worded_as_finding(link)
 
 

@@ -9,7 +9,8 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.times import since_phrase, time_formatter
 
 

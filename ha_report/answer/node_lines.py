@@ -27,7 +27,8 @@ from ha_report.placement.cib_at_time import latest_answers
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.reason import Reason, links_of, without_dependencies
 from ha_report.placement.reasons.without_cib import reasons_without_cib
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import NodeLine, NodeLines
 

@@ -7,7 +7,9 @@ from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect, Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from reports.content.report_data import Report
 
 
@@ -16,7 +18,9 @@ def attachment_request(report: Report) -> str | None:
     headline, finding = report.answer.main_headline, report.answer.main_finding
     if finding is None or headline.severity != "error":
         return None
-    has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and headline.confidence != "certain"
+    has_open_question = (
+        any(part.aspect is Aspect.OPEN for part in finding.wording.parts) and headline.confidence != "certain"
+    )
     has_probable_cause = headline.confidence not in (None, "possible")
     if has_probable_cause and not has_open_question:
         return None
@@ -49,7 +53,7 @@ def attachment_request(report: Report) -> str | None:
 def _has_end_of_journal(report: Report, finding: Finding) -> bool:
     """Return whether a finding on a lost node quotes where the node's own log breaks off."""
     own_files = {entry.path for entry in report.inputs if entry.node == finding.node}
-    for part in finding.parts:
+    for part in finding.wording.parts:
         if part.aspect is Aspect.OPEN and any(line.file in own_files for line in part.proof):
             return True
     return False

@@ -127,7 +127,7 @@ def _shown_numbers(told: Told) -> set[int | None]:
     numbers = set()
     for finding in findings:
         numbers.add(finding.number)
-        numbers.update(repeat.number for repeat in finding.claim.links.repeats)
+        numbers.update(repeat.number for repeat in finding.links.repeats)
     return numbers
 
 
@@ -150,7 +150,7 @@ def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | No
 
     Without its time, that failure would seem to be the cause of the present one.
     """
-    if leading is None or finding.outcome:
+    if leading is None or finding.wording.outcome:
         return finding
     if leading.time is None or finding.time is None:
         return finding
@@ -160,7 +160,7 @@ def _dated_if_earlier(data: ClusterData, finding: Finding, leading: Finding | No
     if not incidents or any(each.lasts or is_same_or_later(each.end_us, leading_us) for each in incidents):
         return finding
     outcome = Phrase("in an earlier incident, at {time}", time=format_time(microseconds(finding.time)))
-    return finding._replace(outcome=outcome)
+    return finding.reworded(outcome=outcome)
 
 
 def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceState) -> Incident | None:

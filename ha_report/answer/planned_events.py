@@ -19,7 +19,8 @@ from ha_report.incidents.account.model import (
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start
 
 

@@ -18,7 +18,8 @@ from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.model import Incident
 from ha_report.incidents.survived_troubles import was_survived
-from ha_report.results.finding import Basis, Depth, Finding, Topic
+from ha_report.results.claim import Basis, Depth, Topic
+from ha_report.results.finding import Finding
 from reports.summary.answer_data import RelatedTrouble
 
 
@@ -141,7 +142,7 @@ def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
 
 def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
     """Say whether an obstacle only follows from a fault that remains, such as no quorum because of a wrong address."""
-    return fault is not None and _is_standing_cause(fault) and obstacle.claim.links.caused_by == fault.number
+    return fault is not None and _is_standing_cause(fault) and obstacle.links.caused_by == fault.number
 
 
 def _keeps_replica_out(data: ClusterData, finding: Finding) -> bool:
@@ -204,7 +205,7 @@ def _had_recovered(incident: Incident) -> bool:
 def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     """Say whether `finding` is only on another resource's failed monitor, recovered before `obstacle` arose."""
     failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
-    is_linked = finding.resource == obstacle.resource or obstacle.claim.links.caused_by == finding.number
+    is_linked = finding.resource == obstacle.resource or obstacle.links.caused_by == finding.number
     may_explain_outage = is_linked or not obstacle.basis.names_cause
     if may_explain_outage or finding.claim.outages:
         return False

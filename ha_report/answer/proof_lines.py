@@ -10,7 +10,9 @@ from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.model import Symptom
-from ha_report.results.finding import Aspect, Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from reports.summary.answer_data import Headline
 from reports.summary.summary_data import FIRST_LINES, Proof
 from reports.text.formatting import message_text
@@ -156,7 +158,7 @@ def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator
     Those that match its symptom come first, unless the files show a faulty object to be the cause.
     """
     quotations = []
-    for part in finding.parts:
+    for part in finding.wording.parts:
         if part.aspect is Aspect.SAID:
             for line in part.proof:
                 quotations.append((line, part.words or ""))

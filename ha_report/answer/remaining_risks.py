@@ -64,7 +64,7 @@ def spare_node_lines(
         return
     label = Phrase("No node left to fail over to")
     resource = None
-    if finding and any(part.lacks_spare for part in finding.parts):
+    if finding and any(part.lacks_spare for part in finding.wording.parts):
         resource = finding.resource
     if resource:
         clause = Phrase("{resource} has no node left to fail over to", resource=resource)

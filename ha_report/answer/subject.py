@@ -25,7 +25,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import LOCK_NOTICE, Purpose
 
 _LOSSES = (FactKind.ABSENT, FactKind.FENCED, FactKind.SPLIT, FactKind.RAN_TWICE)

@@ -34,7 +34,8 @@ from ha_report.incidents.their_findings import findings_by_number
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.views.incident_list.entries import incident_entries
 from ha_report.views.incident_list.overview import overview_of
 from ha_report.views.replication import gap_entries

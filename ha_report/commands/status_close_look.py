@@ -16,7 +16,8 @@ from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.history.changes.machines import node_changes
 from ha_report.history.coverage.spans import subtract_spans
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 
 _MARGIN_S = (CAUSE_TO_EFFECT + TROUBLE_ONSET) // SECOND
 
@@ -73,7 +74,7 @@ def confirms_every_cause(data: ClusterData, look: CloseLook) -> bool:
 
 def _has_same_error(finding: Finding, confirmed: Finding) -> bool:
     """A fault on shared storage can be confirmed only on the node that has it mounted."""
-    said, known = finding.gist.quotation, confirmed.gist.quotation
+    said, known = finding.wording.gist.quotation, confirmed.wording.gist.quotation
     if said is None or known is None:
         return finding is confirmed
     return (finding.resource, said.words) == (confirmed.resource, known.words)
@@ -82,7 +83,7 @@ def _has_same_error(finding: Finding, confirmed: Finding) -> bool:
 def _has_settled_trigger(data: ClusterData, finding: Finding, look: CloseLook) -> bool:
     """Say whether it is known what led to a fault.  Otherwise the logs of earlier hours may name a job or a tool."""
     changes = [change for change, fact in change_facts(data).items() if fact.id in finding.claim.reasoning.triggers]
-    if changes or any(part.is_trigger for part in finding.parts):
+    if changes or any(part.is_trigger for part in finding.wording.parts):
         return all(change.user or not look.leaves_out(change.time_us) for change in changes)
     return _is_in_settled_configuration(data, finding, look)
 

@@ -13,7 +13,8 @@ from ha_report.knowledge.error_classes import Error
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Basis, Claim, Part
+from ha_report.results.claim import Basis, Claim
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Steps
 
 WHY_IT_CRASHED = Phrase("why the process crashed is not known")

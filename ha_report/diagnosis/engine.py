@@ -29,7 +29,8 @@ from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import is_asked_for
-from ha_report.results.finding import Basis, Finding, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
 
 
 class Diagnosis(NamedTuple):
@@ -188,7 +189,7 @@ class _ClaimGraph:
 
     def _add(self, drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
-            claim = _with_outcome(self._data, draft.with_links(draft.claim.links._replace(number=len(self._all))))
+            claim = _with_outcome(self._data, draft.with_links(draft.links._replace(number=len(self._all))))
             self._kept[len(self._all)] = claim
             self._all.append(claim)
 

@@ -6,7 +6,8 @@ from typing import Any, NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.advice import status_check
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import without_void
 
 

@@ -5,7 +5,7 @@ from importlib import import_module
 from pathlib import Path
 
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.results.finding import Depth
+from ha_report.results.claim import Depth
 
 
 @cache

@@ -26,7 +26,7 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
         for number in (source, target):
             edges[number].append(f"#{source + 1} {relation.value} #{target + 1}")
     for effect in diagnosis.ranks:
-        if (cause := claims[effect].claim.links.caused_by) is not None:
+        if (cause := claims[effect].links.caused_by) is not None:
             for number in (cause, effect):
                 edges[number].append(f"#{cause + 1} causes #{effect + 1}")
     explanations = dict(_rank_explanations(diagnosis.ranks))

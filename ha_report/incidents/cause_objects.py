@@ -27,7 +27,8 @@ from ha_report.incidents.decided_troubles import as_decided, trouble_of_finding
 from ha_report.knowledge.base import symptoms
 from ha_report.logs.lines.message_form import LogLevel, level_of
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Basis, Finding, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.trouble_evidence import Clue, Subsystem
 
 NETWORK = Subsystem.NETWORK.value  # the faulty object of a node that was cut off
@@ -103,7 +104,7 @@ class CauseObjects:
 
     def _is_graver_than_cause(self, clue: Clue) -> bool:
         """Say whether a message is fatal, while the cause rests only on a milder one that the service may have survived."""
-        quotation = self._finding.gist.quotation
+        quotation = self._finding.wording.gist.quotation
         if quotation is None or self._finding.basis is not Basis.STATED:
             return False
         is_milder = bool(quotation.proof) and level_of(quotation.proof[0].text) < LogLevel.FATAL
@@ -207,7 +208,7 @@ class CauseObjects:
         if self._culprit:
             return not self._culprit.startswith("/") and self._used.is_named_in(text)
         is_located = Message(self._values).paths or _FILE_NAME.search(self._values)
-        has_trigger = any(part.is_trigger for part in self._finding.parts)
+        has_trigger = any(part.is_trigger for part in self._finding.wording.parts)
         if is_located or has_trigger:
             return False
         return self._used.is_named_in(text)
@@ -282,10 +283,10 @@ class CauseObjects:
 
 def _quoted_message(finding: Finding) -> Message:
     """Return the message that `finding` quotes, or an empty message."""
-    quotation = finding.gist.quotation
+    quotation = finding.wording.gist.quotation
     if quotation:
         return _with_errors(quotation.words) if quotation.words else Message("")
-    for part in finding.parts:
+    for part in finding.wording.parts:
         if part.words:
             return _with_errors(part.words)
     return Message("")

@@ -11,12 +11,12 @@ from ha_report.results.finding import Finding
 
 def quoted_messages(finding: Finding) -> list[str]:
     """Return the messages of programs that a finding quotes."""
-    return [part.words for part in finding.parts if part.words]
+    return [part.words for part in finding.wording.parts if part.words]
 
 
 def are_of_different_incidents(first: Finding, second: Finding) -> bool:
     """Say whether both findings belong to incidents, and share none."""
-    own, other = first.claim.links.incidents, second.claim.links.incidents
+    own, other = first.links.incidents, second.links.incidents
     return bool(own and other) and set(own).isdisjoint(other)
 
 
@@ -28,7 +28,7 @@ def can_follow(cause: Finding, effect: Finding, lead_s: float = 0, within_s: flo
     seconds = seconds_between(cause, effect)
     if seconds < -lead_s:
         return False
-    if cause.claim.links.incidents and effect.claim.links.incidents:
+    if cause.links.incidents and effect.links.incidents:
         return not are_of_different_incidents(cause, effect)
     return seconds <= within_s
 

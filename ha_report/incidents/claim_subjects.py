@@ -16,7 +16,8 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 from ha_report.history.periods import history_of
 from ha_report.history.waiting_resources import waiting_for
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 def affected_resources(data: ClusterData, finding: Finding) -> frozenset[str]:
@@ -55,7 +56,7 @@ def affected_nodes(data: ClusterData, finding: Finding) -> frozenset[str]:
 def involves_node_loss(data: ClusterData, finding: Finding) -> bool:
     """Say whether `finding` is about the loss of a node, or explains facts that led to a fencing."""
     claim = finding.claim
-    context = () if claim.topic is Topic.MESSAGE else claim.links.placed_by  # a daemon may only complain of the loss
+    context = () if claim.topic is Topic.MESSAGE else finding.links.placed_by  # a daemon may only complain of the loss
     return _involve_node_loss(data, claim.facts, context)
 
 

@@ -8,7 +8,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 def was_survived(data: ClusterData, finding: Finding) -> bool:

@@ -7,13 +7,14 @@ from ha_report.common.times import microseconds
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident, facts_of_outages
 from ha_report.incidents.survived_troubles import was_survived
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 def incidents_about(data: ClusterData, finding: Finding) -> list[Incident]:
     """Return the incidents that `finding` belongs to, in order of time, omitting any outside the window."""
     by_number = _incidents_by_number(data)
-    return [by_number[number] for number in finding.claim.links.incidents if number in by_number]
+    return [by_number[number] for number in finding.links.incidents if number in by_number]
 
 
 @per_window
@@ -61,7 +62,7 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
 
 def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None, Finding]:
     repeats = {}
-    for repeat in finding.claim.links.repeats:
+    for repeat in finding.links.repeats:
         for incident in incidents_about(data, repeat):
             repeats[incident.number] = repeat
     return repeats
@@ -82,7 +83,7 @@ def _outside_causes(findings: Sequence[Finding]) -> list[int]:
     own = {finding.number for finding in findings}
     causes = set()
     for finding in findings:
-        cause = finding.claim.links.caused_by
+        cause = finding.links.caused_by
         if cause is not None and cause not in own:
             causes.add(cause)
     return sorted(causes)

@@ -45,7 +45,8 @@ from ha_report.plan.spares import (
 )
 from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler
 from ha_report.plan.steps_from_account import undoing_steps, with_undoing
-from ha_report.results.finding import Basis, Finding, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps, commands_in
 
 _MAX_FINDINGS_TO_REPAIR = 6  # an incident can have hundreds

@@ -21,7 +21,8 @@ from ha_report.history.run_intervals import next_start
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind
 
 _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)

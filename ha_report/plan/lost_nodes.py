@@ -15,7 +15,8 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.lasting_causes import is_given_up, is_lasting_loss, lost_nodes_of
 from ha_report.plan.procedures import procedure_for, repairs_of, started_nodes
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps
 
 

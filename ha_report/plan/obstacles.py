@@ -36,7 +36,8 @@ from ha_report.plan.procedures import (
     without_searches,
 )
 from ha_report.plan.steps_from_account import with_undoing
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
 

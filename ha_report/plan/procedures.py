@@ -9,7 +9,8 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
 _MAX_SPELT_OUT = 2  # findings with one cause; of more, the first stands for all
@@ -168,9 +169,9 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
         if other.claim.topic not in (Topic.FAULT, Topic.MESSAGE, Topic.NETWORK):
             return False
         keeps_node_out = other.severity == "error" and other.node in starts - {None} and not other.claim.failures
-        return keeps_node_out or other.number == finding.claim.links.caused_by
+        return keeps_node_out or other.number == finding.links.caused_by
 
-    has_causes = starts or finding.claim.links.caused_by is not None
+    has_causes = starts or finding.links.caused_by is not None
     return [*filter(is_in_the_way, findings), finding] if has_causes else [finding]
 
 

@@ -34,8 +34,9 @@ from ha_report.plan.merging import each_once
 from ha_report.plan.obstacles import Doubt, Removal, Removals, obstacles_on
 from ha_report.plan.outcomes import interrupted_resources, operations_between
 from ha_report.plan.procedures import joined
+from ha_report.results.claim import Topic
 from ha_report.results.command import Command
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps, commands_in
 
 _MAX_OBSTACLES = 16  # on one way

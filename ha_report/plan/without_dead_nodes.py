@@ -28,8 +28,9 @@ from ha_report.knowledge.actions import Action, Place, Tool, Verb
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.plan.procedures import started_nodes
 from ha_report.plan.signs_of_isolation import may_be_isolated
+from ha_report.results.claim import Topic
 from ha_report.results.command import Command
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
 _RUNNING_STATES = (Membership.STARTING, Membership.PENDING, Membership.CUT_OFF, Membership.BOOTED)

@@ -139,8 +139,8 @@ def _evidence_adder(data: ClusterData, wanted: Iterable[Finding]) -> Callable[[F
     def completed(finding: Finding) -> Finding:
         if finding.number not in done:
             new = with_evidence(data, [finding])[0] if finding.number in wanted_numbers else finding
-            if repeats := finding.claim.links.repeats:
-                new = new.with_links(new.claim.links._replace(repeats=tuple(map(completed, repeats))))
+            if repeats := finding.links.repeats:
+                new = new.with_links(new.links._replace(repeats=tuple(map(completed, repeats))))
             done[finding.number] = new
         return done[finding.number]
 

@@ -22,7 +22,8 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.cluster.nodes.node_differences import NodeDifference
 from ha_report.facts.model import Fact
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard

@@ -32,7 +32,8 @@ if TYPE_CHECKING:
     from ha_report.facts.model import Fact
     from ha_report.history.service_state_model import ServiceState
     from ha_report.results.downtime_row import DowntimeRow
-    from ha_report.results.finding import Finding, Part
+    from ha_report.results.finding import Finding
+    from ha_report.results.finding_wording import Part
     from reports.content.event_table import EventTable
     from reports.content.node_cards import CountsByResource
     from reports.content.report_data import Report, StoryStep
@@ -258,11 +259,11 @@ def _finding_entry(finding: Finding, steps: FindingSteps) -> dict[str, Any]:
         "severity": finding.severity,
         "confidence": finding.confidence_in_cause,
         "basis": finding.basis.value,
-        "open_question": finding.open_question,
+        "open_question": finding.wording.open_question,
         "title": finding.title,
-        "outcome": finding.outcome,
+        "outcome": finding.wording.outcome,
         "cause": finding.cause,
-        "parts": [part_entry(part) for part in finding.parts],
+        "parts": [part_entry(part) for part in finding.wording.parts],
         "resource": finding.resource,
         "node": finding.node,
         "time": iso_or_none(finding.time),

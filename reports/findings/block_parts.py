@@ -10,7 +10,9 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase, values_in, words_in
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Aspect, Basis, DatedChange, Finding, Part, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
@@ -151,7 +153,7 @@ def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[La
 
 def _needs_lessons(finding: Finding, block: Block) -> bool:
     """Say whether the headline names no cause, no step says what follows from it, or data may be at stake."""
-    risks_data = finding.gist.warns_of_data or any(
+    risks_data = finding.wording.gist.warns_of_data or any(
         step.purpose is Purpose.PROTECT or any(command.effect == "destroys" for command in step.all_commands)
         for step in finding.steps
     )
@@ -221,10 +223,10 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
     finding, proof = headline.finding, report.proof(headline.evidence)
     if finding and (part := _quotation(finding)) and part.words:
         marked = tuple(words for words in proof.highlighted_words if words in part.words)
-        is_basis = part == finding.gist.quotation and finding.basis.names_cause
-        is_told = part.words in finding.gist.told_messages
+        is_basis = part == finding.wording.gist.quotation and finding.basis.names_cause
+        is_told = part.words in finding.wording.gist.told_messages
         return Quote(part.words, part.speaker, next(iter(part.proof), None), marked if is_basis else (), is_told, part)
-    has_leads = finding and any(part.words for part in finding.parts)  # they stand among the clues
+    has_leads = finding and any(part.words for part in finding.wording.parts)  # they stand among the clues
     if headline.is_healthy or has_leads or not (proof.first and proof.states_claim):
         return None
     line = (proof.deciding or proof.first)[0]
@@ -236,13 +238,13 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
 
 def full_headline(finding: Finding) -> str:
     """Return what failed and why, for a finding that has no block to say what it is about."""
-    return finding.gist.with_failure or finding.headline
+    return finding.wording.gist.with_failure or finding.headline
 
 
 def related_headline(related: Finding, block: Block) -> str:
     """Return what failed and why, without a cause that the trouble before it has told."""
     if _has_cause_of_previous(related, block):
-        return Phrase("{failure}, for the same reason", failure=related.gist.failure)
+        return Phrase("{failure}, for the same reason", failure=related.wording.gist.failure)
     if _is_held_back_like_previous(related, block):
         names = list_text(related.claim.outages)
         return Phrase("the same reason applies to {names}", names=names)
@@ -257,7 +259,7 @@ def _is_held_back_like_previous(related: Finding, block: Block) -> bool:
 
 
 def _has_cause_of_previous(related: Finding, block: Block) -> bool:
-    return bool(related.gist.failure) and _has_clauses_of_previous(related, block)
+    return bool(related.wording.gist.failure) and _has_clauses_of_previous(related, block)
 
 
 def _has_clauses_of_previous(related: Finding, block: Block) -> bool:
@@ -278,15 +280,15 @@ def _findings_before(related: Finding, block: Block) -> list[Finding]:
 
 def needed_quotation(related: Finding, block: Block) -> Part | None:
     """Return the message of a further trouble, unless that is explained and over, or the block quotes it already."""
-    part = related.gist.quotation or next((part for part in related.parts if part.words), None)
-    if part is None or part.words in related.gist.told_messages:
+    part = related.wording.gist.quotation or next((part for part in related.wording.parts if part.words), None)
+    if part is None or part.words in related.wording.gist.told_messages:
         return None
     if _has_cause_of_previous(related, block):
         return None
     if related.claim.over_us is not None and related.basis is not Basis.QUOTED:
         return None
     earlier = _findings_before(related, block)
-    return None if any(part.words == other.words for finding in earlier for other in finding.parts) else part
+    return None if any(part.words == other.words for finding in earlier for other in finding.wording.parts) else part
 
 
 def text_with_certainty(line: NodeLine) -> str:
@@ -301,7 +303,7 @@ def quotation_on_node(line: NodeLine) -> Part | None:
     if line.finding is None or not line.tells_cause:
         return None
     part = _quotation(line.finding)
-    if part is None or part.words in line.finding.gist.told_messages or line.finding.basis is Basis.QUOTED:
+    if part is None or part.words in line.finding.wording.gist.told_messages or line.finding.basis is Basis.QUOTED:
         return None
     return part
 
@@ -309,9 +311,9 @@ def quotation_on_node(line: NodeLine) -> Part | None:
 def _quotation(finding: Finding | None) -> Part | None:
     if finding is None:
         return None
-    if finding.gist.quotation or finding.basis is Basis.NONE:
-        return finding.gist.quotation
-    return next((part for part in finding.parts if part.words), None)
+    if finding.wording.gist.quotation or finding.basis is Basis.NONE:
+        return finding.wording.gist.quotation
+    return next((part for part in finding.wording.parts if part.words), None)
 
 
 def _untold_failure(block: Block, events: Sequence[AccountLink]) -> str | None:
@@ -319,10 +321,10 @@ def _untold_failure(block: Block, events: Sequence[AccountLink]) -> str | None:
     if finding is None:
         return None
     is_ambiguous = block.related_troubles and not block.services  # nothing above says which failure it is about
-    if finding.gist.has_effects or finding.gist.has_period or is_ambiguous:
-        return finding.gist.failure
+    if finding.wording.gist.has_effects or finding.wording.gist.has_period or is_ambiguous:
+        return finding.wording.gist.failure
     told = {fact for link in events for fact in link.statement.facts}
-    return finding.gist.failure if told.isdisjoint(finding.claim.facts[:1]) else None
+    return finding.wording.gist.failure if told.isdisjoint(finding.claim.facts[:1]) else None
 
 
 def _is_cited_by_part(quote: Quote | None, finding: Finding | None) -> bool:
@@ -330,7 +332,9 @@ def _is_cited_by_part(quote: Quote | None, finding: Finding | None) -> bool:
     if quote is None or quote.part or finding is None:
         return False
     return any(
-        quote.line in part.proof[:1] for part in finding.parts if part.aspect in (Aspect.CHANGED, Aspect.DIFFERS)
+        quote.line in part.proof[:1]
+        for part in finding.wording.parts
+        if part.aspect in (Aspect.CHANGED, Aspect.DIFFERS)
     )
 
 
@@ -341,7 +345,7 @@ def _is_told_message(words: str, block: Block) -> bool:
         return False
     in_steps = (step.quoted.words for step in block.steps if step.quoted)
     is_in_step = leading.is_cause_settled and any(quoted in words for quoted in in_steps)
-    return is_in_step or words in leading.gist.told_messages
+    return is_in_step or words in leading.wording.gist.told_messages
 
 
 def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:

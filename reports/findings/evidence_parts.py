@@ -11,7 +11,8 @@ from ha_report.common.phrases import abbreviated_list
 from ha_report.common.times import TimeWord, microseconds
 from ha_report.common.translation import Phrase, with_words
 from ha_report.files.masked_values import without_numbers
-from ha_report.results.finding import Aspect, DatedChange, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.trouble_evidence import Clue, EmptySearch, TroubleEvidence
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof
 from reports.summary.answer_data import Headline, finding_of

@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from reports.summary.answer_data import Answer, Block, RelatedTrouble
 
 MAX_OTHER_FINDINGS = 3  # besides those that keep a service down
@@ -37,7 +38,7 @@ def _matters(finding: Finding, answer: Answer) -> bool:
         return True
     if claim.scope.is_about_replicas or claim.at_end.lacks_redundancy or claim.topic is Topic.SPLIT:
         return True
-    if finding.gist.warns_of_data:
+    if finding.wording.gist.warns_of_data:
         return True
     is_clue = not fault.basis.names_cause and finding.severity == "error"
     return is_clue or (finding.severity != "notice" and bool(finding.steps))

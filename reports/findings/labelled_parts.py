@@ -9,7 +9,9 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_words, words_in
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, Part
 from reports.summary.answer_data import Headline, finding_of
 from reports.summary.summary_data import Summary
 
@@ -46,8 +48,8 @@ def labelled_parts(subject: Finding | Headline) -> list[LabelledParts]:
     finding = finding_of(subject)
     if isinstance(subject, Headline) and subject.is_healthy and finding is None and subject.cause:
         return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
-    if finding and finding.parts:
-        parts = finding.parts
+    if finding and finding.wording.parts:
+        parts = finding.wording.parts
     elif subject.cause:
         parts = (Part(Aspect.CAUSE, subject.cause),)
     else:
@@ -130,8 +132,8 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
 def certainty_label(finding: Finding) -> str:
     """Return how sure the cause of a finding is, as a text to translate: certain, likely, unconfirmed or not known."""
     if finding.basis is Basis.NONE:
-        if finding.open_question and finding.open_question != WHAT_LED_TO_IT:
-            return finding.open_question  # says which part of the cause is not known
+        if finding.wording.open_question and finding.wording.open_question != WHAT_LED_TO_IT:
+            return finding.wording.open_question  # says which part of the cause is not known
         return Phrase("cause not known")
     if finding.basis is Basis.QUOTED or finding.confidence == "possible":
         return Phrase("unconfirmed")
@@ -140,6 +142,6 @@ def certainty_label(finding: Finding) -> str:
 
 def row_title(finding: Finding) -> str:
     """Return a finding as a row of a list: its title and its outcome."""
-    if finding.outcome is None:
+    if finding.wording.outcome is None:
         return short_title(finding.title)
-    return Phrase("{title} ({outcome})", title=short_title(finding.title), outcome=finding.outcome)
+    return Phrase("{title} ({outcome})", title=short_title(finding.title), outcome=finding.wording.outcome)

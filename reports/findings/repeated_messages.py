@@ -2,7 +2,7 @@
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import words_in
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from reports.findings.labelled_parts import LabelledParts, without_parts
 
 _WORD = lazy_compile(r"[\w/.-]*\w")

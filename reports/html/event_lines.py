@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
-from ha_report.results.finding import DatedChange
+from ha_report.results.finding_wording import DatedChange
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import short_title
 from reports.incident_list.account_rows import merged_by_time, rows_with_changes

@@ -18,7 +18,8 @@ from markupsafe import Markup
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import offset_text
 from ha_report.common.times import is_known, local
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
@@ -228,7 +229,7 @@ def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBel
     current = {finding.number for finding in report.answer.findings}
 
     def is_past(finding: Finding) -> bool:
-        is_of_other_incident = bool(finding.claim.links.incidents) and finding.number not in current
+        is_of_other_incident = bool(finding.links.incidents) and finding.number not in current
         return finding.claim.over_us is not None or is_of_other_incident
 
     present, past = [*filterfalse(is_past, listed)], [*filter(is_past, listed)]

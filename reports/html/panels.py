@@ -9,7 +9,9 @@ from typing import NamedTuple
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
-from ha_report.results.finding import Aspect, DatedChange, Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, DatedChange
 from reports.content.report_data import Report, Timeline
 from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of, without_changes
 from reports.findings.further_troubles import related_worth_listing, worth_listing
@@ -59,9 +61,9 @@ class Panel(NamedTuple):
     def outcome(self) -> str | None:
         """What came of the failure, unless the state above the headline tells that."""
         finding = self.block.headline.finding
-        if finding is None or finding.outcome is None or self.block.state:
+        if finding is None or finding.wording.outcome is None or self.block.state:
             return None
-        return Phrase("Outcome: {outcome}.", outcome=finding.outcome)
+        return Phrase("Outcome: {outcome}.", outcome=finding.wording.outcome)
 
     @property
     def so_far(self) -> str:
@@ -117,11 +119,11 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
 def _heading(headline: Headline, explanation: Explanation) -> tuple[str, str | None]:
     """Return the heading, with what failed where.  If that is too long, the failure is a line of its own above the cause."""
     finding = headline.finding
-    if finding is None or finding.gist.with_failure is None or finding.claim.topic is Topic.LOST_NODE:
+    if finding is None or finding.wording.gist.with_failure is None or finding.claim.topic is Topic.LOST_NODE:
         return headline.text, explanation.failure  # the headline has its subject
-    if len(finding.gist.with_failure) > _LONGEST_HEADING:
-        return headline.text, finding.gist.failure
-    return finding.gist.with_failure, None
+    if len(finding.wording.gist.with_failure) > _LONGEST_HEADING:
+        return headline.text, finding.wording.gist.failure
+    return finding.wording.gist.with_failure, None
 
 
 def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import DatedChange
+from ha_report.results.finding_wording import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import Summary

@@ -6,7 +6,7 @@ from itertools import groupby
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import local
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from reports.content.differences_table import differences_table
 from reports.content.report_data import Report
 from reports.content.ticket_texts import setting_text
@@ -25,7 +25,7 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
     """Return the proof section; the deciding line and the quoted messages are shown with their context."""
     headline = report.headline
     lines = report.proof(headline.evidence)
-    parts = headline.finding.parts if headline.finding else ()
+    parts = headline.finding.wording.parts if headline.finding else ()
     quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
     cited = [line for part in parts for line in part.proof]
     with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MAX_PASSAGES]

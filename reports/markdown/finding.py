@@ -7,7 +7,8 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
 from ha_report.knowledge.actions import MILD_EFFECTS
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
@@ -87,8 +88,8 @@ def certainty_line(finding: Finding, say: Language) -> str:
     confidence = certainty_label(finding)
     words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
     line = say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
-    if finding.outcome:
-        line += " " + say("Outcome: {outcome}.", outcome=prose(finding.outcome, say))
+    if finding.wording.outcome:
+        line += " " + say("Outcome: {outcome}.", outcome=prose(finding.wording.outcome, say))
     return line
 
 

@@ -5,7 +5,8 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding import Aspect, Finding
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import Steps
 
 _MAX_REASONS = 2
@@ -73,7 +74,7 @@ class RelatedTrouble(NamedTuple):
     @property
     def reasons(self) -> list[str]:
         """The first sentences on its cause, if it keeps a service down."""
-        causes = [part.sentence for part in self.finding.parts if part.aspect is Aspect.CAUSE]
+        causes = [part.sentence for part in self.finding.wording.parts if part.aspect is Aspect.CAUSE]
         return causes[:_MAX_REASONS] if self.finding.claim.outages else []
 
 

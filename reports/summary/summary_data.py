@@ -127,8 +127,8 @@ class Summary:
     def _undated_day(self) -> date | None:
         day = self.window[1].astimezone(self.zone).date() if self.window[1] else None
         findings = *self.answer.findings, *self.findings
-        texts = [text for each in findings for text in (each.title, each.cause, each.outcome)]
-        texts += [part.sentence for each in findings for part in each.parts]
+        texts = [text for each in findings for text in (each.title, each.cause, each.wording.outcome)]
+        texts += [part.sentence for each in findings for part in each.wording.parts]
         needs_dates = any(lacks_date(word, self.zone, day) for word in words_in(texts))  # in UTC, this saves the copy
         return day if needs_dates else None
 

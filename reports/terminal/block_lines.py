@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from reports.findings.block_order import block_heading
 from reports.findings.block_parts import (
     Explanation,
@@ -65,8 +65,10 @@ def lines_below_headline(block: Block, explanation: Explanation, report: Summary
     for group in facts_first:
         yield from _group_lines(group, terminal)
     finding = block.headline.finding
-    if finding and finding.claim.over_us and finding.outcome and not report.answer.events:  # they would tell its end
-        yield from terminal.wrapped(Phrase("Outcome: {outcome}.", outcome=finding.outcome), _INDENT)
+    if (
+        finding and finding.claim.over_us and finding.wording.outcome and not report.answer.events
+    ):  # they would tell its end
+        yield from terminal.wrapped(Phrase("Outcome: {outcome}.", outcome=finding.wording.outcome), _INDENT)
 
 
 def _with_quote(groups: Sequence[LabelledParts], quote: Quote | None) -> list[LabelledParts]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from reports.findings.block_order import block_heading, divided_plan, state_above_blocks
 from reports.findings.block_parts import Explanation, explanation_of, full_headline, related_headline
 from reports.findings.labelled_parts import LONGEST_TITLE, row_title

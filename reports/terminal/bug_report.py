@@ -7,7 +7,7 @@ from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.files.masked_values import MASKED
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from reports.content.bug_details import BugDetails, ConfigurationExcerpt
 from reports.content.report_data import Report
 from reports.content.ticket_texts import version_texts
@@ -69,7 +69,7 @@ def _proof_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the lines that decide, each below its place.  They are not wrapped, so that a search finds them."""
     headline = report.headline
     proof = report.proof(headline.evidence)
-    parts = headline.finding.parts if headline.finding else ()
+    parts = headline.finding.wording.parts if headline.finding else ()
     quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof[:1]]
     lines = {line[:2]: line for line in (*proof.first[:1], *quotations, *proof.first)}
     lines = dict([*lines.items()][:MAX_LOG_LINES]) | {line[:2]: line for line in _proof_of_other_failures(report)}

@@ -11,7 +11,7 @@ from itertools import takewhile
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.files.bundle_format import MANIFEST
-from ha_report.results.finding import DatedChange
+from ha_report.results.finding_wording import DatedChange
 from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, state_above_blocks

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import is_known
 from ha_report.common.translation import Phrase
-from ha_report.results.finding import Aspect, Finding
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from reports.findings.block_parts import full_headline
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts
@@ -32,8 +33,8 @@ def confidence_of(headline: Headline, terminal: Terminal) -> str:
 def title_labels(finding: Finding, terminal: Terminal) -> str:
     """Return how sure the cause is, and how things stand now."""
     labels = [terminal.say(certainty_label(finding))]
-    if finding.outcome:
-        labels.append(terminal.say.text(finding.outcome))
+    if finding.wording.outcome:
+        labels.append(terminal.say.text(finding.wording.outcome))
     return terminal.say.joined(labels, "; ")
 
 

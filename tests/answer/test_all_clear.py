@@ -16,7 +16,8 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.service_state import service_state
-from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd, Topic
+from ha_report.results.claim import Claim, ClaimScope, StateAtEnd, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind
 from ha_report.wording.statements import Statement
 from tests.incidents.pacemaker_lines import idle, result, said

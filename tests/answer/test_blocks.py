@@ -7,7 +7,7 @@ import pytest
 from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase, translated
 from ha_report.incidents.account.model import LinkRole
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step
 from reports.findings.block_order import divided_plan
 from reports.findings.labelled_parts import LabelledParts

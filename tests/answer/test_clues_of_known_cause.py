@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.answer.events import planned_events
 from ha_report.common.times import SECOND
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from tests.history.changes.logged_changes import sudo
 from tests.support import outputs
 from tests.support.all_cases import each_case

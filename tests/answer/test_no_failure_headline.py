@@ -5,7 +5,9 @@ import pytest
 from ha_report.answer.healthy_headline import is_healthy, no_failure_headline, signs_of_trouble
 from ha_report.answer.service_checks import all_clear_basis
 from ha_report.incidents.service_state import service_state
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.claim import Claim, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from tests.incidents.pacemaker_lines import idle, result
 from tests.support.timed_logs import line, logs
 
@@ -38,7 +40,12 @@ def headline(folder, files, *findings):
 
 
 def held_back(*parts, **fields):
-    return Finding(title="It is held back", severity="notice", parts=parts, claim=Claim(Topic.HELD_BACK), **fields)
+    return Finding(
+        wording=FindingWording(title="It is held back", parts=parts),
+        severity="notice",
+        claim=Claim(Topic.HELD_BACK),
+        **fields,
+    )
 
 
 def test_a_change_is_told_with_its_cause_and_its_last_effect_alone(tmp_path):

@@ -12,7 +12,8 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course_model import RecoveryCourse
-from ha_report.results.finding import Claim, ClaimLinks, Finding
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding, Links
 from ha_report.wording.statements import Statement
 from tests.incidents.pacemaker_lines import result
 from tests.support.timed_logs import at, logs
@@ -64,12 +65,13 @@ def test_a_second_finding_on_the_fault_is_added_only_if_it_does_not_repeat_the_h
     log = [result(0, "start"), result(600, "monitor", "error"), result(601, "stop")]
     with logs(tmp_path, {"messages": log}) as data:
         [incident] = incidents_of(data)
-        claim = Claim(facts=(incident.troubles[0].id,), outages=("shop",), links=ClaimLinks(number=1))
-        fault = Finding(severity="error", resource="shop", claim=claim)
+        claim = Claim(facts=(incident.troubles[0].id,), outages=("shop",))
+        fault = Finding(severity="error", resource="shop", claim=claim, links=Links(number=1))
         second = Finding(
             severity="error",
             resource="shop",
-            claim=claim._replace(outages=(outage,), links=ClaimLinks(number=2, caused_by=caused_by)),
+            claim=claim._replace(outages=(outage,)),
+            links=Links(number=2, caused_by=caused_by),
         )
         related = list(related_troubles_of(data, Subject(incident, [fault, second]), fault))
     assert related == [("Also", second)] * is_added

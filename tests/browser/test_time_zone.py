@@ -35,7 +35,7 @@ CLOCK = re.compile(r"\b\d\d:\d\d:\d\d")
 def tokyo(tmp_path_factory):
     """The page of a cluster in Tokyo, whose headline has a time."""
     time = format_time(BEGIN_US + 35_000_000)
-    finding = NO_ROUTE._replace(
+    finding = NO_ROUTE.reworded(
         title=Phrase("r_ip failed at {time}", time=time), cause=Phrase("It was stopped at {time}.", time=time)
     )
     return page_of((replace(nic_none(), zone=TOKYO), [finding]), tmp_path_factory.mktemp("zone") / "page")

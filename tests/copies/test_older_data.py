@@ -14,6 +14,7 @@ from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.service_state import service_state
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Purpose, Step, commands_in, lines_of
 from tests.copies.lost_replica import BROKEN, FOLLOWING, LOST, SYNC
 from tests.copies.replicated_clusters import CRASH, STARTS, cluster, data_status, output
@@ -210,7 +211,7 @@ def test_a_loss_is_stated_once_by_the_warning_and_the_finding_together():
         [finding] = [each for each in findings_of(data) if each.rule == "primary-has-older-data"]
     assert text_beside(finding, warning) == "Only node01 may still have changes to pgsql that the primary lacks."
     assert finding.cause == "Its data was from 01:05:59."
-    assert text_beside(Finding(title=finding.title), warning) == warning.text
+    assert text_beside(Finding(wording=FindingWording(title=finding.title)), warning) == warning.text
     assert text_beside(finding, warning._replace(time_us=warning.time_us - 1)) == warning.text
     assert text_beside(finding, warning._replace(nodes=())) == warning.text
 

@@ -18,7 +18,9 @@ from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.link_conditions import CONDITIONS
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Claim, ClaimLinks, Depth, Finding, Repair
+from ha_report.results.claim import Claim, Depth, Repair
+from ha_report.results.finding import Finding, Links
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step, lines_of
 from tests.support.all_cases import each_case
 from tests.support.cluster_data import DATA, copied, data_of
@@ -26,7 +28,15 @@ from tests.support.growth import grows_evenly
 from tests.support.small_cases import FOLDERS
 
 NOON = datetime(2026, 11, 23, 12, tzinfo=timezone.utc)
-PLAIN = Finding("start-failed", "error", "likely", "a title", "a cause", resource="r_db", node="node01", time=NOON)
+PLAIN = Finding(
+    "start-failed",
+    "error",
+    "likely",
+    wording=FindingWording("a title", "a cause"),
+    resource="r_db",
+    node="node01",
+    time=NOON,
+)
 
 
 @pytest.fixture
@@ -42,7 +52,10 @@ def diagnosed_with(monkeypatch, data, *findings):
     by_rule = grouped(findings, lambda finding: finding.rule)
     made = [rows[name]._replace(find=lambda *_, own=own: iter(own)) for name, own in by_rule.items()]
     monkeypatch.setattr(engine, "all_rules", lambda: tuple(made))
-    return [finding._replace(claim=Claim(failures=finding.claim.failures), parts=()) for finding in findings_of(data)]
+    return [
+        finding._replace(claim=Claim(failures=finding.claim.failures), links=Links()).reworded(parts=())
+        for finding in findings_of(data)
+    ]
 
 
 def test_the_more_certain_of_two_causes_wins(monkeypatch, failed):
@@ -118,21 +131,21 @@ def degraded(tmp_path):
     ids=["subject", "affected", "held back", "node"],
 )
 def test_what_explains_something_that_is_down_leads_other_warnings(monkeypatch, degraded, explanation):
-    later = explanation._replace(title="why it is down", time=NOON + timedelta(minutes=5))
-    advice = later._replace(rule="risky-configuration", title="advice")
+    later = explanation._replace(time=NOON + timedelta(minutes=5)).reworded(title="why it is down")
+    advice = later._replace(rule="risky-configuration").reworded(title="advice")
     found = diagnosed_with(monkeypatch, degraded, advice, WARNING._replace(resource="r_web"), later)
     assert [finding.title for finding in found] == ["why it is down", "a title", "advice"]
 
 
 def test_a_name_in_a_sentence_decides_nothing(monkeypatch, degraded):
-    mentioning = WARNING._replace(title="r_db is in this title", time=NOON + timedelta(minutes=5))
+    mentioning = WARNING._replace(time=NOON + timedelta(minutes=5)).reworded(title="r_db is in this title")
     assert diagnosed_with(monkeypatch, degraded, mentioning, WARNING) == [WARNING, mentioning]
 
 
 def test_a_chain_gets_its_cause_although_it_does_not_lead(monkeypatch, degraded):
     offline = WARNING._replace(rule="node-lost", node="node02", claim=Claim(depth=Depth.STATE), steps=(Step("Look."),))
-    full = PLAIN._replace(
-        rule="disk-full", title="/var is full", resource=None, node="node02", steps=(Step("Make room."),)
+    full = PLAIN._replace(rule="disk-full", resource=None, node="node02", steps=(Step("Make room."),)).reworded(
+        title="/var is full"
     )
     first, _, last = diagnosed_with(monkeypatch, degraded, offline, full, PLAIN)
     assert first == PLAIN
@@ -148,8 +161,8 @@ def test_an_error_on_a_node_that_is_up_is_no_cause_of_another_node_being_down(mo
 
 def test_a_warning_on_resources_that_an_error_shows_held_back_is_dropped(monkeypatch, degraded):
     error = PLAIN._replace(rule="start-refused", claim=Claim(resources=("r_db",)))
-    same = error._replace(severity="warning", title="the same")
-    other = same._replace(title="another", claim=Claim(resources=("r_db", "r_web")))
+    same = error._replace(severity="warning").reworded(title="the same")
+    other = same._replace(claim=Claim(resources=("r_db", "r_web"))).reworded(title="another")
     found = diagnosed_with(monkeypatch, degraded, same, other, error)
     assert [finding.title for finding in found] == ["a title", "another"]
 
@@ -165,7 +178,7 @@ def test_links_name_rules_symptoms_and_tests_that_exist():
 def test_the_trace_shows_each_claim_with_its_edges_and_why_it_led_or_lost(monkeypatch, failed):
     data, claim = failed
     likely = PLAIN._replace(claim=claim)
-    certain = likely._replace(rule="promote-failed", confidence="certain", title="the surer one")
+    certain = likely._replace(rule="promote-failed", confidence="certain").reworded(title="the surer one")
     diagnosed_with(monkeypatch, data, likely, certain, WARNING)
     diagnosis = diagnosis_of(data)
     lines = [line for line in trace_of(data, diagnosis, diagnosis.claims) if line.startswith(("#", "  e", "  re"))]
@@ -271,10 +284,10 @@ def test_with_only_a_snapshot_current_failures_come_first(tmp_path):
 )
 def test_nearness_links_two_findings_only_if_their_incidents_cannot_decide(failed, incidents, seconds, is_linked):
     data, _ = failed
-    cause = PLAIN._replace(rule="disk-full", resource=None, claim=Claim(links=ClaimLinks(incidents=(1,))))
-    claim = Claim(depth=Depth.FAILURE, links=ClaimLinks(incidents=incidents))
-    effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim)
-    assert (with_causes(data, {0: cause, 1: effect})[1].claim.links.caused_by == 0) == is_linked
+    cause = PLAIN._replace(rule="disk-full", resource=None, links=Links(incidents=(1,)))
+    claim, links = Claim(depth=Depth.FAILURE), Links(incidents=incidents)
+    effect = PLAIN._replace(rule="unexplained", time=NOON + timedelta(seconds=seconds), claim=claim, links=links)
+    assert (with_causes(data, {0: cause, 1: effect})[1].links.caused_by == 0) == is_linked
 
 
 def test_a_claim_that_waits_for_a_failure_takes_the_cure_of_the_winning_claim(monkeypatch, failed):

@@ -48,9 +48,9 @@ def test_the_finding_is_the_same_as_if_each_had_been_explained(tmp_path, monkeyp
     [quick] = diagnosis_after(tmp_path / "quick", 9).findings
     monkeypatch.setattr(equal_failures, "MAX_SHORT_SERIES", 9)
     [thorough] = diagnosis_after(tmp_path / "thorough", 9).findings
-    assert [each.time for each in quick.claim.links.repeats] == [each.time for each in thorough.claim.links.repeats]
-    quick = quick.with_links(quick.claim.links._replace(repeats=thorough.claim.links.repeats))
-    assert quick._replace(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough._replace(parts=())
+    assert [each.time for each in quick.links.repeats] == [each.time for each in thorough.links.repeats]
+    quick = quick.with_links(quick.links._replace(repeats=thorough.links.repeats))
+    assert quick.reworded(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough.reworded(parts=())
 
 
 def test_a_few_are_each_explained(tmp_path):

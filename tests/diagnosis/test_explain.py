@@ -5,7 +5,7 @@ from click.testing import CliRunner
 
 from ha_report.commands.show import show
 from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from tests.support.cluster_data import diagnosed, set_date
 
 OTHERS = [f"May  4 09:00:00 red backupd[7]: cannot read /home/{number}: Permission denied" for number in range(1500)]
@@ -30,7 +30,7 @@ def found(folder, files):
 
 
 def said(finding):
-    return [part.words for part in finding.parts if part.aspect is Aspect.SAID]
+    return [part.words for part in finding.wording.parts if part.aspect is Aspect.SAID]
 
 
 @pytest.mark.parametrize("file", ["messages", "red/messages"])

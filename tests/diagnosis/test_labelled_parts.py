@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from tests.support.cluster_data import diagnosed
 from tests.support.paths import ROOT
 
@@ -25,4 +25,4 @@ CASES = ROOT / "tests/data/rules"
 )
 def test_only_an_explanation_is_labelled_as_the_cause(case, words, aspect):
     finding = next(finding for finding in diagnosed(CASES / case) if finding.rule == Path(case).parent.name)
-    assert [part.aspect for part in finding.parts if words in part.sentence] == [aspect]
+    assert [part.aspect for part in finding.wording.parts if words in part.sentence] == [aspect]

@@ -85,7 +85,7 @@ def test_a_ban_lasts_until_the_fail_count_is_reset(report_on, is_cleaned):
 
 def test_a_failed_start_is_over_when_it_has_started_there_after_a_clean_up(report_on):
     finding = report_on(messages=log(*FAILED_START, CLEANED, result("start", "red"))).findings[0]
-    assert finding.outcome == "resolved by 10:04:00"
+    assert finding.wording.outcome == "resolved by 10:04:00"
 
 
 @pytest.mark.parametrize("is_stopped", [True, False])
@@ -108,7 +108,7 @@ def test_a_node_is_not_to_be_fenced_again_after_a_later_success(report_on, is_fe
     more = f"\nFailed Fencing Actions:\n{entry.format('failed', 1)}"
     more += f"\nFencing History:\n{entry.format('successful', 2)}" * is_fenced
     finding = report_on(status=HEALTHY + more).findings[0]
-    assert ("resolved by" in str(finding.outcome)) is is_fenced
+    assert ("resolved by" in str(finding.wording.outcome)) is is_fenced
     assert any("--reboot green" in step for step in finding.remedy) is not is_fenced
 
 

@@ -18,7 +18,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.decided_troubles import decided_troubles, trouble_of_finding
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from tests.support.cluster_data import data_of
 
 pytestmark = pytest.mark.bulk
@@ -43,8 +43,9 @@ def first_finding(folder, *messages):
 
 def test_a_finding_names_its_trouble_and_its_incident():
     with data_of(MORNING) as data:
+        incidents = {finding.rule: finding.links.incidents for finding in findings_of(data)}
+        assert (incidents["node-lost"], incidents["service-died"]) == ((1,), (2,))
         claims = {finding.rule: finding.claim for finding in findings_of(data)}
-        assert (claims["node-lost"].links.incidents, claims["service-died"].links.incidents) == ((1,), (2,))
         trouble = decided_troubles(data)[claims["service-died"].reasoning.trouble_id]
         assert (trouble.resource, trouble.node, trouble.operation) == ("shop", "node01", "monitor")
 
@@ -59,7 +60,7 @@ def test_the_clues_to_show_do_not_depend_on_the_title():
         observed = with_evidence(data, [finding])[0].observed
         [crash] = [clue for clue in observed.said if "SEGV" in clue.text]
         assert crash.place is None  # the cause already says that
-        assert with_evidence(data, [finding._replace(title="It failed")])[0].observed == observed
+        assert with_evidence(data, [finding.reworded(title="It failed")])[0].observed == observed
 
 
 def test_each_output_says_what_a_crash_leaves_open(tmp_path):
@@ -73,7 +74,7 @@ def test_each_output_says_what_a_crash_leaves_open(tmp_path):
 
 def test_a_failure_without_details_gets_no_open_question(tmp_path):
     finding = first_finding(tmp_path, STARTED, DIED)
-    assert (finding.basis, finding.open_question) == (Basis.NONE, None)
+    assert (finding.basis, finding.wording.open_question) == (Basis.NONE, None)
 
 
 @pytest.mark.parametrize(("call", "basis"), [("write the index", Basis.STATED), ("create semaphores", Basis.QUOTED)])
@@ -137,7 +138,7 @@ def test_an_error_without_facts_does_not_join_the_incident_beside_it(tmp_path):
     stray = "pacemaker-attrd[6]: error: Could not frobnicate the quux"
     first_finding(tmp_path, STARTED, DIED, stray, RESULT.format("stop", "ok"), STARTED)
     with data_of(tmp_path) as data:
-        incidents = {finding.rule: finding.claim.links.incidents for finding in findings_of(data)}
+        incidents = {finding.rule: finding.links.incidents for finding in findings_of(data)}
     assert (incidents["service-died"], incidents["unexplained-errors"]) == ((1,), ())
 
 
@@ -148,7 +149,7 @@ def write_status(folder, *rows):
 
 def incidents_of_rule(folder, rule):
     with data_of(folder) as data:
-        return [finding.claim.links.incidents for finding in findings_of(data) if finding.rule == rule]
+        return [finding.links.incidents for finding in findings_of(data) if finding.rule == rule]
 
 
 def test_a_pending_start_belongs_to_the_outage_that_it_is_to_end(tmp_path):
@@ -205,7 +206,7 @@ def test_a_fatal_signal_that_the_service_logs_is_in_the_headline(tmp_path, write
     said = f"{writer}[5]: LOG: indexer 77 was terminated by signal {signal}"
     finding = first_finding(tmp_path, STARTED, said, DIED)
     assert (f"killed by signal {signal}" in finding.title) == bool(question)
-    assert finding.open_question == question
+    assert finding.wording.open_question == question
 
 
 def test_the_failures_of_a_finding_do_not_depend_on_its_quoted_lines():
@@ -235,5 +236,5 @@ def test_a_pending_start_does_not_explain_the_failed_start_before_it():
 def test_a_crash_is_not_explained_by_the_error_of_the_next_start():
     with data_of(STORED / "incidents/file-moved-then-crash/in") as data:
         crash = fault_finding(data, incidents_of(data)[0], findings_of(data))
-    assert (crash.rule, crash.open_question) == ("service-died", WHY_IT_CRASHED)
-    assert not any(part.is_trigger for part in crash.parts)
+    assert (crash.rule, crash.wording.open_question) == ("service-died", WHY_IT_CRASHED)
+    assert not any(part.is_trigger for part in crash.wording.parts)

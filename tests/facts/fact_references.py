@@ -2,7 +2,7 @@
 
 from ha_report.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from ha_report.answer.unread_failures import NOT_UNDERSTOOD
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from reports.timeline.lane_members import with_members
 
 NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler
@@ -14,7 +14,7 @@ def sentences_with_facts(report):
         ("state", part.full_text, part.facts) for part in report.state_lines if not is_about_files(report, part)
     )
     for finding in report.findings:
-        impact = (part for part in finding.parts if part.aspect is Aspect.IMPACT)
+        impact = (part for part in finding.wording.parts if part.aspect is Aspect.IMPACT)
         yield from ((f"impact of {finding.rule}", part.sentence, part.facts) for part in impact)
     yield from (("story", step.sentence, step.facts) for step in report.story)
     for lane in with_members(report.timeline.lanes) if report.timeline else ():

@@ -1,7 +1,7 @@
 """The impact of a finding tells what followed from its facts, and nothing else."""
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from ha_report.views.build_report import build_report
 from reports.markdown import ticket
 from tests.support.excerpts import fenced, line, result, row, scheduler, start, status, stop
@@ -12,7 +12,7 @@ CONFIGURATION = (
 
 
 def impact(data):
-    return [part for part in findings_of(data)[0].parts if part.aspect is Aspect.IMPACT]
+    return [part for part in findings_of(data)[0].wording.parts if part.aspect is Aspect.IMPACT]
 
 
 def test_a_resource_that_needs_the_failed_one_is_affected_and_a_bystander_is_not(read):

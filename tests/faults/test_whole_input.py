@@ -165,7 +165,7 @@ def test_the_trigger_of_the_first_of_many_failures_is_found(tmp_path):
     files = crashes(45, lambda number: [command, error] if number == 1 else [])
     with logs(tmp_path, files) as data:
         first = min(findings_of(data), key=lambda finding: finding.time)
-        assert any("mara ran sudo rm" in part.sentence for part in first.parts)
+        assert any("mara ran sudo rm" in part.sentence for part in first.wording.parts)
 
 
 @pytest.mark.parametrize("stray_second", [30, 30_000], ids=["early", "late"])

@@ -96,7 +96,7 @@ def test_a_failure_is_over_with_its_incident_and_not_with_the_next_start_on_its_
     log = [result(600, "start", "error"), result(601, "stop"), result(610, "start", node="red")]
     log += [cleaned_up(700, "start_0"), result(2000, "stop", node="red"), result(2001, "start")]
     _, findings = diagnosed(tmp_path, {"messages": log, "crm_mon.txt": status()})
-    assert [finding.outcome for finding in findings if finding.resource == "shop"] == ["resolved by 00:10:10"]
+    assert [finding.wording.outcome for finding in findings if finding.resource == "shop"] == ["resolved by 00:10:10"]
 
 
 def test_a_failure_is_not_over_if_the_service_failed_again_and_stays_down(tmp_path):
@@ -105,7 +105,7 @@ def test_a_failure_is_not_over_if_the_service_failed_again_and_stays_down(tmp_pa
     _, findings = diagnosed(tmp_path, {"messages": log, "crm_mon.txt": status("Stopped")})
     failures = [finding for finding in findings if finding.claim.failures]
     assert failures
-    assert {(finding.outcome, finding.claim.over_us) for finding in failures} == {(None, None)}
+    assert {(finding.wording.outcome, finding.claim.over_us) for finding in failures} == {(None, None)}
 
 
 def test_a_planned_stop_does_not_date_the_later_loss_of_a_node_without_a_log(tmp_path):
@@ -179,4 +179,6 @@ def test_the_failed_start_of_a_replica_is_not_over_when_the_service_is_back(tmp_
     log += [result(601, "demote"), result(602, "stop"), result(603, "start", "error"), result(604, "stop")]
     log += [result(605, "promote", node="red"), cleaned_up(900, "start_0"), result(901, "start")]
     _, findings = diagnosed(tmp_path, {"messages": log, "crm_configure.txt": clone})
-    assert [finding.outcome for finding in findings if "could not start" in finding.title] == ["resolved by 00:15:01"]
+    assert [finding.wording.outcome for finding in findings if "could not start" in finding.title] == [
+        "resolved by 00:15:01"
+    ]

@@ -6,8 +6,8 @@ from ha_report import demo
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.cause_objects import objects_of_cause
-from ha_report.results.finding import Gist
-from ha_report.results.finding import Tested as Considered
+from ha_report.results.claim import Tested as Considered
+from ha_report.results.finding_wording import Gist
 from ha_report.results.trouble_evidence import Clue, Subsystem
 from tests.support.cluster_data import data_of
 
@@ -22,7 +22,7 @@ def objects_of():
             tested = (Considered("probe", "certain", clause, is_chosen=True),)
             reasoning = finding.claim.reasoning._replace(tested=tested, faulty_object=culprit, paths=())
             claim = finding.claim._replace(reasoning=reasoning)
-            return objects_of_cause(data, finding._replace(claim=claim, parts=(), gist=Gist()))
+            return objects_of_cause(data, finding._replace(claim=claim).reworded(parts=(), gist=Gist()))
 
         yield objects
 

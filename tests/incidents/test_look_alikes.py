@@ -16,6 +16,7 @@ from ha_report.incidents.segments.model import clipped, downtime_of
 from ha_report.incidents.segments.of_resources import resource_segments
 from ha_report.incidents.service_downtime import service_outages
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from tests.incidents.pacemaker_lines import idle, plan, result, said
 from tests.incidents.small_cluster import cluster, edit, fenced, links_of, lost
 from tests.support.timed_logs import at, line
@@ -134,7 +135,7 @@ def test_an_error_from_before_an_incident_gives_its_link_no_time(tmp_path):
         [incident] = incidents_of(data)
 
         def time_of_link(second):
-            error = Finding(title="The disk is full", time=utc(at(second)))
+            error = Finding(wording=FindingWording(title="The disk is full"), time=utc(at(second)))
             links = account_of(data, incident, [error], course_of(data, incident)).links
             return next(link.time.time_us for link in links if link.title == error.title)
 

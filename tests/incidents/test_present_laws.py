@@ -43,7 +43,7 @@ def test_a_bundle_whose_past_once_hid_its_present_is_told_truly(name):
         text = "\n".join([
             *(line.full_text for line in answer.news),
             f"Headline: {answer.headline.sentence}",
-            *(f"{each.label}: {each.finding.title} ({each.finding.outcome})" for each in answer.related_troubles),
+            *(f"{each.label}: {each.finding.title} ({each.finding.wording.outcome})" for each in answer.related_troubles),
             *(step.sentence for step in answer.plan),
             *(f"Planned: {work.request.kind.value}" for work in planned_work_of(data) if work.request and work.outages),
         ])  # fmt: skip

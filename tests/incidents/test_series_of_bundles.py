@@ -18,7 +18,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Basis, Topic
+from ha_report.results.claim import Basis, Topic
 from tests.support.exceptions import failed_cases, hold_to_list
 from tests.support.paths import SHARED
 from tests.support.sample import in_some_releases

@@ -6,7 +6,7 @@ from datetime import datetime, timezone
 import pytest
 
 from ha_report.knowledge.base import symptoms
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from parsers.logs.line_headers import LineReader
 from tests.support.cluster_data import diagnosed, set_date
 from tests.support.each_row import by_id, for_each
@@ -110,7 +110,7 @@ def no_datadir(folder, changed_s, mounts=ROOT_MOUNT):
 
 
 def sentences(finding, aspect):
-    return " ".join(part.sentence for part in finding.parts if part.aspect is aspect)
+    return " ".join(part.sentence for part in finding.wording.parts if part.aspect is aspect)
 
 
 def test_a_path_that_was_there_all_the_time_is_ruled_out_as_missing(tmp_path):

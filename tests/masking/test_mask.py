@@ -16,6 +16,7 @@ from ha_report.masking.mask import Mask
 from ha_report.placement.cib.values import CibValue
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import (
     Outcome,
     Step,
@@ -110,8 +111,8 @@ def test_a_neighbouring_line_is_not_cut_inside_a_secret():
 
 
 def test_a_password_that_is_a_keyword_leaves_the_keyword():
-    finding = Finding("rule", "error", "likely", "It said likely", "")
-    assert mask_of("likely")(finding) == finding._replace(title="It said ******")
+    finding = Finding("rule", "error", "likely", wording=FindingWording("It said likely"))
+    assert mask_of("likely")(finding) == finding.reworded(title="It said ******")
 
 
 def test_shared_rows_stay_shared_and_clean_rows_are_not_copied():

@@ -10,8 +10,9 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.planner import plan_of
 from ha_report.plan.request import PlanRequest
+from ha_report.results.claim import Basis, Claim, Reasoning, Topic
 from ha_report.results.command import Command
-from ha_report.results.finding import Basis, Claim, ClaimLinks, Finding, Reasoning, Topic
+from ha_report.results.finding import Finding, Links
 from ha_report.results.step import Purpose, Step, commands_in, lines_of
 from tests.support.timed_logs import logs
 
@@ -42,9 +43,7 @@ def failure(data, node, *steps, basis=Basis.CONFIRMED, purpose=Purpose.RESTORE):
 
 
 def planned(data, *findings, others=()):
-    numbered = [
-        each.with_links(each.claim.links._replace(number=number)) for number, each in enumerate((*findings, *others))
-    ]
+    numbered = [each.with_links(each.links._replace(number=number)) for number, each in enumerate((*findings, *others))]
     return plan_of(PlanRequest(data, None, numbered[: len(findings)], numbered[len(findings) :], ()))
 
 
@@ -74,7 +73,7 @@ def test_a_step_that_interrupts_is_done_on_one_node_after_the_other(data):
 
 def test_a_full_disk_that_another_finding_reports_is_emptied_before_the_clean_up(data):
     full = Finding(node="a", steps=(change("disk"),))
-    effect = failure(data, "a", basis=Basis.NONE).with_links(ClaimLinks(caused_by=1))
+    effect = failure(data, "a", basis=Basis.NONE).with_links(Links(caused_by=1))
     assert commands(data, effect, full) == ["restore disk", "restore a"]
 
 

@@ -18,8 +18,10 @@ from ha_report.cluster.model.core import (
 )
 from ha_report.diagnosis.engine import rules
 from ha_report.knowledge.actions import Action, Place, Verb
+from ha_report.results.claim import Claim
 from ha_report.results.command import Command
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Outcome, Step
 from tests.support.finding_numbers import with_numbers
 
@@ -75,9 +77,11 @@ NO_ROUTE = Finding(
     rule="ipaddr2-no-route",
     severity="error",
     confidence="certain",
-    title="r_ip could not start on node02: node02 has no interface in 192.168.200.0/24, and nic is not set",
-    cause="Without `nic` the agent takes the interface from the routing table. node02 has only eth0 in 192.168.100.0/24; "
-    "on node01 eth1 serves the address. r_ip runs on node01 since 02:01:35; node02 is barred from it.",
+    wording=FindingWording(
+        title="r_ip could not start on node02: node02 has no interface in 192.168.200.0/24, and nic is not set",
+        cause="Without `nic` the agent takes the interface from the routing table. node02 has only eth0 in 192.168.100.0/24; "
+        "on node01 eth1 serves the address. r_ip runs on node01 since 02:01:35; node02 is barred from it.",
+    ),
     resource="r_ip",
     node="node02",
     time=FAILED_START.time,
@@ -301,8 +305,19 @@ def hostile_finding():
     step = Step.run(everything, *(Command(text, "system").on(text) for text in HOSTILE))
     unfilled = Step.run(everything, *(Command(text, "system", blanks=(text,)) for text in HOSTILE))
     steps = (replace(step, outcome=Outcome(everything)).or_else(unfilled),)
-    return Finding("rule", "error", "likely", everything, everything, everything, everything, BEGIN, proof,
-                   steps, (unfilled,), ("javascript:alert(1)", *HOSTILE))  # fmt: skip
+    return Finding(
+        "rule",
+        "error",
+        "likely",
+        everything,
+        everything,
+        BEGIN,
+        evidence=proof,
+        steps=steps,
+        checks=(unfilled,),
+        references=("javascript:alert(1)", *HOSTILE),
+        wording=FindingWording(everything, everything),
+    )
 
 
 def crowded(number=5_000):
@@ -357,17 +372,39 @@ def large_cluster():
         event(90_010, "Quorum lost", kind="quorum", level="warning", node=names[1], line=9_002),
     ]  # fmt: skip
     fenced = Finding(
-        "stop-failed-fencing", "error", "likely", f"p_stuck failed to stop on {names[3]}, so that node was fenced",
-        "A resource that cannot be stopped must not be started elsewhere. `on-fail` of its stop is `fence`.",
-        "p_stuck", names[3], failures[41].time,
-        (Evidence(f"{names[3]}/pacemaker.log", 100, "Result of stop operation for p_stuck on prod-db-04: Timed Out"),),
-        (Step.run("Find what keeps /srv busy:", Command("fuser -vm /srv", "system"),
-                  Command(f"crm_resource --cleanup --resource p_stuck --node {names[3]}", "pacemaker")),),
-        (Step.run("This must print nothing:", Command("findmnt /srv", "system")),),
-    )  # fmt: skip
-    quorum = Finding("quorum-lost", "warning", "certain", "The partition of three nodes had no quorum for 41 s",
-                     "Three of six nodes are no majority.", time=BEGIN, evidence=(Evidence("a/messages", 1, "Quorum lost"),),
-                     steps=(Step("Add a quorum device."),))  # fmt: skip
+        "stop-failed-fencing",
+        "error",
+        "likely",
+        "p_stuck",
+        names[3],
+        failures[41].time,
+        wording=FindingWording(
+            f"p_stuck failed to stop on {names[3]}, so that node was fenced",
+            "A resource that cannot be stopped must not be started elsewhere. `on-fail` of its stop is `fence`.",
+        ),
+        evidence=(
+            Evidence(f"{names[3]}/pacemaker.log", 100, "Result of stop operation for p_stuck on prod-db-04: Timed Out"),
+        ),
+        steps=(
+            Step.run(
+                "Find what keeps /srv busy:",
+                Command("fuser -vm /srv", "system"),
+                Command(f"crm_resource --cleanup --resource p_stuck --node {names[3]}", "pacemaker"),
+            ),
+        ),
+        checks=(Step.run("This must print nothing:", Command("findmnt /srv", "system")),),
+    )
+    quorum = Finding(
+        "quorum-lost",
+        "warning",
+        "certain",
+        wording=FindingWording(
+            "The partition of three nodes had no quorum for 41 s", "Three of six nodes are no majority."
+        ),
+        time=BEGIN,
+        evidence=(Evidence("a/messages", 1, "Quorum lost"),),
+        steps=(Step("Add a quorum device."),),
+    )
     return cluster_data(
         sorted(events, key=lambda details: details.time_us),
         failed_operations=sorted(failures, key=lambda failed: failed.time),

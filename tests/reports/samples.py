@@ -18,4 +18,4 @@ SAMPLES = {
     "long story": lambda: (sample_data.long_story(), []),
 }
 
-WEB = NO_ROUTE._replace(title="web died", resource="web", time=NO_ROUTE.time + timedelta(minutes=20))
+WEB = NO_ROUTE._replace(resource="web", time=NO_ROUTE.time + timedelta(minutes=20)).reworded(title="web died")

@@ -47,8 +47,8 @@ def test_the_terminal_has_no_empty_sections():
 
 
 def test_the_terminal_lists_advice_apart_from_what_happened():
-    lost = of_rule(NO_ROUTE, "node-lost", title="node02 was lost", cause="It hung.")
-    advice = of_rule(NO_ROUTE, "known-issue", severity="notice", title="A known bug")
+    lost = of_rule(NO_ROUTE, "node-lost").reworded(title="node02 was lost", cause="It hung.")
+    advice = of_rule(NO_ROUTE, "known-issue", severity="notice").reworded(title="A known bug")
     assert section("Also found", nic_none(), NO_ROUTE, lost, advice) == ["  node02 was lost (certain)", "    It hung."]
     listed = section("Configuration advice and known bugs", nic_none(), NO_ROUTE, lost, advice)
     assert listed == ["  A known bug"]

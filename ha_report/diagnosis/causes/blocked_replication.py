@@ -20,7 +20,8 @@ from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.evidence.activities import changes_on_node
 from ha_report.history.nodes.last_look import is_current, latest_lines
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 _MAX_WAYS = 20

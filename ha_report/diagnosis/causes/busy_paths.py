@@ -13,7 +13,7 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.named_things import Message
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step, Steps
 
 _MAX_SERVICES = 2

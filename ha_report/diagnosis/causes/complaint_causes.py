@@ -15,7 +15,7 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 
 
 def stated_cause(data: ClusterData, resource: str, node: str, error: LogMessage) -> Cause | None:

@@ -16,7 +16,7 @@ from ha_report.diagnosis.symptom_match import FoundSymptom, fits_any_program
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
 # agrees with, never is.  An entry with a confidence takes only the causes that have it.

@@ -20,7 +20,8 @@ from ha_report.facts.of_stalls import stall_seconds
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 from ha_report.wording.node_sentences import stall_duration_phrase
 

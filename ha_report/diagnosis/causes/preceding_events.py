@@ -19,7 +19,8 @@ from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monito
 from ha_report.history.operations.folded_failures import failures, failures_at, failures_of_resource
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 _MAX_COMPARED_FAILURES = 5

@@ -46,7 +46,8 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Part
 
 _MAX_LINES = 50  # lines of the trouble that are searched for more names
 _STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")

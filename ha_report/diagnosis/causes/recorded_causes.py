@@ -24,7 +24,8 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.cause_objects import NETWORK
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step, StepKind
 
 

@@ -50,7 +50,8 @@ from ha_report.knowledge.row_steps import Advice, CommandStep, RowCommand, RowSt
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import clause_of, without_header
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps, commands_in
 
 _MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself

@@ -23,7 +23,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS
 from ha_report.logs.lines.message_form import LogLevel, clause_of
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Aspect, Basis, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
 

@@ -11,7 +11,9 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact
 from ha_report.knowledge.confidence import rank_of
-from ha_report.results.finding import Aspect, Basis, EarlierDecision, Finding, Part, Topic
+from ha_report.results.claim import Basis, EarlierDecision, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import StepKind
 
 ClaimsOf = Callable[[ClusterData], Sequence[Finding]]
@@ -32,7 +34,9 @@ def with_earlier_cause(data: ClusterData, finding: Finding, claims_of: ClaimsOf)
     best = min(offers, key=lambda offer: _strength(offer[1]), default=None)
     if best and _is_better(best[1], finding):
         finding = _with_cause_of(data, finding, *best)
-    return finding._replace(parts=(*finding.parts, *islice(_waits_in_recovery(data, finding, fact, claims_of), 1)))
+    return finding.reworded(
+        parts=(*finding.wording.parts, *islice(_waits_in_recovery(data, finding, fact, claims_of), 1))
+    )
 
 
 def _waits_in_recovery(data: ClusterData, finding: Finding, fact: Fact, claims_of: ClaimsOf) -> Iterator[Part]:
@@ -92,7 +96,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         trouble_id=finding.claim.reasoning.trouble_id,
         earlier=EarlierDecision(position, earlier.claim.reasoning.trouble_id),
     )
-    parts = [part._replace(facts=()) for part in earlier.parts if part.aspect not in _CONSEQUENCES]
+    parts = [part._replace(facts=()) for part in earlier.wording.parts if part.aspect not in _CONSEQUENCES]
     if earlier.basis is Basis.CONFIRMED:
         time = format_date_time(data.series.earlier[position].time_us)
         parts.append(Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=time)))
@@ -101,13 +105,15 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
     return earlier._replace(
         severity=finding.severity,
         time=finding.time,
-        outcome=finding.outcome,
         steps=finding.steps,
         checks=finding.checks,
         evidence=cited(earlier.evidence),
-        gist=cited(earlier.gist),
-        parts=(*map(cited, parts), *(part for part in finding.parts if part.aspect in _CONSEQUENCES)),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
+        links=finding.links,
+    ).reworded(
+        outcome=finding.wording.outcome,
+        gist=cited(earlier.wording.gist),
+        parts=(*map(cited, parts), *(part for part in finding.wording.parts if part.aspect in _CONSEQUENCES)),
     )
 
 

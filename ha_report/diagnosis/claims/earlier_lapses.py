@@ -8,14 +8,16 @@ from ha_report.common.phrases import format_date_time
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.claims.earlier_causes import ClaimsOf
-from ha_report.diagnosis.findings.new_claim import claim_on
+from ha_report.diagnosis.findings.new_claim import tied_to
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lapse import Lapse
 from ha_report.history.periods import history_of
 from ha_report.incidents.lapses import lapses_of
-from ha_report.results.finding import Aspect, Claim, Finding, Gist, Part, Reasoning
+from ha_report.results.claim import Claim, Reasoning
+from ha_report.results.finding import Finding, Links
+from ha_report.results.finding_wording import Aspect, Gist, Part
 
 
 def claims_on_past_lapses(data: ClusterData, claims_of: ClaimsOf) -> Iterator[tuple[Lapse, Finding]]:
@@ -56,12 +58,7 @@ def _as_past(data: ClusterData, finding: Finding, lapse: Lapse, bundle_us: int, 
     origin = Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=format_date_time(bundle_us)))
     reasoning = Reasoning(basis=finding.basis)
     claim = Claim(depth=finding.claim.depth, facts=facts, over_us=lapse.end and lapse.end.time_us, reasoning=reasoning)
-    return finding._replace(
-        severity="warning",
-        time=utc(lapse.begin.time_us),
-        steps=(),
-        checks=(),
-        claim=claim_on(data, trouble, claim),
-        parts=(*(part._replace(facts=(), claim=None) for part in finding.parts), origin),
-        gist=Gist(),
-    )
+    time = utc(lapse.begin.time_us)
+    past = finding._replace(severity="warning", time=time, steps=(), checks=(), claim=claim, links=Links())
+    parts = (part._replace(facts=(), claim=None) for part in finding.wording.parts)
+    return tied_to(data, trouble, past).reworded(parts=(*parts, origin), gist=Gist())

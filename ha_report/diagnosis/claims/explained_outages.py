@@ -17,7 +17,8 @@ from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since
 from ha_report.placement.cib_at_time import latest_answers
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
 
 _NEEDS_FENCING = ("node-lost", "node-lost-for-good", "waits-for-fencing")
 _NEEDS_CONNECTION = ("remote-offline", "guest-offline")

@@ -12,7 +12,8 @@ from ha_report.diagnosis.advice.shared_volumes import where_mounted
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.knowledge.actions import Verb
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps
 
 

@@ -16,7 +16,7 @@ from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.causes.triggers.in_proof import with_trigger_ids
 from ha_report.diagnosis.claims.finished_steps import finished_checks, finished_steps
 from ha_report.diagnosis.claims.graph import Edge, Relation
-from ha_report.diagnosis.claims.recurrences import joined_claims
+from ha_report.diagnosis.claims.recurrences import in_place_of
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.findings.last_changes import with_changes
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
@@ -34,7 +34,9 @@ from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.wording.statements import describe_start
 
 _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
@@ -58,7 +60,7 @@ def finish_findings(
     findings = []
     for number in order:
         finding = _with_monitor(data, claims[number], monitors.get(number))
-        if (cause := finding.claim.links.caused_by) is not None:
+        if (cause := finding.links.caused_by) is not None:
             finding = _with_mention_of(claims[cause], finding, rules[finding.rule])
         findings.append(with_misspelt_node(data, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
@@ -66,7 +68,7 @@ def finish_findings(
     for index, finding in enumerate(findings[:_MAX_WITH_ERRORS]):
         if finding.confidence != CERTAIN:
             errors = islice(_unexplained_errors(data, finding, findings), _MAX_QUOTED)
-            findings[index] = finding._replace(parts=(*finding.parts, *errors))
+            findings[index] = finding.reworded(parts=(*finding.wording.parts, *errors))
     return [_finish_finding(data, with_impact(data, with_changes(data, finding))) for finding in findings]
 
 
@@ -81,7 +83,7 @@ def with_repeats(
         repeat = _with_monitor(data, claims[target], monitors.get(target))
         repeats[source].append(_finish_finding(data, with_impact(data, with_changes(data, repeat))))
     return [
-        finding.with_links(finding.claim.links._replace(repeats=tuple(repeats[number])))
+        finding.with_links(finding.links._replace(repeats=tuple(repeats[number])))
         for number, finding in findings.items()
     ]
 
@@ -90,8 +92,8 @@ def _unexplained_errors(data: ClusterData, finding: Finding, findings: Sequence[
     """Yield pasted error lines that no finding quotes. The cause is often in a message that no rule recognizes."""
     explaining = (other for other in findings if other is not finding and other.confidence != POSSIBLE)
     quoted = {(line.file, line.line) for other in explaining for line in other.evidence}
-    quoted |= {(line.file, line.line) for part in finding.parts for line in part.proof}
-    mentioned = [*_decided_words(finding), finding.cause, *(part.sentence for part in finding.parts)]
+    quoted |= {(line.file, line.line) for part in finding.wording.parts for line in part.proof}
+    mentioned = [*_decided_words(finding), finding.cause, *(part.sentence for part in finding.wording.parts)]
     min_clarity = Clarity.REASON if finding.symptom and finding.confidence != CAUSE_UNKNOWN else Clarity.TROUBLE
     resource, node = (base_name(finding.resource), finding.node) if finding.resource else (NO_RESOURCE, None)
     for line in leads_of(data, Trouble(TroubleKind.MESSAGE, resource, node)):
@@ -133,21 +135,26 @@ def _add_once(
 def _finish_finding(data: ClusterData, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     distinct: list[Part] = []
-    for part in (Part(Aspect.CAUSE, finding.cause, is_details=True), *finding.parts):
+    for part in (Part(Aspect.CAUSE, finding.cause, is_details=True), *finding.wording.parts):
         earlier_words = filter(None, (earlier.words for earlier in distinct))
         is_quoted_already = part.words and is_mentioned(part.words, *earlier_words)
         if part not in distinct and not is_quoted_already:
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
     failed = (failed_facts(data)[failure] for failure in explained_failures(data, finding))
-    finished = with_shown_confidence(with_explained_facts(finding, failed))._replace(
-        cause=Phrase.joined(
-            part.sentence for part in parts if part.words not in finding.claim.reasoning.quoted_messages
-        ),
-        parts=parts,
-        evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
-        steps=finished_steps(data, finding),
-        checks=finished_checks(data, finding),
+    finished = (
+        with_shown_confidence(with_explained_facts(finding, failed))
+        ._replace(
+            evidence=tuple(dict.fromkeys((*finding.evidence, *(line for part in parts for line in part.proof)))),
+            steps=finished_steps(data, finding),
+            checks=finished_checks(data, finding),
+        )
+        .reworded(
+            cause=Phrase.joined(
+                part.sentence for part in parts if part.words not in finding.claim.reasoning.quoted_messages
+            ),
+            parts=parts,
+        )
     )
     return with_trigger_ids(data, finished)
 
@@ -159,11 +166,12 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
     failed = fact_with_id(data, monitor.claim.facts[0])
     sentence = Phrase("{failure}, for the same reason.", failure=describe_start([failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
-    claim = joined_claims(start.claim, monitor.claim)._replace(
+    start = in_place_of(start, monitor)
+    claim = start.claim._replace(
         reasoning=start.claim.reasoning._replace(trouble_id=monitor.claim.reasoning.trouble_id),
         failures=(*start.claim.failures, *monitor.claim.failures),
     )
-    return start._replace(time=monitor.time, parts=(part, *start.parts), claim=claim)
+    return start._replace(time=monitor.time, claim=claim).reworded(parts=(part, *start.wording.parts))
 
 
 def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
@@ -177,9 +185,11 @@ def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
     else:
         sentence = Phrase("Most likely cause: {why}.", why=cause.title)
         if effect.claim.depth is Depth.STATE:  # it only says that the files do not show why
-            effect = effect._replace(parts=tuple(each for each in effect.parts if each.aspect is not Aspect.OPEN))
+            effect = effect.reworded(
+                parts=tuple(each for each in effect.wording.parts if each.aspect is not Aspect.OPEN)
+            )
     mention = Part(Aspect.CAUSE, sentence, cause.evidence[:_MAX_QUOTED], claim=cause.number)
-    return effect._replace(parts=(mention, *effect.parts))
+    return effect.reworded(parts=(mention, *effect.wording.parts))
 
 
 def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:
@@ -195,8 +205,8 @@ def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:
     sentence = Phrase(
         "The kernel on {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
     )
-    parts = (*finding.parts, Part(Aspect.CAUSE, sentence, tuple(card.lines)))
-    return finding._replace(parts=parts, steps=(*finding.steps, *card.remedy))
+    parts = (*finding.wording.parts, Part(Aspect.CAUSE, sentence, tuple(card.lines)))
+    return finding._replace(steps=(*finding.steps, *card.remedy)).reworded(parts=parts)
 
 
 def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
@@ -211,8 +221,8 @@ def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
         nodes=listed(rivals),
     )
     parts = [Part(Aspect.MEANING, sentence)] if rivals else []
-    return finding._replace(
-        parts=(*finding.parts, *parts), evidence=(*finding.evidence, *quotes(data, planned.values()))
+    return finding._replace(evidence=(*finding.evidence, *quotes(data, planned.values()))).reworded(
+        parts=(*finding.wording.parts, *parts)
     )
 
 
@@ -243,4 +253,4 @@ def with_misspelt_node(data: ClusterData, finding: Finding) -> Finding:
     )
     part = Part(Aspect.CAUSE, sentence, quotes(data, [constraint.source]))
     others = (step for step in finding.steps if step.key != typo.step.key)
-    return finding._replace(parts=(part, *finding.parts), steps=(typo.step, *others))
+    return finding._replace(steps=(typo.step, *others)).reworded(parts=(part, *finding.wording.parts))

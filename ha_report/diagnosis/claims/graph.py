@@ -27,7 +27,8 @@ from ha_report.incidents.claim_subjects import (
 )
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
-from ha_report.results.finding import Finding, Tested, Topic
+from ha_report.results.claim import Tested, Topic
+from ha_report.results.finding import Finding
 
 Claims = Mapping[int, Finding]
 

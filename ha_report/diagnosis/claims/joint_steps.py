@@ -12,7 +12,8 @@ from ha_report.history.last_state import is_node_up
 from ha_report.incidents.claim_subjects import affected_nodes, affected_resources
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 
 

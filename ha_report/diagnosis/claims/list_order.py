@@ -20,7 +20,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.knowledge.confidence import finding_rank
-from ha_report.results.finding import SEVERITIES, Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import SEVERITIES, Finding
 
 
 class Urgency(IntEnum):
@@ -71,7 +72,7 @@ def _later_incidents(data: ClusterData, finding: Finding) -> int:
     """Count the incidents after that of a claim.  A fence device that worked again at once yields to all."""
     facts = [fact_with_id(data, each) for each in finding.claim.failures]
     is_lapse = bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
-    return len(incidents_of(data)) - (0 if is_lapse else max(finding.claim.links.incidents, default=0))
+    return len(incidents_of(data)) - (0 if is_lapse else max(finding.links.incidents, default=0))
 
 
 def _counts_as_notice(data: ClusterData, finding: Finding) -> bool:

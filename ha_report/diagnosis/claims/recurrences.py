@@ -19,7 +19,9 @@ from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.knowledge.actions import Place
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import commands_in
 
 MergedClaim = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
@@ -94,7 +96,8 @@ def _fault_key(data: ClusterData, finding: Finding, failed: Sequence[Failure], r
 
 def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
-    claim = joined_claims(latest.claim, *(finding.claim for finding in earlier))
+    latest = in_place_of(latest, *earlier)
+    claim = latest.claim
     facts = claim.facts
     other_nodes = [finding.node for finding in reversed(earlier) if finding.node and finding.node != latest.node]
     nodes = [] if facts else other_nodes  # facts name their nodes in the impact
@@ -110,17 +113,15 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     proof = tuple(line for finding in quoted for line in finding.evidence[:1])
     faulty = (node for finding in (latest, *earlier) for node in finding.claim.repair.faulty_nodes)
     repair = claim.repair._replace(faulty_nodes=tuple(dict.fromkeys(faulty)))
-    return latest._replace(
-        parts=(*latest.parts, Part(Aspect.CAUSE, note, needs_context=True)),
-        evidence=(*latest.evidence, *proof),
-        claim=claim._replace(nodes=(*claim.nodes, *nodes), repair=repair),
-    )
+    claim = claim._replace(nodes=(*claim.nodes, *nodes), repair=repair)
+    merged = latest._replace(evidence=(*latest.evidence, *proof), claim=claim)
+    return merged.reworded(parts=(*latest.wording.parts, Part(Aspect.CAUSE, note, needs_context=True)))
 
 
-def joined_claims(kept: Claim, *dropped: Claim) -> Claim:
-    """Return a claim with the facts and incidents of the claims that it replaces."""
-    claims = kept, *dropped
-    links = [claim.links for claim in claims]
+def in_place_of(kept: Finding, *dropped: Finding) -> Finding:
+    """Return `kept` with the facts and incidents of the `dropped` findings, too."""
+    findings = kept, *dropped
+    links = [finding.links for finding in findings]
     opening = {fact_id for each in links for fact_id in each.placed_by if fact_id not in each.long_standing}
     joined = kept.links._replace(
         placed_by=_union(each.placed_by for each in links),
@@ -129,7 +130,8 @@ def joined_claims(kept: Claim, *dropped: Claim) -> Claim:
         ),
         incidents=tuple(sorted({number for each in links for number in each.incidents})),
     )
-    return kept._replace(facts=_union(claim.facts for claim in claims), links=joined)
+    claim = kept.claim._replace(facts=_union(finding.claim.facts for finding in findings))
+    return kept._replace(claim=claim, links=joined)
 
 
 def _union(groups: Iterable[tuple[str, ...]]) -> tuple[str, ...]:

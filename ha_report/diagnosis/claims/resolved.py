@@ -23,7 +23,9 @@ from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.knowledge.base import symptoms
-from ha_report.results.finding import Aspect, Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 
 _PARAMETERS_CHANGED = "resource parameters have changed"  # the scheduler's reason for clearing a failure
 
@@ -109,15 +111,15 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     if FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding):
         return finding
     if is_outdated_attempt(data, finding) and not finding.claim.over_us:
-        return finding._replace(steps=(), checks=(), outcome=Phrase("a later attempt failed differently"))
+        return finding._replace(steps=(), checks=()).reworded(outcome=Phrase("a later attempt failed differently"))
     if is_reconfigured_since(data, finding) and not finding.claim.over_us:
-        return finding._replace(steps=(), checks=(), outcome=Phrase("its parameters have since been changed"))
+        return finding._replace(steps=(), checks=()).reworded(outcome=Phrase("its parameters have since been changed"))
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
         return finding._replace(steps=(), checks=())
     if all(is_lapse_of_fence_device(data, fact) for fact in facts):
-        return finding._replace(
+        return finding.reworded(
             cause=Phrase("The device worked again within seconds, so the fault was temporary."),
-            parts=tuple(part for part in finding.parts if part.aspect not in (Aspect.CAUSE, Aspect.OPEN)),
+            parts=tuple(part for part in finding.wording.parts if part.aspect not in (Aspect.CAUSE, Aspect.OPEN)),
         )
     return finding
 

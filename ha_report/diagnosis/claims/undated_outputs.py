@@ -7,7 +7,9 @@ from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.incidents.undated_outputs import healthy_status, is_undated
 from ha_report.knowledge.confidence import POSSIBLE
-from ha_report.results.finding import Aspect, Finding, Part, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, StepKind
 
 _OF_CLUSTER = (Topic.MESSAGE, Topic.NETWORK, Topic.SPLIT)  # a healthy status speaks against these
@@ -31,10 +33,8 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     )
     again = Step(Phrase("Take this output again, and give it to ha-report without the old one."), kind=StepKind.SEARCH)
     looks = (replace(step, alternatives=()) for step in finding.steps if step.commands and not step.actions)
-    aged = finding._replace(
-        outcome=Phrase("of unknown age"),
-        parts=(Part(Aspect.CAUSE, sentence), *finding.parts),
-        steps=(*looks, again),
+    aged = finding._replace(steps=(*looks, again)).reworded(
+        outcome=Phrase("of unknown age"), parts=(Part(Aspect.CAUSE, sentence), *finding.wording.parts)
     )
     if not is_of_cluster:
         return aged

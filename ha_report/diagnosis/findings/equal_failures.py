@@ -55,7 +55,7 @@ def cause_key(finding: Finding) -> tuple[str | None, ...]:
         for tested in finding.claim.reasoning.tested
         if tested.is_chosen and tested.kind in (CauseKind.RULE.value, CauseKind.INSTANCE.value)
     )
-    quotation = next((part.words for part in finding.parts if part.words), "")
+    quotation = next((part.words for part in finding.wording.parts if part.words), "")
     return (
         finding.symptom,
         finding.claim.reasoning.faulty_object,

@@ -9,7 +9,7 @@ from ha_report.common.phrases import abbreviated_list
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.wording.statements import describe_end, describe_start, describe_state
 
 _MAX_TITLE_LENGTH_WITH_TIME = (

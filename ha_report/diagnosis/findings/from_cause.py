@@ -16,7 +16,7 @@ from ha_report.diagnosis.cause import WHY_IT_CRASHED, Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide
 from ha_report.diagnosis.findings.entered_values import with_entered_values
 from ha_report.diagnosis.findings.gist import gist_of_trouble, with_messages, without_message
-from ha_report.diagnosis.findings.new_claim import claim_on
+from ha_report.diagnosis.findings.new_claim import tied_to
 from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
 from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
@@ -27,7 +27,9 @@ from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.logs.lines.named_things import Message
-from ha_report.results.finding import Aspect, Basis, Depth, Finding, Gist, Part, Tested
+from ha_report.results.claim import Basis, Depth, Tested
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Gist, Part
 from ha_report.results.step import Steps
 
 _MAX_OTHER_FAULTS = 3  # sentences
@@ -45,7 +47,7 @@ def with_support(offer: Cause, draft: Finding) -> Cause:
 def draft_for(offer: Cause) -> Finding:
     """Return what a finding takes from a rule's offer before the decision.  It has no title yet."""
     return Finding(
-        parts=offer.parts,
+        wording=FindingWording(parts=offer.parts),
         evidence=offer.evidence,
         steps=offer.fix,
         checks=offer.verify,
@@ -116,8 +118,9 @@ def completed(
             words = Phrase("the reason is not known")
         if words:
             tested.append(Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause))
-    claim = claim_on(data, decision.trouble, draft.claim)
-    parts, checks = draft.parts, draft.checks
+    draft = tied_to(data, decision.trouble, draft)
+    claim = draft.claim
+    parts, checks = draft.wording.parts, draft.checks
     if not cause.rests_on_rule:
         messages = (peer.row.message.source for peer in peers if peer.row and peer.row.message)
         evidence += quotes(data, (*cause.sources, *messages))
@@ -142,16 +145,17 @@ def completed(
     told = _messages_in_cause(without_message(decision), parts)
     gist = with_messages(gist or gist_of_trouble(decision, frame), decision, parts, told)
     return draft._replace(
-        title=title,
-        gist=gist._replace(warns_of_data=cause.symptom is not None and cause.symptom.warns_of_data),
         confidence=decision.confidence,
-        cause=cause.details,
-        open_question=open_question_of(decision, names_change=bool(frame.occasion)),
-        parts=parts,
         evidence=tuple(evidence),
         steps=with_entered_values(data, decision, remedy_for(data, decision, frame, draft, peers)),
         checks=checks,
         claim=claim._replace(reasoning=reasoning, repair=claim.repair._replace(cure=cause.cure)),
+    ).reworded(
+        title=title,
+        gist=gist._replace(warns_of_data=cause.symptom is not None and cause.symptom.warns_of_data),
+        cause=cause.details,
+        open_question=open_question_of(decision, names_change=bool(frame.occasion)),
+        parts=parts,
     )
 
 

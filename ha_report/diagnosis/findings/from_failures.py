@@ -41,8 +41,10 @@ from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, 
 from ha_report.history.run_gaps import is_superseded
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, rank_of
+from ha_report.results.claim import Basis, Claim
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps, without_void
 
 _MAX_EVIDENCE_LINES = 12
@@ -176,7 +178,10 @@ def _repeat_finding(
         steps=_steps_still_needed(data, failures, cleanup_steps(data, failures)),
         symptom=first.symptom,
         claim=first.claim._replace(facts=(), over_us=end_of_failures(data, failures)),
-        parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
+        links=first.links,
+        wording=FindingWording(
+            parts=tuple(Part(part.aspect, "", words=part.words) for part in first.wording.parts if part.words)
+        ),
     )
     finding = _uninvestigated(data, failures, offer, _draft(data, failures, conclusion, consequences))
     chosen = (tested for tested in first.claim.reasoning.tested if tested.is_chosen)
@@ -231,9 +236,8 @@ def _finding_of(
     gist = gist_of_failures(data, failures, decision, trigger)
     finding = completed(data, draft, decision, _frame(data, failures, decision.cause), title, peers, gist=gist)
     if trigger:
-        finding = finding._replace(
-            parts=(*finding.parts, *trigger_parts(data, trigger, decision.trouble)),
-            steps=with_trigger_step(data, finding.steps, trigger, decision),
+        finding = finding._replace(steps=with_trigger_step(data, finding.steps, trigger, decision)).reworded(
+            parts=(*finding.wording.parts, *trigger_parts(data, trigger, decision.trouble)),
             open_question=open_question_of(decision, names_change=bool(trigger_clause(trigger, decision))),
         )
     faults = filter(None, (decision.row, decision.cause, decision.fact))
@@ -317,11 +321,11 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
         remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
     repair = finding.claim.repair._replace(faulty_nodes=_faulty_nodes(data, failures, also_on))
     return finding._replace(
-        outcome=_outcome(data, failures),
         evidence=merge_evidence(finding.evidence),
         steps=remedy,
-        parts=(*finding.parts, *unknown, *_repeat_parts(data, first), *limits),
         claim=finding.claim._replace(over_us=end_of_failures(data, failures), repair=repair),
+    ).reworded(
+        outcome=_outcome(data, failures), parts=(*finding.wording.parts, *unknown, *_repeat_parts(data, first), *limits)
     )
 
 

@@ -2,7 +2,7 @@
 
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, Confidence
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 
 
 def state_cause(

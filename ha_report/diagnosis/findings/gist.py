@@ -16,7 +16,8 @@ from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.operations.model import Failure
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Basis, Gist, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import Gist, Part
 from ha_report.wording.times import is_vague
 
 

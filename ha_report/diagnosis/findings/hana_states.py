@@ -44,7 +44,9 @@ from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, StateAtEnd
+from ha_report.results.claim import Basis, Claim, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _NEEDS_SYNC = Phrase(
@@ -170,7 +172,7 @@ def _unregistered(data: ClusterData, database: HanaDatabase, former: HanaSite, p
 
 def _no_takeover(data: ClusterData, resource: str, secondary: Copy) -> Finding:
     draft = Finding(
-        parts=(*network_parts(data, secondary), *_dead_link_parts(data)),
+        wording=FindingWording(parts=(*network_parts(data, secondary), *_dead_link_parts(data))),
         evidence=(*quotes(data, secondary.sources[:1]), *status_line_of(data, "SFAIL")),
         steps=tuple(steps_without_primary(data, resource, secondary, former_primary(data, resource))),
     )

@@ -24,7 +24,8 @@ from ha_report.history.client_path.network import check_alone, holders_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.results.finding import Claim, Finding, StateAtEnd
+from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps
 
 

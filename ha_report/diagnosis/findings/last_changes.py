@@ -27,7 +27,9 @@ from ha_report.evidence.voice import voice_of_resource
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.placement.cib.values import is_true
-from ha_report.results.finding import Aspect, DatedChange, Depth, Finding, Part, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 
 _MAX_REPORTED, _MAX_RESOURCES = 3, 20
 _AFFECTS_STACK = lazy_compile(
@@ -72,12 +74,12 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     if not related:  # then those to the rest of its group, such as its address
         members = {member for name in resources for member in members_in(data, name)}
         related = _fitting(data, finding, trouble, [change for change in recent if members & {*change.resources}])
-    told = {(line.file, line.line) for part in finding.parts if part.is_trigger for line in part.proof}
+    told = {(line.file, line.line) for part in finding.wording.parts if part.is_trigger for line in part.proof}
     if finding.claim.topic is Topic.HELD_BACK:
         related = [change for change in related if told.isdisjoint(change.sources)]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
-    return finding._replace(parts=(*finding.parts, *_new_parts(data, finding, trouble, last, end_us)))
+    return finding.reworded(parts=(*finding.wording.parts, *_new_parts(data, finding, trouble, last, end_us)))
 
 
 def _new_parts(
@@ -85,7 +87,7 @@ def _new_parts(
 ) -> Iterator[Part]:
     is_of_node = trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.DAEMON)
     is_of_stack = is_of_node or finding.claim.topic in (Topic.NETWORK, Topic.SPLIT)
-    in_headline = {part.proof for part in finding.parts if part.addition}
+    in_headline = {part.proof for part in finding.wording.parts if part.addition}
     for group in groups:
         part = _change_part(data, group, end_us)
         if part.proof not in in_headline:
@@ -111,7 +113,7 @@ def _can_follow_change(finding: Finding, trouble: Trouble) -> bool:
     if claim.at_end.is_pending and finding.is_cause_settled:
         return False
     if claim.topic is Topic.HELD_BACK:  # its chain of reasons may have the change, and none costs quorum
-        return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.parts))
+        return not (claim.scope.includes_quorum or any(part.aspect is Aspect.CHANGED for part in finding.wording.parts))
     return trouble.time_us is not None
 
 
@@ -121,7 +123,7 @@ def _is_standby(data: ClusterData, trouble: Trouble) -> bool:
 
 
 def _blamed_fence_devices(data: ClusterData, finding: Finding) -> set[str]:
-    causes = [part.sentence for part in finding.parts if part.aspect is Aspect.CAUSE]
+    causes = [part.sentence for part in finding.wording.parts if part.aspect is Aspect.CAUSE]
     causes += [tested.clause for tested in finding.claim.reasoning.tested if tested.is_chosen]
     values = without_wording(*causes)
     return {device for device in fence_devices(data) if has_name(values, device)}

@@ -8,17 +8,17 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.decided_troubles import decided_troubles
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Claim
+from ha_report.results.finding import Finding
 
 _OBSTACLES = (FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST)
 _FAILURE_PREFIX = f"{FactKind.FAILED.value}-"
 
 
-def claim_on(data: ClusterData, trouble: Trouble, draft: Claim) -> Claim:
-    """Return the claim on a trouble.  Its `draft` may name further facts and failures with the same cause."""
+def tied_to(data: ClusterData, trouble: Trouble, draft: Finding) -> Finding:
+    """Return `draft` as the finding on `trouble`.  Its claim may name further facts and failures with the same cause."""
     trouble_id, numbers = trouble.id, incident_numbers_by_fact(data)
     decided_troubles(data)[trouble_id] = trouble
-    facts = tuple(dict.fromkeys((*draft.facts, *trouble.facts)))
+    facts = tuple(dict.fromkeys((*draft.claim.facts, *trouble.facts)))
     failed = (fact_with_id(data, fact_id) for fact_id in facts if fact_id.startswith(_FAILURE_PREFIX))
     failures = (fact.id for fact in failed if fact.resource)  # the others have no known operation
     own = tuple(fact_id for fact_id in facts if fact_id in numbers)
@@ -28,12 +28,12 @@ def claim_on(data: ClusterData, trouble: Trouble, draft: Claim) -> Claim:
         long_standing=tuple(fact_id for fact_id in context if _began_long_after(trouble, fact_with_id(data, fact_id))),
         incidents=tuple(sorted({number for fact_id in own or context for number in numbers[fact_id]})),
     )
-    return draft._replace(
+    claim = draft.claim._replace(
         facts=facts,
-        failures=tuple(dict.fromkeys((*failures, *draft.failures))),
-        reasoning=draft.reasoning._replace(trouble_id=trouble_id),
-        links=links,
+        failures=tuple(dict.fromkeys((*failures, *draft.claim.failures))),
+        reasoning=draft.claim.reasoning._replace(trouble_id=trouble_id),
     )
+    return draft._replace(claim=claim, links=links)
 
 
 def _began_long_after(trouble: Trouble, fact: Fact) -> bool:

@@ -20,7 +20,8 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Claim, Finding, StateAtEnd
+from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 from ha_report.wording.times import time_formatter
 

@@ -45,7 +45,9 @@ from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Claim, Finding, Part, StateAtEnd
+from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 from ha_report.wording.path_clauses import firewall_clause, port_clause
 
@@ -103,7 +105,7 @@ def _finding(fault: _Fault) -> Finding:
     draft = Finding(
         severity="error" if check.cuts or is_missing else "warning",
         evidence=quotes(data, check.sources),
-        parts=cause.parts,
+        wording=FindingWording(parts=cause.parts),
         claim=Claim(
             resources=tuple(path.resource for path in paths[1:]),
             stated=facts,

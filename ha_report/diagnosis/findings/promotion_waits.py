@@ -39,7 +39,9 @@ from ha_report.history.settings.folds import is_put_in_standby
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Repair
+from ha_report.results.claim import Claim, Repair
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 
@@ -53,7 +55,7 @@ def wait_finding(data: ClusterData, resource: str, dependents: Sequence[str]) ->
     copy = refused[0]
     lag = _lag_cause(data, resource, copy)
     draft = Finding(
-        parts=tuple(_lag_parts(data, copy, lag)),
+        wording=FindingWording(parts=tuple(_lag_parts(data, copy, lag))),
         evidence=copy_proof(data, copy),
         steps=(*_steps_for_primary(data, resource, former), *_steps_to_follow(copy, lag)),
         claim=Claim(repair=Repair(awaited_failures=_recorded_failure(data, resource, former))),

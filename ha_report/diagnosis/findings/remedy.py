@@ -32,7 +32,8 @@ from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.logs.lines.message_form import LogLevel, clarity_at_level
 from ha_report.logs.lines.message_gist import advice_in
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import QuotedMessage, Step, StepKind, Steps, commands_in
 
 _MAX_FILES = 3

@@ -24,7 +24,9 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, StateAtEnd
+from ha_report.results.claim import Basis, Claim, Depth, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _MAX_PAST_GAPS = 3  # of a resource; `list` has all
@@ -59,7 +61,7 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         node=gap.copy.node,
         time=utc(gap.begin_us),
         evidence=copy_proof(data, gap.copy),
-        parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap)),
+        wording=FindingWording(parts=(*network_parts(data, gap.copy), *_risk_parts(data, gap))),
         steps=() if gap.end_us else (*saving, Step.run(instruction, command)),
         checks=(Step.run(Phrase("{node} must follow the primary again:", node=gap.copy.node), command),),
         claim=Claim(

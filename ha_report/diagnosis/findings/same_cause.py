@@ -9,7 +9,7 @@ from ha_report.history.operations.failure_wording import reported_reason
 from ha_report.history.operations.folded_failures import is_result_logged
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.message_form import is_mentioned
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 
 
 def group_by_cause(data: ClusterData, decisions: Iterable[Decision]) -> list[list[Decision]]:

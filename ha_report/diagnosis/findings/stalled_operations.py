@@ -28,7 +28,8 @@ from ha_report.evidence.troubles.from_replicas import trouble_of_pending
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Basis, Claim, Finding, StateAtEnd
+from ha_report.results.claim import Basis, Claim, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind
 
 _OPERATIONS: dict[str | None, str] = {"Starting": "start", "Promoting": "promote"}

@@ -17,7 +17,8 @@ from ha_report.facts.model import FactKind
 from ha_report.history.operations.failure_wording import failure_title
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.operations.model import Failure
-from ha_report.results.finding import WHAT_LED_TO_IT, Basis
+from ha_report.results.claim import Basis
+from ha_report.results.finding_wording import WHAT_LED_TO_IT
 
 LONGEST_HEADLINE = 140  # characters; a title is longer only if its cause or its quotation needs that
 

@@ -14,8 +14,9 @@ from ha_report.history.client_path.model import Path
 from ha_report.history.client_path.tried import failed_connections, taken_addresses
 from ha_report.history.nodes.address_tries import Connection, Holder
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
+from ha_report.results.claim import Claim, StateAtEnd
 from ha_report.results.command import Blank
-from ha_report.results.finding import Claim, Finding, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _LIVE = Claim(at_end=StateAtEnd(is_live_warning=True))

@@ -8,7 +8,8 @@ from ha_report.diagnosis.impact.untested_repairs import UNTESTED_REPAIR
 from ha_report.evidence.validity.node_facts import has_changed_since
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.decided_troubles import trouble_of_finding
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
 

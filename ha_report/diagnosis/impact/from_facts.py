@@ -15,7 +15,8 @@ from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import planned_work_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.wording.statements import (
     Statement,
     describe_facts,
@@ -42,9 +43,9 @@ def with_impact(data: ClusterData, finding: Finding) -> Finding:
         Part(Aspect.IMPACT, statement.sentence, quotes(data, statement.sources[:_MAX_QUOTED]), facts=statement.facts)
         for statement in _impact_statements(data, finding, causes)
     )
-    existing_sentences = {part.sentence for part in finding.parts}
-    return finding._replace(
-        parts=(*finding.parts, *(part for part in parts if part.sentence not in existing_sentences))
+    existing_sentences = {part.sentence for part in finding.wording.parts}
+    return finding.reworded(
+        parts=(*finding.wording.parts, *(part for part in parts if part.sentence not in existing_sentences))
     )
 
 

@@ -32,16 +32,15 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     if outage and outage.end and _is_ended_by(data, finding, outage):
         back_us = outage.end.latest_us
     outcome = Phrase("resolved by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
-    return finding._replace(outcome=outcome, steps=_harmless_steps(data, finding))
+    return finding._replace(steps=_harmless_steps(data, finding)).reworded(outcome=outcome)
 
 
 def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutage | None:
     """Return the last outage of a failed resource's service in the incident of a finding."""
-    claim = finding.claim
-    service = service_of(data, finding.resource) if finding.resource and claim.failures else None
-    if service is None or not claim.links.incidents:
+    service = service_of(data, finding.resource) if finding.resource and finding.claim.failures else None
+    if service is None or not finding.links.incidents:
         return None
-    return _last_outages(data.whole or data, claim.links.incidents[-1]).get(service.name)
+    return _last_outages(data.whole or data, finding.links.incidents[-1]).get(service.name)
 
 
 @per_window

@@ -14,7 +14,7 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 
 _PASSIVE_STATES = ("standby", "maintenance")
 

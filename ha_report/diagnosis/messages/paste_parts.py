@@ -11,7 +11,8 @@ from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.time_tolerances import RECURRENCE_PAUSE
 from ha_report.common.times import microseconds
 from ha_report.logs.reader.pasted_text import paragraph_numbers
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 class ToldParts:
@@ -31,7 +32,7 @@ class ToldParts:
     def add(self, finding: Finding) -> None:
         """Count a further finding as told."""
         sources = {Source(line.file, line.line) for line in finding.evidence}
-        sources.update(Source(line.file, line.line) for part in finding.parts for line in part.proof)
+        sources.update(Source(line.file, line.line) for part in finding.wording.parts for line in part.proof)
         self._quoted |= sources
         if finding.severity == "notice" or finding.claim.topic is Topic.RISK or finding.claim.at_end.is_cluster_stopped:
             return

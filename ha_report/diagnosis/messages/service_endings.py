@@ -26,7 +26,7 @@ from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.lines.message_form import is_shutdown_request
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 
 _PROCESS_ENDED = lazy_compile(
     r"process exited, code=(?:exited,? status=([1-9]\d*)|killed, status=\d+/(KILL|TERM|HUP|INT|USR\d))"

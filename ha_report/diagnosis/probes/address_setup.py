@@ -32,7 +32,7 @@ from ha_report.diagnosis.probes.interfaces import LEAST_IPV6_MTU, step_to_raise_
 from ha_report.history.operations.address_failures import is_link_down, may_be_silent_link_check
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.command import Blank, Guess
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step
 
 _NO_PROGRAM = lazy_compile(r"couldn't find command: (\S+)|: ([\w-]+): (?:command )?not found")

@@ -26,7 +26,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
 from ha_report.knowledge.templates import concrete_values
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
 
 Result = TypeVar("Result")

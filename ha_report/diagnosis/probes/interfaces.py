@@ -30,7 +30,7 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.history.client_path.node_look import resources_on
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.command import Blank, Command, Guess
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step, Steps
 
 LEAST_IPV6_MTU = 1280

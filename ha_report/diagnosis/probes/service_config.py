@@ -22,7 +22,7 @@ from ha_report.history.operations.folded_failures import failures, failures_of_r
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step, StepKind
 
 # An error located in program code is usually caused by the program's input.

@@ -21,7 +21,7 @@ from ha_report.diagnosis.probes.parameters import defaults_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.command import Blank, Guess
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step, Steps, without_void
 
 UNIT_MASKED, UNIT_MISSING, UNIT_INVALID = "unit-masked", "no-unit", "unit-invalid"  # kinds of faults

@@ -26,7 +26,7 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step
 
 _FILE_SYSTEM_MESSAGE = lazy_compile(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")

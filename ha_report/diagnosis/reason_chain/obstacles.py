@@ -24,7 +24,7 @@ from ha_report.placement.reasons.reason import (
     without_dependencies,
 )
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, reasons_without_cib
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import StepKind, Steps
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others

@@ -60,6 +60,6 @@ def _cause(data: ClusterData, reason: Reason, until_us: int | None) -> Reason | 
 def _findings_by_failure(data: ClusterData) -> dict[Failure, Finding]:
     """Map each failure to the first finding that explains it."""
     findings = findings_of(data)
-    repeats = (repeat for finding in findings for repeat in finding.claim.links.repeats)
+    repeats = (repeat for finding in findings for repeat in finding.links.repeats)
     investigated = [*findings, *(repeat for repeat in repeats if not is_only_compared(repeat))]
     return {failure: finding for finding in reversed(investigated) for failure in explained_failures(data, finding)}

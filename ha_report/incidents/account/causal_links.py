@@ -19,7 +19,8 @@ from ha_report.incidents.claim_order import can_follow, quoted_messages, seconds
 from ha_report.knowledge.base import causal_links
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.logs.lines.named_things import Message
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 
 def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int, Finding]:
@@ -30,7 +31,7 @@ def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int,
     linked = dict(findings)
     for effect, cause in _causes(data, findings):
         claim = linked[effect].claim
-        linked[effect] = linked[effect].with_links(claim.links._replace(caused_by=cause))
+        linked[effect] = linked[effect].with_links(linked[effect].links._replace(caused_by=cause))
         if claim.is_cause_unknown and claim.topic is Topic.FAULT:
             linked[cause] = _with_outages(linked[cause], claim.outages)
     return linked

@@ -16,7 +16,8 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import involves_node_loss
 from ha_report.incidents.model import Incident, first_of_kind, of_kind
 from ha_report.knowledge.confidence import rank_of
-from ha_report.results.finding import SEVERITIES, Basis, Depth, Finding, Topic
+from ha_report.results.claim import Basis, Depth, Topic
+from ha_report.results.finding import SEVERITIES, Finding
 
 _LOSSES_OF_CONTACT = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
@@ -159,15 +160,15 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
 
 def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
     """Return the root cause of `finding` among `findings`, stopping at the first finding whose own cause is certain."""
-    if finding.claim.links.caused_by is None:
+    if finding.links.caused_by is None:
         return finding
     untried = {}
     for other in findings:
         if other is finding or other.number is None:
             continue
         untried[other.number] = other
-    while finding.claim.links.caused_by in untried and not finding.is_cause_certain:
-        finding = untried.pop(finding.claim.links.caused_by)
+    while finding.links.caused_by in untried and not finding.is_cause_certain:
+        finding = untried.pop(finding.links.caused_by)
     return finding
 
 
@@ -194,7 +195,7 @@ def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> b
     is_mere_outcome = onset[0].kind is FactKind.FAILED and finding.resource and finding.claim.lacks_cause
     if is_mere_outcome or finding.claim.at_end.is_pending:
         return False
-    links = finding.claim.links
+    links = finding.links
     recent_facts = set(links.placed_by).difference(links.long_standing)
     return not _opening_facts(data, incident.number).isdisjoint(recent_facts)
 

@@ -7,7 +7,8 @@ from ha_report.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.incidents.account.fault import is_spontaneous
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
 
 
 def stands_in_the_way(data: ClusterData, finding: Finding) -> bool:

@@ -7,7 +7,8 @@ from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
-from ha_report.results.finding import Basis, Depth, Finding
+from ha_report.results.claim import Basis, Depth
+from ha_report.results.finding import Finding
 
 
 def with_setback_marked(account: IncidentAccount) -> IncidentAccount:

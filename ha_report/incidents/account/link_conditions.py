@@ -22,7 +22,8 @@ from ha_report.incidents.claim_subjects import (
     involves_node_loss,
 )
 from ha_report.incidents.decided_troubles import trouble_of_finding
-from ha_report.results.finding import Depth, Finding, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
 
 
 def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:

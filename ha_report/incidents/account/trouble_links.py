@@ -34,7 +34,8 @@ from ha_report.incidents.account.model import (
 )
 from ha_report.incidents.account.trouble_roles import TroubleRoles, silent_nodes
 from ha_report.incidents.model import Incident, ServiceOutage, of_kind
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.wording.failure_reasons import with_fatal_signal
 from ha_report.wording.statements import Statement, describe_recurrence, describe_start, group_similar, statement_of
 from ha_report.wording.times import time_formatter

@@ -7,7 +7,8 @@ from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.times import SECOND, instant, microseconds
 from ha_report.history.operations.model import Failure
 from ha_report.placement.cib_at_time import latest_state, scheduler_inputs
-from ha_report.results.finding import Finding, Topic
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from reports.content.bug_details import Replay
 from reports.content.report_data import Report
 

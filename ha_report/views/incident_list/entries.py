@@ -39,9 +39,7 @@ def incident_entries(
     """
     incidents, by_number = incidents_of(data), findings_by_number(data, findings)
     positions = {
-        each.number: position
-        for position, finding in enumerate(findings)
-        for each in (finding, *finding.claim.links.repeats)
+        each.number: position for position, finding in enumerate(findings) for each in (finding, *finding.links.repeats)
     }
     entries = []
     for age, incident in enumerate(reversed(incidents)):

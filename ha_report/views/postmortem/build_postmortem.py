@@ -10,7 +10,9 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole
-from ha_report.results.finding import Aspect, Basis, Finding, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from ha_report.views.postmortem.form import form_of, labelled, paragraph
 from ha_report.views.postmortem.internal_details import without_user_names
 from ha_report.views.postmortem.proposals import proposals_for
@@ -128,7 +130,7 @@ def _quotation(review: Review, finding: Finding) -> Iterator[tuple[str, str, Evi
     quote = quote_of(headline_on(finding), review.report)
     if quote is None or quote.speaker == "sudo":
         return
-    changes = {line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof}
+    changes = {line for part in finding.wording.parts if part.aspect is Aspect.CHANGED for line in part.proof}
     if quote.part:
         yield speaker_label(quote.part), quote.words, quote.line
     elif finding.basis is not Basis.NONE and not quote.is_told and quote.line not in changes:

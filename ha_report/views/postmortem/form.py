@@ -11,7 +11,9 @@ from ha_report.history.periods import history_of
 from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.service_downtime import with_planned_stop
-from ha_report.results.finding import Aspect, Basis, Finding, Topic
+from ha_report.results.claim import Basis, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
 from ha_report.views.postmortem.proposals import recommendations_in
 from ha_report.views.postmortem.review import Review
@@ -105,7 +107,7 @@ def _just_before(review: Review) -> FormRow:
     texts = [_dated(review, link) for link in links]
     if fault := review.fault:
         told = {source for link in review.account for source in link.statement.sources}
-        changes = (part for part in fault.parts if part.aspect is Aspect.CHANGED and part.proof)
+        changes = (part for part in fault.wording.parts if part.aspect is Aspect.CHANGED and part.proof)
         related = (part for part in changes if part.is_trigger or fault.is_explained)
         untold = [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told]
         texts += untold[:_MAX_DETAILS]
@@ -120,7 +122,7 @@ def _dated(review: Review, link: AccountLink) -> str:
 def _cause(review: Review) -> FormRow:
     fault = review.fault
     texts = [review.cause, *_explanation(fault, Aspect.CAUSE)]
-    effect = fault.gist.failure if fault and fault.is_explained else None
+    effect = fault.wording.gist.failure if fault and fault.is_explained else None
     if effect:
         texts.append(labelled(Phrase("Effect"), effect))
     block = review.report.answer.blocks[0]
@@ -134,7 +136,7 @@ def _cause(review: Review) -> FormRow:
         lines = [text_with_certainty(line) for line in block.node_lines.lines]
         texts.append(labelled(block.node_lines.heading, Phrase.joined(lines, "; ")))
     question = ""
-    if fault is None or not fault.is_explained or fault.open_question:
+    if fault is None or not fault.is_explained or fault.wording.open_question:
         question = Phrase("What was the underlying cause?")
     return FormRow(_with_confidence(Phrase("Cause"), fault), paragraph(texts), question)
 
@@ -153,7 +155,11 @@ def _explanation(finding: Finding | None, aspect: Aspect) -> list[str]:
     """Return the first sentences below a headline that can be read without the screen."""
     if finding is None or not (finding.is_explained or finding.claim.topic is Topic.LOST_NODE):
         return []
-    parts = (part for part in finding.parts if part.aspect is aspect and part.claim is None and not part.needs_context)
+    parts = (
+        part
+        for part in finding.wording.parts
+        if part.aspect is aspect and part.claim is None and not part.needs_context
+    )
     sentences = []
     for part in parts:
         if part.addition is None:

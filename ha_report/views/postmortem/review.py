@@ -163,7 +163,7 @@ class Review:
     @cached_property
     def _findings_by_number(self) -> dict[int | None, Finding]:
         findings = *self.report.findings, *self.report.answer.findings
-        return {each.number: each for finding in findings for each in (*finding.claim.links.repeats, finding)}
+        return {each.number: each for finding in findings for each in (*finding.links.repeats, finding)}
 
 
 def review_of(data: ClusterData, report: Report) -> Review:

@@ -77,7 +77,7 @@ def test_the_line_of_the_kernel_names_it(nic, confidence):
 
 def test_the_state_and_the_line_are_both_cited():
     finding = finding_on(links=link("eth1", NO_CARRIER), logged=kernel(595, "eth1", "Down"))
-    assert "The link of eth1 went down at 10:09:55." in [part.sentence for part in finding.parts]
+    assert "The link of eth1 went down at 10:09:55." in [part.sentence for part in finding.wording.parts]
 
 
 @pytest.mark.parametrize(

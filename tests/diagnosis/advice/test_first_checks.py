@@ -8,7 +8,7 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.knowledge.first_checks import all_first_checks, first_checks_of
 from ha_report.knowledge.row_steps import Advice
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import StepKind, commands_in
 from tests.support.cluster_data import diagnosed
 from tests.support.each_row import for_each
@@ -144,7 +144,7 @@ def test_a_reason_about_parameters_still_has_them_corrected(tmp_path):
 def test_a_port_that_cannot_be_opened_is_looked_at(tmp_path, words, looks_at_address):
     log = f"[root@red ~]# tail -1 /var/log/till/server.log\n2026-05-04 10:00:00.530 4410 ERROR till.main {words}\n"
     finding = first_finding(tmp_path, paste=failed_status("systemd:till", ERROR) + log)
-    assert any(words in part.sentence for part in finding.parts)
+    assert any(words in part.sentence for part in finding.wording.parts)
     assert "ss -ltnp" in texts(finding)
     assert ("ip -o addr show to 192.0.2.7" in texts(finding)) == looks_at_address
 

@@ -71,7 +71,7 @@ def test_the_end_of_a_standby_has_a_warning_if_damaged_data_would_go_with_the_re
 def test_a_failure_beside_a_running_service_says_where_it_runs_and_that_no_other_node_can_take_over(tmp_path):
     verdict = report_on(status(tmp_path / "in", ONLINE, "Started node01")).headline
     assert verdict.sentence.startswith("r_web could not start on node02: ")
-    assert verdict.finding.outcome == "it runs on node01"
+    assert verdict.finding.wording.outcome == "it runs on node01"
     assert "It now runs on node01, and has no node left to fail over to" in verdict.cause
 
 

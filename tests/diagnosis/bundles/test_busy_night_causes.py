@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.history.changes.all_changes import changes_of
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from tests.support.all_cases import each_case
 
 pytestmark = pytest.mark.bulk
@@ -14,7 +14,7 @@ def finding_on(case, words):
 
 
 def changed(finding):
-    return [part.sentence for part in finding.parts if part.aspect is Aspect.CHANGED]
+    return [part.sentence for part in finding.wording.parts if part.aspect is Aspect.CHANGED]
 
 
 @each_case(["busy_night/08-port-taken"])

@@ -30,7 +30,7 @@ def test_the_signal_that_ended_corosync_belongs_to_its_death(case):
     assert "signal 6" in death.title
     assert any("status=6/ABRT" in line.text for line in death.evidence)
     assert outside.observed is None
-    assert outside.claim.links.incidents == death.claim.links.incidents
+    assert outside.links.incidents == death.links.incidents
 
 
 @staged("power-loss-fence-device-disabled")

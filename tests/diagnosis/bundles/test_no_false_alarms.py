@@ -104,7 +104,7 @@ def test_what_could_not_be_stopped_is_not_said_to_run_nowhere():
     assert finding.title.startswith("clvm could not stop on pcmk-2")
     assert [
         part.sentence
-        for part in finding.parts
+        for part in finding.wording.parts
         if part.facts and "clvm " in part.sentence and "running" in part.sentence
     ] == ["clvm may still be running on pcmk-2."]
 

@@ -21,7 +21,7 @@ def test_the_alert_of_haproxy_is_preferred_to_its_summary(case):
 @each_case(["pacemaker3_night/09-cache-address-and-logdir"])
 def test_the_address_of_a_service_that_is_down_is_not_said_to_run_on_its_last_node(case):
     finding = finding_with(case, "has no interface in 192.168.200.0/24")
-    assert not any(part.lacks_spare for part in finding.parts)
+    assert not any(part.lacks_spare for part in finding.wording.parts)
 
 
 @each_case(["pacemaker3_night/12-dwh-fencing-off-and-crash"])
@@ -34,5 +34,5 @@ def test_a_failed_start_is_over_once_the_resource_has_run_there_although_the_nod
 @each_case(["pacemaker3_night/13-dwh-standby-and-conf"])
 def test_a_variable_that_the_shell_took_for_a_command_is_not_to_be_installed(case):
     finding = finding_with(case, "svc_dwh could not start")
-    assert any("PORT: not found" in part.sentence for part in finding.parts)
+    assert any("PORT: not found" in part.sentence for part in finding.wording.parts)
     assert not any("Install" in line for line in finding.remedy)

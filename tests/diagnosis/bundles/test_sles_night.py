@@ -5,7 +5,7 @@ import tarfile
 
 import pytest
 
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from tests.support.all_cases import STAGED, each_case
 from tests.support.outputs import printed
 

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS
 from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import commands_in
 from tests.support.all_cases import FIELD, sampled_cases
 from tests.support.cluster_data import diagnosed, unpack_archives

@@ -18,7 +18,7 @@ parted by " | ", and holds if each of them does.  `not` before a clause demands 
 import re
 from typing import NamedTuple
 
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 
 INDENT, SEPARATOR = "    ", " | "
 
@@ -49,10 +49,10 @@ def has_words(text, words):
 def stated_by(finding):
     """Return the title, the outcome and the explanation, less the causes that are ruled out."""
     cause = str(finding.cause)
-    for part in finding.parts:
+    for part in finding.wording.parts:
         if part.aspect is Aspect.RULED_OUT:
             cause = cause.replace(part.sentence, "")
-    return "\n".join(filter(None, (finding.title, finding.outcome, cause)))
+    return "\n".join(filter(None, (finding.title, finding.wording.outcome, cause)))
 
 
 def place_of(line):

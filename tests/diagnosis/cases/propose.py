@@ -61,7 +61,10 @@ def things_named(finding, files, is_first):
     things = [*(values_in(finding.title) if isinstance(finding.title, Phrase) else ())]
     things += [*PATH_OR_ADDRESS.findall(finding.title), *SETTING.findall(finding.title)]
     if is_first:
-        things += [*(part.words for part in finding.parts if part.words), *PATH_OR_ADDRESS.findall(finding.cause)]
+        things += [
+            *(part.words for part in finding.wording.parts if part.words),
+            *PATH_OR_ADDRESS.findall(finding.cause),
+        ]
         things += filter(NAME.fullmatch, values_in(finding.cause) if isinstance(finding.cause, Phrase) else ())
     things = [piece.strip(" .…") for thing in things for piece in thing.split(SEPARATOR)]
     things = [thing for thing in things if not VOCABULARY.fullmatch(thing) and "\n" not in thing]

@@ -6,7 +6,8 @@ import pytest
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 from tests.diagnosis.cases.conclusions import differences, parsed, written
 from tests.support.all_cases import each_case
@@ -49,7 +50,9 @@ def test_expectations_are_written_as_they_are_read():
 
 
 def test_another_wording_is_the_same_conclusion():
-    reworded = FINDING._replace(title="Another program holds 192.0.2.1:80", cause="", evidence=FINDING.evidence[::-1])
+    reworded = FINDING._replace(evidence=FINDING.evidence[::-1]).reworded(
+        title="Another program holds 192.0.2.1:80", cause=""
+    )
     assert differences(parsed(EXPECTED), [FINDING]) == differences(parsed(EXPECTED), [reworded]) == []
 
 

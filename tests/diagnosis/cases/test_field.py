@@ -34,10 +34,8 @@ def explains_state(data, report):
 def answer_explains_outages(data, report):
     down = {name for each in report.state.outages if each.trouble == "down" for name in primitives_in(data, each.name)}
     explained = {name for finding in report.findings for name in finding.claim.outages}
-    shown = {finding.claim.links.number for finding in report.answer.findings}
-    in_answer = (
-        each for each in report.findings if not shown.isdisjoint((each.claim.links.number, each.claim.links.caused_by))
-    )
+    shown = {finding.number for finding in report.answer.findings}
+    in_answer = (each for each in report.findings if not shown.isdisjoint((each.number, each.links.caused_by)))
     return down & explained <= {name for finding in in_answer for name in finding.claim.outages}
 
 

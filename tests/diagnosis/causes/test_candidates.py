@@ -7,7 +7,7 @@ import pytest
 
 from ha_report.diagnosis.probes.row_tests import TESTS
 from ha_report.knowledge.schema import SCHEMA
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import commands_in
 from tests.knowledge.manual import CANDIDATES, ran, written
 from tests.support.cluster_data import diagnosed
@@ -46,7 +46,7 @@ def found(tmp_path):
 
 
 def said(finding, aspect):
-    return " ".join(part.sentence for part in finding.parts if part.aspect is aspect)
+    return " ".join(part.sentence for part in finding.wording.parts if part.aspect is aspect)
 
 
 def effects(finding):

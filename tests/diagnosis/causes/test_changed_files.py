@@ -23,4 +23,6 @@ def test_the_settings_of_the_cluster_stay_a_clue_after_its_start(tmp_path, path,
 @each_case(["field/outlasted/eight-tests"])
 def test_another_file_leaves_the_first_screen_but_not_the_finding(case):
     assert "dummy was modified" not in screen(case)
-    assert any("dummy" in part.sentence for finding in case.report.findings for part in finding.parts if part.change)
+    assert any(
+        "dummy" in part.sentence for finding in case.report.findings for part in finding.wording.parts if part.change
+    )

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from reports.findings.labelled_parts import labelled_parts
 from tests.diagnosis.causes.two_nodes import SOCKETS, examiner, mounts, paths
 from tests.diagnosis.probes.two_units import EXITED, failed_start, first_of, line, opener

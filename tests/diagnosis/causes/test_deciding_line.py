@@ -85,7 +85,7 @@ def test_the_deciding_line_makes_a_short_headline(opened, said, headline):
 def test_the_look_up_names_the_culprit(opened, said, files, headline):
     finding = first_of(opened(exits(said), **files))
     assert headline in finding.title
-    assert said in next(part for part in finding.parts if part.words).proof[0].text
+    assert said in next(part for part in finding.wording.parts if part.words).proof[0].text
 
 
 def test_the_job_that_ran_when_the_file_changed_is_named_but_not_blamed(opened):

@@ -4,7 +4,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.show import show
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import commands_in
 from tests.diagnosis.causes.two_nodes import SOCKETS, examiner, paths
 from tests.diagnosis.probes.two_units import EXITED, failed_start, first_of, line, opener, result
@@ -104,7 +104,9 @@ def test_the_output_of_a_configuration_test_is_quoted_as_the_report_of_the_servi
     opened = opener(tmp_path)(failed_start())
     (tmp_path / "node02/service_logs.txt").write_text("$ books -t\nerror: the ledger is corrupt\n")
     finding = first_of(opened)
-    assert "On node02, the service reports: error: the ledger is corrupt." in [part.sentence for part in finding.parts]
+    assert "On node02, the service reports: error: the ledger is corrupt." in [
+        part.sentence for part in finding.wording.parts
+    ]
 
 
 def test_permissions_that_are_as_on_the_peer_need_a_denial(tmp_path):

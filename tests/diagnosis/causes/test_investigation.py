@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.logs.lines.message_form import clause_of
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from tests.support.cluster_data import diagnosed
 
 REASON = "FATAL: seal of ledger.7 is from epoch 3, wanted 5"

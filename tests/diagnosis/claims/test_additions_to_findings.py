@@ -3,7 +3,8 @@
 import pytest
 
 from ha_report.diagnosis.claims.finishing import finish_findings, with_misspelt_node
-from ha_report.results.finding import Claim, Finding, Topic
+from ha_report.results.claim import Claim, Topic
+from ha_report.results.finding import Finding
 from tests.support.timed_logs import line, logs
 
 STATUS = ["Online: [ alpha bravo ]", "", "Full List of Resources:", "  * shop\t(ocf:heartbeat:Dummy):\t Stopped"]

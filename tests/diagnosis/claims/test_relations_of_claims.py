@@ -9,8 +9,9 @@ from ha_report.diagnosis.cause import CauseKind
 from ha_report.diagnosis.claims.graph import covered_message_edges, preceding_monitor_edges
 from ha_report.facts.of_failures import failure_ids
 from ha_report.history.operations.folded_failures import failures
-from ha_report.results.finding import Basis, Claim, ClaimLinks, Finding, Reasoning, Topic
-from ha_report.results.finding import Tested as ConsideredCause
+from ha_report.results.claim import Basis, Claim, Reasoning, Topic
+from ha_report.results.claim import Tested as ConsideredCause
+from ha_report.results.finding import Finding, Links
 from tests.support.timed_logs import CONTROLLER, MIDNIGHT, failed, line, logs, started
 
 MESSAGE = Finding("daemon-error", symptom="qdevice-unreachable", claim=Claim(Topic.MESSAGE))
@@ -46,10 +47,9 @@ def data(tmp_path):
 
 
 def claim_on(data, part, second, reasoning, *, incident=1, symptom=None):
-    claim = Claim(
-        failures=failure_ids(data, failures(data)[part]), reasoning=reasoning, links=ClaimLinks(incidents=(incident,))
-    )
-    return Finding(node="node01", time=MIDNIGHT + timedelta(seconds=second), symptom=symptom, claim=claim)
+    claim = Claim(failures=failure_ids(data, failures(data)[part]), reasoning=reasoning)
+    time = MIDNIGHT + timedelta(seconds=second)
+    return Finding(node="node01", time=time, symptom=symptom, claim=claim, links=Links(incidents=(incident,)))
 
 
 def is_replaced(data, of_monitor, of_start, *, monitors=slice(1, 2), delay_s=10, incident=1, symptom=None):

@@ -6,7 +6,8 @@ import pytest
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
-from ha_report.results.finding import Claim, Depth, Finding, Topic
+from ha_report.results.claim import Claim, Depth, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 from tests.support.timed_logs import CONTROLLER, MIDNIGHT, failed, line, logs, started
 

@@ -22,7 +22,7 @@ ROWS_OF_ONE_AGENT = {row.id for row in built_in_symptoms() if row.agents and row
 
 def quoted_lines(data, finding, resource):
     """Return the lines that a finding gives as the words of a resource's agent or service."""
-    lines = [line for part in finding.parts if part.words for line in part.proof]
+    lines = [line for part in finding.wording.parts if part.words for line in part.proof]
     lines += [line for line in finding.evidence if base_name(data.fields_of(line.text).resource or "") == resource]
     if finding.observed:  # the clue of a peer names its node
         lines += [line for clue in finding.observed.said if clue.program and not clue.node for line in clue.proof]

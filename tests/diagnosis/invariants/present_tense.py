@@ -24,7 +24,7 @@ HEALTHY = (FactKind.RAN, FactKind.PROMOTED, FactKind.MEMBER, FactKind.DC)
 
 def lasting_troubles(data, finding):
     """Yield the troubles that a finding tells and that have not ended, and the commands that stop, fence or clean up."""
-    facts = (fact_with_id(data, fact_id) for part in finding.parts for fact_id in part.facts)
+    facts = (fact_with_id(data, fact_id) for part in finding.wording.parts for fact_id in part.facts)
     # A recovery does not change the configuration.
     troubles = (
         fact

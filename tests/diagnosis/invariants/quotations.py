@@ -45,9 +45,9 @@ def quotations_in(title):
 
 def misquotations(case):
     for finding in with_evidence(case.data, case.findings):
-        quotations = [(part.words, part.proof) for part in finding.parts if part.words]
+        quotations = [(part.words, part.proof) for part in finding.wording.parts if part.words]
         quotations += [(line.text, [line]) for line in finding.evidence]
-        cited = {*finding.evidence, *(line for part in finding.parts for line in part.proof)}
+        cited = {*finding.evidence, *(line for part in finding.wording.parts for line in part.proof)}
         quotations += [(words, cited) for words in quotations_in(finding.title)]
         if finding.observed:
             clues = (*finding.observed.said, *finding.observed.unusual)

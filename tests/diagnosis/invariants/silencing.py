@@ -9,7 +9,7 @@ import re
 from functools import cache
 
 from ha_report.history.periods import history_of
-from ha_report.results.finding import Topic
+from ha_report.results.claim import Topic
 from parsers.status.recognise import looks_like_status
 from tests.support.cluster_data import set_date
 from tests.support.small_cases import PASTES
@@ -76,9 +76,9 @@ def lasts(case, finding):
 def quoted_lines(finding):
     """Return the text of each line that a finding, or a repeat that it sums up, rests on."""
     lines = set()
-    for each in (finding, *finding.claim.links.repeats):
+    for each in (finding, *finding.links.repeats):
         lines.update(line.text for line in each.evidence)
-        lines.update(line.text for part in each.parts for line in part.proof)
+        lines.update(line.text for part in each.wording.parts for line in part.proof)
     return lines
 
 

@@ -8,7 +8,7 @@ from ha_report.facts.model import FactKind, ids_of
 from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.incidents.resource_downtime import downtime_rows
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Topic
+from ha_report.results.claim import Topic
 from tests.support.all_cases import OWN, each_case
 
 pytestmark = pytest.mark.bulk
@@ -30,7 +30,7 @@ def test_a_finding_carries_its_trouble_and_the_incidents_of_its_facts(case):
             assert set(trouble.facts) <= set(claim.facts), finding.title
             assert trouble.time_us is not None or finding.time is None, finding.title
         for incident in incidents_about(case.data, finding):
-            assert set(ids_of(incident.request, *incident.facts)) & set(claim.links.placed_by), finding.title
+            assert set(ids_of(incident.request, *incident.facts)) & set(finding.links.placed_by), finding.title
 
 
 @each_case(OWN)

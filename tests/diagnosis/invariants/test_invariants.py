@@ -132,7 +132,7 @@ def test_a_resource_named_cluster_has_the_same_headline(field):
 @each_case(["rules/ipaddr2-no-route/positive"])
 def test_an_invented_quotation_in_a_title_is_noticed(case):
     title = Phrase("{program} logged: {words}", program="ip", words="the moon has set")
-    forged = SimpleNamespace(data=case.data, findings=[case.findings[0]._replace(title=title)])
+    forged = SimpleNamespace(data=case.data, findings=[case.findings[0].reworded(title=title)])
     [violation] = misquotations(forged)
     assert "the moon has set" in violation
 

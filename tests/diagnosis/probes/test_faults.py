@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.cluster.config.typos import similar_names
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import commands_in
 from tests.diagnosis.causes.two_nodes import (
     HOSTS,
@@ -87,7 +87,7 @@ def test_a_difference_that_fits_the_error_is_the_cause_and_its_repair_comes_firs
     assert finding.title.endswith(title)
     assert finding.confidence == "certain"
     assert first_command(finding) == (command, "node02")
-    assert {Aspect.SAID, Aspect.DIFFERS} <= {part.aspect for part in finding.parts}
+    assert {Aspect.SAID, Aspect.DIFFERS} <= {part.aspect for part in finding.wording.parts}
     assert examine.differences[0].is_relevant
 
 

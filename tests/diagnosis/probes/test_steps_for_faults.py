@@ -82,7 +82,7 @@ def test_an_exception_is_quoted_with_its_file_and_its_program(tmp_path):
         "ImportError: cannot import name 'Till'",
     )
     finding = first_of(opener(tmp_path)(failed_start(*(f"ledgerd[7]: {text}" for text in lines))))
-    [quotation] = [part for part in finding.parts if part.words]
+    [quotation] = [part for part in finding.wording.parts if part.words]
     assert (quotation.speaker, quotation.words[:12]) == ("ledgerd", "/opt/old.py:")
 
 

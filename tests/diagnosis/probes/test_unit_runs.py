@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.diagnosis.engine import findings_of
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import commands_in
 from tests.diagnosis.causes.two_nodes import mounts, paths
 from tests.diagnosis.probes.two_units import (

@@ -10,7 +10,7 @@ WRITABLE = "Filesystem      Size  Used Avail Use% Mounted on\n/dev/sda1 9G 1G 8G
 
 def finding_text(folder, log, **files):
     finding = first_of(opener(folder)(log, **{"units_txt": "", **files}))
-    return "\n".join((finding.title, *(part.sentence for part in finding.parts), *finding.remedy))
+    return "\n".join((finding.title, *(part.sentence for part in finding.wording.parts), *finding.remedy))
 
 
 def test_on_a_writable_file_system_only_the_sandbox_remains(tmp_path):

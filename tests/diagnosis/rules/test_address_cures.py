@@ -299,7 +299,7 @@ def test_a_route_that_came_too_late_is_not_waited_for_again(diagnosed):
 
 def test_the_first_quotation_is_the_line_with_the_cause(diagnosed):
     finding, _ = diagnosed(f"{V4} nic=eth7", SOUND, "Invalid interface name [eth7]: gone\n[findif] failed")
-    assert "eth7" in next(part.words for part in finding.parts if part.words)
+    assert "eth7" in next(part.words for part in finding.wording.parts if part.words)
 
 
 def test_a_guess_is_commented_out_and_to_be_confirmed():

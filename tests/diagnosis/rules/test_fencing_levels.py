@@ -27,7 +27,10 @@ def test_each_device_has_the_words_of_its_own_agent(tmp_path, second_agent):
     levels = *tried("board", "fence_ipmilan", 71, LOGIN), *tried("outlet", second_agent, 72, PLUG)
     [finding] = on_fencing(tmp_path, LOST, *levels, RESULT.format("Error occurred"))
     assert "board and outlet" in finding.title
-    assert [part.sentence for part in finding.parts if part.words] == [f"board says: {LOGIN}.", f"outlet says: {PLUG}."]
+    assert [part.sentence for part in finding.wording.parts if part.words] == [
+        f"board says: {LOGIN}.",
+        f"outlet says: {PLUG}.",
+    ]
 
 
 @pytest.mark.parametrize(("agent", "expected"), [("fence_ipmilan", [("warning", "first")]), ("fence_kdump", [])])

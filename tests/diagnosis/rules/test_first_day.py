@@ -162,7 +162,7 @@ def test_the_cause_leads_and_its_repair_is_whole(tmp_path, name):
 def test_the_finding_that_explains_the_outage_repairs_every_node(tmp_path):
     rule = {"firewall.txt": CLOSED.replace("RULE", "udp dport 5405 drop")}
     findings = diagnosed(write(tmp_path, oak=rule, elm=rule))
-    [cause] = {each.claim.links.caused_by for each in findings if each.rule == "network-link-lost"}
+    [cause] = {each.links.caused_by for each in findings if each.rule == "network-link-lost"}
     steps = next(each.steps for each in findings if each.number == cause)
     assert {command.nodes for command in commands_in(steps)} == {("oak",), ("elm",)}
 

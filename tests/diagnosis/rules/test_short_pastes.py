@@ -36,7 +36,7 @@ def test_the_statuses_of_two_nodes_in_one_paste_show_that_both_run_a_resource(fi
 
     first = findings(*status("red", "blue"), *status("blue", "red"))[0]
     assert (first.rule, set(first.claim.nodes)) == ("split-brain", {"red", "blue"})
-    assert any("both nodes run web" in part.sentence for part in first.parts)
+    assert any("both nodes run web" in part.sentence for part in first.wording.parts)
 
 
 @pytest.mark.parametrize(
@@ -175,7 +175,7 @@ def test_a_failure_that_is_repeated_for_a_shutdown_gets_no_time(findings, is_rec
         *[logged("10:00:00", "pengine", "notice:  * Recover    web     ( blue -> red )")] * is_recovered,
     )[0]
     assert (first.resource, first.time is not None) == ("web", is_recovered)
-    assert any("blue asked to shut down" in part.sentence for part in first.parts) != is_recovered
+    assert any("blue asked to shut down" in part.sentence for part in first.wording.parts) != is_recovered
 
 
 @pytest.mark.parametrize(

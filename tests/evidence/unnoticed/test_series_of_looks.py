@@ -56,7 +56,11 @@ def test_the_log_dates_what_a_look_proves_and_the_finding_stays(tmp_path):
     assert lapses(bundles) == [((249, 250), (350, 351), True)]
     with reading(*bundles) as data:
         [finding] = [each for each in findings_of(data) if "slot" in each.title]
-        assert (finding.rule, finding.outcome, finding.steps) == ("service-not-serving", "resolved by 00:05:51", ())
+        assert (finding.rule, finding.wording.outcome, finding.steps) == (
+            "service-not-serving",
+            "resolved by 00:05:51",
+            (),
+        )
 
 
 def test_each_fault_of_a_serving_instance_is_a_lapse(tmp_path, monkeypatch):
@@ -146,4 +150,4 @@ def test_an_address_that_one_bundle_found_missing_stays_an_outage(tmp_path):
     assert [(begin[1], end, is_certain) for begin, end, is_certain in lapses(bundles)] == [(300, (300, 500), True)]
     with reading(*bundles) as data:
         [finding] = [each for each in findings_of(data) if "192.0.2.9" in each.title]
-        assert (finding.outcome, finding.steps) == ("resolved by 00:08:20", ())
+        assert (finding.wording.outcome, finding.steps) == ("resolved by 00:08:20", ())

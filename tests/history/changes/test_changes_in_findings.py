@@ -8,7 +8,7 @@ from click.testing import CliRunner
 import ha_report
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from tests.history.changes.logged_changes import (
     PORT,
     WEB,
@@ -30,7 +30,7 @@ CIB = inputs(saved(1, 5, port=80))
 
 
 def changed(data):
-    return [part.sentence for part in findings_of(data)[0].parts if part.aspect is Aspect.CHANGED]
+    return [part.sentence for part in findings_of(data)[0].wording.parts if part.aspect is Aspect.CHANGED]
 
 
 def test_a_parameter_that_changed_since_the_last_start_is_named_with_its_line(read):

@@ -7,7 +7,8 @@ from ha_report.facts.specifics import StopCause
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.fault import can_explain, cause_key, explanatory_findings, onset_of
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Claim, ClaimScope, Depth, Finding, Reasoning, Topic
+from ha_report.results.claim import Claim, ClaimScope, Depth, Reasoning, Topic
+from ha_report.results.finding import Finding
 from tests.support.timed_logs import at
 
 

@@ -23,7 +23,7 @@ from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import family_of, service_of, services_of
 from ha_report.incidents.model import total_length
 from ha_report.incidents.their_findings import incidents_about
-from ha_report.results.finding import Topic
+from ha_report.results.claim import Topic
 from ha_report.wording.times import for_how_long
 from tests.incidents.agreement import listing_of, rotation_s
 from tests.incidents.bundle_forms import forms_of
@@ -139,9 +139,7 @@ def present(case):
     obstacles = [each for each in answer.findings if down.intersection(each.claim.outages)]
     leading = answer.headline.finding
     is_their_cause = (
-        leading
-        and not leading.claim.over_us
-        and leading.claim.links.number in {each.claim.links.caused_by for each in obstacles}
+        leading and not leading.claim.over_us and leading.number in {each.links.caused_by for each in obstacles}
     )
     facts = [fact_with_id(case.data, each) for each in leading.claim.facts] if leading else []
     is_blocked = any(fact.kind is FactKind.HELD and fact.lasts for fact in facts)
@@ -153,7 +151,7 @@ def present(case):
 
 def citation(case):
     """A title with a time cites a line of its own incident or, if it has none, of about that time."""
-    findings = (each for finding in case.findings for each in (finding, *finding.claim.links.repeats))
+    findings = (each for finding in case.findings for each in (finding, *finding.links.repeats))
     dated = [each for each in findings if each.claim.facts and re.search(r"\d\d:\d\d:\d\d", each.title)]
     times = {(event.file, event.line): event.time_us for event in case.data.event_rows} if dated else {}
     for finding in dated:

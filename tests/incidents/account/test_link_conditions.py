@@ -8,7 +8,9 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.causal_links import with_causes
 from ha_report.incidents.account.link_conditions import CONDITIONS
-from ha_report.results.finding import Aspect, Claim, ClaimLinks, Depth, Finding, Part
+from ha_report.results.claim import Claim, Depth
+from ha_report.results.finding import Finding, Links
+from ha_report.results.finding_wording import Aspect, Part
 from tests.incidents.pacemaker_lines import result, said
 from tests.incidents.small_cluster import fenced, lost
 from tests.support.timed_logs import at, line, logs
@@ -25,6 +27,7 @@ LOG = [
     result(2010, "stop", "error", "disk"),
     said(3000, "Node red state is now lost"),
 ]
+UNLINKED = Links()
 
 
 @pytest.fixture(scope="module")
@@ -33,9 +36,11 @@ def data(tmp_path_factory):
         yield data
 
 
-def finding(second, node="blue", resource=None, severity="error", symptom=None, **claim):
+def finding(second, node="blue", resource=None, severity="error", symptom=None, links=UNLINKED, **claim):
     time = None if second is None else utc(at(second))
-    return Finding(severity=severity, resource=resource, node=node, time=time, symptom=symptom, claim=Claim(**claim))
+    return Finding(
+        severity=severity, resource=resource, node=node, time=time, symptom=symptom, claim=Claim(**claim), links=links
+    )
 
 
 def unexplained(second, resource="shop", **fields):
@@ -111,8 +116,8 @@ def test_a_broken_mount_explains_a_service_that_misses_a_file_there(data, failur
     fact = facts_of(data, FactKind.FAILED)[failure]
     mount = finding(None, resource="disk", facts=(fact.id,), over_us=over_us)._replace(time=utc(fact.time_us))
     message = "cannot open /srv/shop/orders.db"
-    service = unexplained(second)._replace(parts=(Part(Aspect.SAID, message, words=message),))
-    assert with_causes(data, {1: mount, 2: service})[2].claim.links.caused_by == (1 if is_cause else None)
+    service = unexplained(second).reworded(parts=(Part(Aspect.SAID, message, words=message),))
+    assert with_causes(data, {1: mount, 2: service})[2].links.caused_by == (1 if is_cause else None)
 
 
 @pytest.mark.parametrize(("resource", "is_cause"), [("disk", True), ("shop", False)])
@@ -133,15 +138,15 @@ def test_of_two_failures_on_a_node_only_the_failed_stop_led_to_its_fencing(tmp_p
 
 def test_a_message_on_a_broken_mount_explains_a_service_that_noticed_it_first(data):
     message = "cannot open /srv/shop/orders.db"
-    service = unexplained(1995)._replace(parts=(Part(Aspect.SAID, message, words=message),))
-    assert with_causes(data, {1: finding(2000, resource="disk"), 2: service})[2].claim.links.caused_by == 1
+    service = unexplained(1995).reworded(parts=(Part(Aspect.SAID, message, words=message),))
+    assert with_causes(data, {1: finding(2000, resource="disk"), 2: service})[2].links.caused_by == 1
 
 
 @pytest.mark.parametrize(
     ("log", "claim"),
     [
         pytest.param([], {"facts": ("fenced-1",)}, id="no line has the reason for the fencing"),
-        pytest.param(lost(600, "blue", "red"), {"links": ClaimLinks(placed_by=("absent-1",))}, id="it names no fact"),
+        pytest.param(lost(600, "blue", "red"), {"links": Links(placed_by=("absent-1",))}, id="it names no fact"),
     ],
 )
 def test_a_finding_on_the_loss_of_a_node_led_to_its_fencing_unless_the_facts_show_otherwise(tmp_path, log, claim):

@@ -9,7 +9,9 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.responses import _arrival_link, response_links
 from ha_report.incidents.account.trouble_links import trouble_links
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.results.finding import Claim, Finding, Topic
+from ha_report.results.claim import Claim, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from tests.incidents.pacemaker_lines import result, said
 from tests.incidents.small_cluster import cluster, recovery
 from tests.support.timed_logs import at, logs
@@ -54,8 +56,15 @@ def test_a_second_opinion_on_the_fault_gets_no_link_but_a_refused_start_that_men
     with cluster(tmp_path, *recovery(600)[:2]) as data:
         [incident] = incidents_of(data)
         claim = Claim(facts=(incident.troubles[0].id,), outages=("mail",))
-        first = Finding("monitor-failed", title="The disk is full", resource="mail", claim=claim)
-        second = Finding("other", title="mail stays stopped", resource="mail", claim=claim._replace(topic=topic))
+        first = Finding(
+            "monitor-failed", wording=FindingWording(title="The disk is full"), resource="mail", claim=claim
+        )
+        second = Finding(
+            "other",
+            wording=FindingWording(title="mail stays stopped"),
+            resource="mail",
+            claim=claim._replace(topic=topic),
+        )
         explanations = [finding for _, finding in trouble_links(data, incident, [first, second])]
     assert explanations == ([first, second] if has_own_link else [first])
 

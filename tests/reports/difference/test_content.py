@@ -11,7 +11,7 @@ from reports.difference.changes import ChangedValue
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data
 
 LINE = Source("file", 1)
-LOST = NO_ROUTE._replace(rule="node-lost", title="node02 was lost", resource=None)
+LOST = NO_ROUTE._replace(rule="node-lost", resource=None).reworded(title="node02 was lost")
 WEB = ResourceState("web", None, "Started", "node01", managed=True)
 
 
@@ -96,8 +96,8 @@ def test_only_what_differs_is_listed(name):
 
 
 def test_findings_are_new_gone_or_still_found():
-    died = NO_ROUTE._replace(rule="service-died", title="r_ip died")
-    found = difference(old=[NO_ROUTE, LOST], new=[died, NO_ROUTE._replace(title="r_ip has no route again")])
+    died = NO_ROUTE._replace(rule="service-died").reworded(title="r_ip died")
+    found = difference(old=[NO_ROUTE, LOST], new=[died, NO_ROUTE.reworded(title="r_ip has no route again")])
     [findings] = found.parts
     assert [(change.kind, change.name) for change in findings.changes] == [
         ("new", "service-died"),

@@ -10,8 +10,9 @@ from ha_report.answer.event_importance import change_rows
 from ha_report.cluster.model.changes import TICKET, Change
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_differences import MISSING, NodeDifference, NodeValue
+from ha_report.results.claim import Claim, Topic
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Claim, Part, Topic
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_report
 from reports.exports import report_json
@@ -27,6 +28,13 @@ SAID = Evidence("node02/syslog", 7, "Nov 23 02:01:35 node02 postgres[4]: FATAL: 
 HOSTS = Evidence("node01/hosts", 5, "192.0.2.7 db.example")
 FINDING = NO_ROUTE._replace(
     evidence=(*NO_ROUTE.evidence, SAID, HOSTS),
+    steps=(
+        Step.run(
+            "Add it:",
+            Command("ip address add ADDRESS dev eth1", "system", effect="changes", blanks=("ADDRESS",)).on("node02"),
+        ),
+    ),
+).reworded(
     parts=(
         Part(Aspect.CAUSE, "A name does not resolve."),
         Part(Aspect.SAID, "The message: <b> is no host.", (SAID,), "postgres", "<b> is no host"),
@@ -36,13 +44,7 @@ FINDING = NO_ROUTE._replace(
         Part(Aspect.OPEN, "The name server may be down."),
         Part(Aspect.IMPACT, "r_ip runs nowhere."),
         Part(Aspect.MEANING, "No other node can take it over."),
-    ),
-    steps=(
-        Step.run(
-            "Add it:",
-            Command("ip address add ADDRESS dev eth1", "system", effect="changes", blanks=("ADDRESS",)).on("node02"),
-        ),
-    ),
+    )
 )
 LABELS = [
     "Cause",
@@ -61,16 +63,13 @@ DIFFERENCE = NodeDifference(
     True,
 )
 BUG = NO_ROUTE._replace(
-    title="corosync has a known bug",
-    severity="notice",
-    claim=Claim(Topic.KNOWN_BUG),
-    references=("K-31: https://example.com/fix",),
-)
+    severity="notice", claim=Claim(Topic.KNOWN_BUG), references=("K-31: https://example.com/fix",)
+).reworded(title="corosync has a known bug")
 
 
 @pytest.fixture(scope="module")
 def report():
-    findings = [FINDING, BUG._replace(title="pacemaker has the bug that shows here", severity="warning"), BUG]
+    findings = [FINDING, BUG._replace(severity="warning").reworded(title="pacemaker has the bug that shows here"), BUG]
     return replace(build_report(nic_none(), with_numbers(findings), version=VERSION), differences=(DIFFERENCE,))
 
 
@@ -86,19 +85,19 @@ def text_of(element):
 def test_the_page_labels_each_part_and_leaves_the_quotation_to_the_proof(tree):
     labels = tree.findall(".//div[@id='verdict']//dt")
     assert sorted(map(text_of, labels)) == sorted(LABELS[2:])
-    assert text_of(tree.find(".//p[@class='reason']")) == FINDING.parts[0].sentence
+    assert text_of(tree.find(".//p[@class='reason']")) == FINDING.wording.parts[0].sentence
 
 
 def test_of_two_quotations_the_explanation_on_the_page_keeps_the_one_that_the_proof_does_not_show():
     line = Evidence("node02/syslog", 8, "Nov 23 02:01:35 node02 postgres[4]: FATAL: no socket created")
     second = Part(Aspect.SAID, "The message: no socket created.", (line,), "postgres", "no socket created")
-    finding = FINDING._replace(evidence=(*FINDING.evidence, line), parts=(*FINDING.parts[:2], second))
+    finding = FINDING._replace(evidence=(*FINDING.evidence, line)).reworded(parts=(*FINDING.wording.parts[:2], second))
     tree = tree_of(page.render(build_report(nic_none(), [finding], version=VERSION)))
     assert [*map(text_of, tree.findall(".//div[@id='verdict']//dl//blockquote"))] == ["no socket created"]
 
 
 def test_the_proof_on_the_page_is_the_deciding_line(tree):
-    assert text_of(tree.find(".//div[@class='deciding']/code")) == FINDING.parts[1].words
+    assert text_of(tree.find(".//div[@class='deciding']/code")) == FINDING.wording.parts[1].words
     assert len(tree.find(".//div[@class='explanation']//ul[@class='proof']")) == len(FINDING.evidence)
 
 

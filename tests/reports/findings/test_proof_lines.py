@@ -8,7 +8,8 @@ from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Aspect, Claim, ClaimScope, Part, Topic
+from ha_report.results.claim import Claim, ClaimScope, Topic
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.views.build_report import build_report
 from reports.findings.labelled_parts import LONGEST_TITLE, labelled_parts, short_title
 from reports.text.language import language_of
@@ -44,7 +45,7 @@ def test_the_line_with_the_symptom_comes_first_and_only_its_deciding_words_are_m
 def test_a_quotation_decides_and_copies_of_a_line_are_folded():
     evidence = lines("a: begins", "b: begins", "db: lock file is stale\\nremove it first", "c: ends", "d: gone")
     said = Part(Aspect.SAID, "db said so.", evidence[2:3], "db", "lock file is stale; remove it first")
-    proof = proof_of(NO_ROUTE._replace(evidence=evidence, parts=(said,)))
+    proof = proof_of(NO_ROUTE._replace(evidence=evidence).reworded(parts=(said,)))
     assert [line.line for line in proof.first] == [3, 1, 4]
     assert [line.line for line in proof.rest] == [2, 5]
     assert proof.highlighted_words == ("lock file is stale", "remove it first")
@@ -88,7 +89,7 @@ def test_parts_of_one_aspect_share_a_label_and_a_quotation_is_labelled_with_its_
         Part(Aspect.IMPACT, "web is down."),
         Part(Aspect.IMPACT, "vip waits."),
     )
-    assert [(found.label, found.text) for found in labelled_parts(NO_ROUTE._replace(parts=parts))] == [
+    assert [(found.label, found.text) for found in labelled_parts(NO_ROUTE.reworded(parts=parts))] == [
         ("nginx said", "no such file"),
         ("Impact", "web is down. vip waits."),
     ]
@@ -104,6 +105,6 @@ def test_parts_of_one_aspect_share_a_label_and_a_quotation_is_labelled_with_its_
 )
 def test_the_setting_of_a_claim_is_marked_whatever_the_title_says(text, marked):
     finding = NO_ROUTE._replace(
-        title="Unsafe", evidence=lines(text), claim=Claim(scope=ClaimScope(setting="stonith-enabled"))
-    )
+        evidence=lines(text), claim=Claim(scope=ClaimScope(setting="stonith-enabled"))
+    ).reworded(title="Unsafe")
     assert proof_of(finding).highlighted_words == (marked,)

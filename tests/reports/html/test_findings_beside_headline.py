@@ -18,7 +18,7 @@ from tests.reports.samples import WEB
 from tests.support.finding_numbers import with_numbers
 
 OLD = NO_ROUTE.time - timedelta(days=3)
-STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", title="still listed", time=OLD)
+STILL_LISTED = of_rule(NO_ROUTE, "failure-still-listed", severity="notice", time=OLD).reworded(title="still listed")
 
 
 def report(*findings):
@@ -49,14 +49,14 @@ def test_a_failure_from_before_the_logs_never_leads():
 
 
 def test_the_page_has_cards_for_the_most_important_findings_only():
-    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MAX_FINDINGS + 9)]
+    many = [WEB._replace(time=NO_ROUTE.time).reworded(title=f"web died {number}") for number in range(MAX_FINDINGS + 9)]
     html = render(report(NO_ROUTE, *many))
     assert html.count('<details class="finding"') == MAX_FINDINGS
     assert "9 more findings are in report.json." in html
 
 
 def test_a_finding_to_which_the_answer_links_has_a_card_however_many_findings_there_are():
-    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MAX_FINDINGS + 2)]
+    many = [WEB._replace(time=NO_ROUTE.time).reworded(title=f"web died {number}") for number in range(MAX_FINDINGS + 2)]
     made = report(NO_ROUTE, *many)
     *others, last = made.findings_below
     made.answer = made.answer._replace(related_troubles=(), other_troubles=(last,))

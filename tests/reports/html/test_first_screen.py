@@ -8,7 +8,8 @@ from ha_report import demo
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
-from ha_report.results.finding import Aspect, Claim, DatedChange, Part
+from ha_report.results.claim import Claim
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Step
 from reports.html.page import render
 from reports.html.panels import panels_of
@@ -109,7 +110,7 @@ def test_one_box_has_the_steps_on_the_fault_and_on_the_obstacle(case):
 @each_case([OBSTRUCTED])
 def test_the_further_troubles_of_the_screen_are_named_and_the_rest_are_counted(case):
     error = case.report.headline.finding._replace(claim=Claim(), severity="error", steps=(Step("Repair it."),))
-    copies = [error._replace(title=f"trouble {number}") for number in range(7)]
+    copies = [error.reworded(title=f"trouble {number}") for number in range(7)]
     copies[1] = copies[1]._replace(severity="notice")
     troubles = with_numbers(copies, first=1000)
     report = with_answer(
@@ -224,7 +225,7 @@ def test_a_change_is_a_row_among_the_events_and_takes_no_number(case):
     change = DatedChange(first.time.time_us - 1, "stunnel4 was installed")
     part = Part(Aspect.CHANGED, "stunnel4 was installed before.", change=change)
     block = case.report.answer.blocks[0]._replace(
-        headline=headline._replace(finding=headline.finding._replace(parts=(part,)))
+        headline=headline._replace(finding=headline.finding.reworded(parts=(part,)))
     )
     report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
     assert [event.number for event in first_panel(report).events][:2] == [None, 1]
@@ -239,7 +240,7 @@ def test_changes_within_one_second_have_the_order_of_their_lines(case):
         for line, text in ((10, "nrpe.service started"), (9, "nrpe.service was stopped"))
     )
     block = case.report.answer.blocks[0]._replace(
-        headline=headline._replace(finding=headline.finding._replace(parts=parts))
+        headline=headline._replace(finding=headline.finding.reworded(parts=parts))
     )
     report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
     assert [event.text for event in first_panel(report).events][:2] == [part.sentence for part in reversed(parts)]

@@ -41,7 +41,7 @@ def test_a_long_cause_is_the_heading_and_what_failed_stands_above_it():
     report = report_of(NO_INTERFACE)
     [block] = report.answer.blocks
     finding = block.headline.finding
-    finding = finding._replace(gist=finding.gist._replace(with_failure="word " * 30))
+    finding = finding.reworded(gist=finding.wording.gist._replace(with_failure="word " * 30))
     block = block._replace(headline=block.headline._replace(finding=finding))
     [panel] = panels_of(replace(report, answer=report.answer._replace(blocks=(block,)), tabs=()), None)
     assert (panel.explanation.failure, panel.headline) == ("vip could not start on node01", finding.headline)

@@ -7,7 +7,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading.read_sources import read_cluster_data
-from ha_report.results.finding import Claim, Depth
+from ha_report.results.claim import Claim, Depth
 from ha_report.views.build_report import build_report
 from reports.markdown.ticket import render
 from tests.reports.sample_data import NO_ROUTE, VERSION, large_cluster, nic_none
@@ -60,7 +60,7 @@ def test_an_open_cause_asks_for_a_file_that_is_not_there(node, wanted):
 
 
 def test_a_found_cause_is_not_folded_below_a_headline_without_one():
-    vague = NO_ROUTE._replace(title="r_db failed", claim=Claim(depth=Depth.FAILURE))
+    vague = NO_ROUTE._replace(claim=Claim(depth=Depth.FAILURE)).reworded(title="r_db failed")
     assert (
         NO_ROUTE.title
         in render(build_report(nic_none(), with_numbers([vague, NO_ROUTE]), version=VERSION)).partition("<details>")[0]

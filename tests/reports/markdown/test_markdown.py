@@ -192,10 +192,10 @@ def test_a_finding_alone_is_complete_though_the_report_has_its_sentences_already
 def test_the_text_is_short_enough_for_a_ticket(length):
     proof = tuple(Evidence("a.log", number, "`x" * length) for number in range(20))
     step = Step.run("Run:", *(Command(f"echo {number} {'x' * (length // 10)}", "system") for number in range(50)))
-    long = NO_ROUTE._replace(title="*" * length, cause="a_ " * length, evidence=proof, steps=(step,))
+    long = NO_ROUTE._replace(evidence=proof, steps=(step,)).reworded(title="*" * length, cause="a_ " * length)
     report = build_report(
         large_cluster()[0],
-        with_numbers([long, *[long._replace(title=str(number)) for number in range(30)]]),
+        with_numbers([long, *[long.reworded(title=str(number)) for number in range(30)]]),
         version=VERSION,
     )
     text = render(report)

@@ -4,7 +4,8 @@ import pytest
 
 from ha_report.common.translation import Phrase, translated, without_colon, without_lead_in
 from ha_report.knowledge.error_classes import Error
-from ha_report.results.finding import Claim, Finding, Reasoning
+from ha_report.results.claim import Claim, Reasoning
+from ha_report.results.finding import Finding
 from ha_report.views.postmortem.proposals import proposals_for
 from ha_report.views.postmortem.terms import TERMS, explanations_for
 

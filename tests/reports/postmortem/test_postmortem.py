@@ -13,7 +13,9 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.account.of_lapses import lapse_links
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part, Reasoning
+from ha_report.results.claim import Basis, Claim, Reasoning
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.views.build_report import build_report
 from ha_report.views.postmortem.build_postmortem import postmortem_of
 from ha_report.views.postmortem.form import paragraph
@@ -196,7 +198,7 @@ def test_the_summary_has_the_error_from_which_the_headline_followed():
     [("certain", "certain", True), ("likely", "likely", True), ("possible", "unconfirmed", False)],
 )
 def test_a_cause_says_how_sure_it_is_and_a_guess_leaves_a_gap(confidence, doubt, is_explained):
-    finding = NO_ROUTE._replace(confidence=confidence, parts=(Part(Aspect.CAUSE, "The route is gone."),))
+    finding = NO_ROUTE._replace(confidence=confidence).reworded(parts=(Part(Aspect.CAUSE, "The route is gone."),))
     text = render(build_report(quiet(), [finding], version=VERSION))
     assert f"| Cause ({doubt}) | {finding.title}." in text
     assert ("What was the underlying cause?" in text) is not is_explained
@@ -327,7 +329,7 @@ def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_
 
         def on_trouble(node, seconds_later):
             time = instant(report.main_incident.end_us + seconds_later * SECOND)
-            trouble = Finding(title="web keeps reporting errors", node=node, time=time)
+            trouble = Finding(wording=FindingWording(title="web keeps reporting errors"), node=node, time=time)
             answer = report.answer._replace(incident=None, headline=headline_on(trouble))
             return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
 
@@ -353,7 +355,11 @@ def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events
         report = replace(report, overview=report.overview._replace(unnoticed=(row,)))
 
         def on_trouble_of(resource):
-            trouble = Finding(title="It refused clients", resource=resource, claim=Claim(over_us=lapse.end.time_us))
+            trouble = Finding(
+                wording=FindingWording(title="It refused clients"),
+                resource=resource,
+                claim=Claim(over_us=lapse.end.time_us),
+            )
             answer = report.answer._replace(incident=None, headline=headline_on(trouble), events=())
             return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
 

@@ -80,7 +80,7 @@ def test_a_repair_that_no_record_shows_is_a_gap(case):
 
 @each_case(["field/live/recorded-file-lock", "field/small/authkey-gone-on-all-nodes"])
 def test_sentences_that_refer_to_the_screen_are_left_out(case):
-    said = [part.sentence for finding in case.findings for part in finding.parts if part.needs_context]
+    said = [part.sentence for finding in case.findings for part in finding.wording.parts if part.needs_context]
     assert any(said)
     assert not re.search("in this state|the steps apply", postmortem(case))
 

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.answer.subject import Question
 from ha_report.diagnosis.engine import findings_of
-from ha_report.results.finding import Aspect
+from ha_report.results.finding_wording import Aspect
 from ha_report.views.build_summary import build_summary
 from ha_report.views.incident_list.entries import incident_entries
 from tests.support.excerpts import at, fenced, line, rejoined, row, scheduler, split, start, status, stop
@@ -85,7 +85,9 @@ def test_a_change_of_addresses_bears_on_a_split_only_on_a_card_of_corosync(tmp_p
     log = [start(0), line(420, "red", "sudo", command), split(600), rejoined(700)]
     files = {"red/messages": log, "red/corosync.conf": [COROSYNC], "red/ip_addr.txt": [ADDRESSES]}
     with logs(tmp_path, files) as data:
-        changes = [part.sentence for each in findings_of(data) for part in each.parts if part.aspect is Aspect.CHANGED]
+        changes = [
+            part.sentence for each in findings_of(data) for part in each.wording.parts if part.aspect is Aspect.CHANGED
+        ]
     assert any("ip addr flush" in change for change in changes) is is_named
 
 

@@ -5,7 +5,8 @@ import pytest
 from ha_report.cluster.cluster_data import FileFacts
 from ha_report.cluster.model.configuration import Configuration, ConfiguredResource
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from ha_report.results.finding import Claim, ClaimLinks, Depth, Topic
+from ha_report.results.claim import Claim, Depth, Topic
+from ha_report.results.finding import Links
 from ha_report.views.build_report import build_report
 from reports.terminal import full_view
 from tests.reports.sample_data import (
@@ -26,7 +27,7 @@ def verdict(data_, *findings):
 
 
 def test_an_error_leads_over_a_warning_whatever_their_order():
-    warning = NO_ROUTE._replace(severity="warning", title="A node is lost")
+    warning = NO_ROUTE._replace(severity="warning").reworded(title="A node is lost")
     for findings in ((NO_ROUTE, warning), (warning, NO_ROUTE)):
         headline = verdict(nic_none(), *findings)
         assert (headline.sentence, headline.confidence) == (NO_ROUTE.title, "certain")
@@ -168,9 +169,9 @@ def test_a_disabled_resource_that_failed_is_flagged():
 
 
 def test_why_something_does_not_run_is_the_verdict_and_advice_on_it_is_not():
-    barred = NO_ROUTE._replace(rule="start-refused", severity="warning", title="r_ip is barred")
-    advice = barred._replace(
-        rule="risky-configuration", title="r_ip has no monitor", claim=Claim(Topic.RISK, Depth.ADVICE)
+    barred = NO_ROUTE._replace(rule="start-refused", severity="warning").reworded(title="r_ip is barred")
+    advice = barred._replace(rule="risky-configuration", claim=Claim(Topic.RISK, Depth.ADVICE)).reworded(
+        title="r_ip has no monitor"
     )
     stopped = with_target_roles(IP, stopped=["r_ip"])
     assert verdict(stopped, barred, advice).sentence == "r_ip is barred"
@@ -181,15 +182,17 @@ def test_why_a_node_is_down_is_the_verdict():
     nodes = [NodeState("node01", "online"), NodeState("node02", "OFFLINE")]
     shown = Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes)
     away = cluster_data([event(1, "x")], inputs=[log("a", "n")], nodes=nodes, snapshots=[shown])
-    shutdown = NO_ROUTE._replace(rule="node-shutdown", severity="notice", title="node02 was shut down", resource=None)
+    shutdown = NO_ROUTE._replace(rule="node-shutdown", severity="notice", resource=None).reworded(
+        title="node02 was shut down"
+    )
     assert verdict(away, shutdown).sentence == "node02 was shut down"
     assert verdict(away, shutdown._replace(node="node01")).sentence == "node02 was out of the cluster"
 
 
 def test_an_event_outranks_the_statement_that_no_operation_failed():
-    flapping = NO_ROUTE._replace(rule="network-link-lost", severity="notice", title="A link went down 6 times")
-    gap = NO_ROUTE._replace(
-        rule="log-gap", severity="warning", title="Lines are missing", claim=Claim(Topic.MISSING_DATA, Depth.ADVICE)
+    flapping = NO_ROUTE._replace(rule="network-link-lost", severity="notice").reworded(title="A link went down 6 times")
+    gap = NO_ROUTE._replace(rule="log-gap", severity="warning", claim=Claim(Topic.MISSING_DATA, Depth.ADVICE)).reworded(
+        title="Lines are missing"
     )
     assert verdict(quiet(), flapping, gap).sentence == "A link went down 6 times"
     assert verdict(quiet(), gap).sentence == "No failed operation found in 1 file"
@@ -205,9 +208,9 @@ def test_files_without_a_message_are_said_to_have_none():
 STILL_LISTED = NO_ROUTE._replace(
     rule="failure-still-listed",
     severity="notice",
-    title="r_ip runs well, and its failure is still listed",
-    claim=Claim(Topic.OLD_RECORD, facts=("failed-1",), links=ClaimLinks(incidents=(1,))),
-)
+    claim=Claim(Topic.OLD_RECORD, facts=("failed-1",)),
+    links=Links(incidents=(1,)),
+).reworded(title="r_ip runs well, and its failure is still listed")
 
 
 def test_a_past_failure_is_reported_as_over():
@@ -220,7 +223,9 @@ def test_a_past_failure_is_reported_as_over():
 
 
 def test_a_warning_about_a_node_or_a_daemon_is_news_though_no_operation_failed():
-    lost = NO_ROUTE._replace(rule="lone-report", severity="warning", title="corosync lost contact", resource=None)
+    lost = NO_ROUTE._replace(rule="lone-report", severity="warning", resource=None).reworded(
+        title="corosync lost contact"
+    )
     assert verdict(quiet(), lost).sentence == "corosync lost contact"
 
 

@@ -9,7 +9,7 @@ from ha_report.answer.state_lines import state_lines_of
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
 from ha_report.history.final_status import Members, NodeOutage
 from ha_report.history.service_state_model import Outage, ServiceState
-from ha_report.results.finding import Claim, Depth
+from ha_report.results.claim import Claim, Depth
 from ha_report.views.build_report import build_report
 from tests.reports.sample_data import (
     FAILED_START,

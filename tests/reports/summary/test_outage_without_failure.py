@@ -7,6 +7,7 @@ import pytest
 from ha_report.answer.subject import Question, choose_subject
 from ha_report.incidents.service_state import service_state
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from tests.reports.postmortem.web_cluster import report_of
 from tests.support.all_cases import staged
 from tests.support.outputs import postmortem
@@ -43,7 +44,10 @@ def test_the_outage_is_the_headline(case):
 
 
 def test_a_lesser_doubt_does_not_hide_it(case):
-    doubt = Finding(severity="warning", title="An old fail count remains")
+    doubt = Finding(
+        severity="warning",
+        wording=FindingWording(title="An old fail count remains"),
+    )
     assert choose_subject(case.data, [doubt], service_state(case.data), Question()).subject.incident.number == 1
 
 

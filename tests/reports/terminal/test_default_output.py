@@ -6,8 +6,9 @@ import pytest
 
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.common.translation import Phrase
+from ha_report.results.claim import Claim, Topic
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Claim, Gist, Part, Topic
+from ha_report.results.finding_wording import Aspect, Gist, Part
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_without_timeline
 from reports.findings.remedy_steps import StepCommand, numbered
@@ -26,7 +27,7 @@ PARTS = (
     Part(Aspect.SAID, f"shop said: {WORDS}.", (LINE,), "shop", WORDS),
     Part(Aspect.CHANGED, "The package stunnel4 was installed."),
 )
-FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(LINE,))
+FINDING = NO_ROUTE._replace(evidence=(LINE,)).reworded(parts=PARTS)
 
 
 def shown(*findings, made=None):
@@ -39,7 +40,7 @@ def shown(*findings, made=None):
     [(Gist("shop could not start", quotation=PARTS[1]), 1), (Gist(f"shop: {WORDS}", told_messages=(WORDS,)), 0)],
 )
 def test_the_deciding_line_is_told_once_and_no_place_stands_alone(gist, place_count):
-    text = shown(FINDING._replace(title=f"shop could not start: {WORDS}", gist=gist))
+    text = shown(FINDING.reworded(title=f"shop could not start: {WORDS}", gist=gist))
     assert (text.count(WORDS), text.count("node02/syslog:138")) == (1, place_count)
 
 
@@ -59,20 +60,22 @@ def test_the_last_check_is_left_to_all_unless_no_step_changes_anything():
 @pytest.mark.parametrize("warns_of_data", [False, True])
 def test_a_general_explanation_stays_only_if_it_warns_of_data(warns_of_data):
     lesson = Part(Aspect.CAUSE, Phrase("Importing a pool twice destroys it."), is_details=True)
-    text = shown(FINDING._replace(parts=(lesson,), symptom="pool-in-use", gist=Gist(warns_of_data=warns_of_data)))
+    text = shown(
+        FINDING._replace(symptom="pool-in-use").reworded(parts=(lesson,), gist=Gist(warns_of_data=warns_of_data))
+    )
     assert ("destroys it" in text) is warns_of_data
 
 
 @pytest.mark.parametrize(("over_us", "is_named"), [(None, True), (1, False)])
 def test_another_error_is_named_while_it_lasts(over_us, is_named):
-    other = NO_ROUTE._replace(title="db cannot start", claim=Claim(over_us=over_us))
+    other = NO_ROUTE._replace(claim=Claim(over_us=over_us)).reworded(title="db cannot start")
     assert ("db cannot start" in shown(FINDING, other)) is is_named
 
 
 @pytest.mark.parametrize(("outages", "listed"), [("abcdefgh", 8), ("aaaaaaaa", 4)])
 def test_the_cause_of_each_outage_is_listed_and_displaces_no_step(outages, listed):
     others = [
-        NO_ROUTE._replace(title=f"disk {number} is broken", claim=Claim(outages=(name,)))
+        NO_ROUTE._replace(claim=Claim(outages=(name,))).reworded(title=f"disk {number} is broken")
         for number, name in enumerate(outages)
     ]
     text = shown(FINDING, *others)
@@ -87,14 +90,14 @@ def test_what_was_not_read_is_named_unless_nothing_is_lost():
 
 
 def test_a_missing_log_is_named_below_the_finding():
-    gap = NO_ROUTE._replace(title="node02 has no log", severity="notice", claim=Claim(Topic.MISSING_DATA))
+    gap = NO_ROUTE._replace(severity="notice", claim=Claim(Topic.MISSING_DATA)).reworded(title="node02 has no log")
     assert "! node02 has no log" in shown(FINDING, gap)
 
 
 @pytest.mark.parametrize("warns_of_data", [False, True])
 def test_a_further_trouble_without_steps_is_named_if_it_warns_of_data(warns_of_data):
     gist = Gist(warns_of_data=warns_of_data)
-    other = NO_ROUTE._replace(title="the mirror is stale", steps=(), claim=Claim(), gist=gist)
+    other = NO_ROUTE._replace(steps=(), claim=Claim()).reworded(title="the mirror is stale", gist=gist)
     assert ("the mirror is stale" in shown(FINDING, other)) is warns_of_data
 
 

@@ -8,7 +8,7 @@ import pytest
 from ha_report.cluster.model.core import Evidence
 from ha_report.knowledge.actions import Place
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_report
 from reports.terminal import brief_view, full_view
@@ -29,7 +29,7 @@ PARTS = (
     Part(Aspect.OPEN, "A firewall."),
     Part(Aspect.IMPACT, "r_ip is down."),
 )
-FINDING = NO_ROUTE._replace(parts=PARTS, evidence=(*NO_ROUTE.evidence, SAID))
+FINDING = NO_ROUTE._replace(evidence=(*NO_ROUTE.evidence, SAID)).reworded(parts=PARTS)
 LONG = "This sentence is one of many that explain the failure at length. " * 30
 
 
@@ -107,7 +107,7 @@ def test_the_brief_answer_fits_one_screen(report, language, width):
 def test_a_long_explanation_leaves_room_for_the_command_with_its_node_and_effect():
     parts = (Part(Aspect.CAUSE, LONG), *PARTS[1:])
     restart = Command("systemctl restart db", "systemd", effect="interrupts").on("node02")
-    text = brief(parts=parts, steps=(Step.run("Restart it:", restart),))
+    text = brief(wording=FINDING.wording._replace(parts=parts), steps=(Step.run("Restart it:", restart),))
     assert rows(text.splitlines()) <= brief_view.ROWS
     assert WORDS in text
     assert "[on node02, interrupts a service]\n     $ systemctl restart db\n" in text
@@ -121,7 +121,7 @@ def test_a_command_is_never_shown_without_the_warning_before_it():
 
 
 def test_the_brief_answer_marks_the_verification_and_names_another_error():
-    other = NO_ROUTE._replace(title="db could not start", resource="db")
+    other = NO_ROUTE._replace(resource="db").reworded(title="db could not start")
     check = Step.run("Ping it:", Command("ping vip", "system"))
     report = build_report(nic_none(), with_numbers([NO_ROUTE._replace(checks=(check,)), other]), version=VERSION)
     assert "\nVerify\n  3. Ping it  [reads only]\n     $ ping vip\nAlso found: db could not start\n" in "\n".join(
@@ -131,7 +131,9 @@ def test_the_brief_answer_marks_the_verification_and_names_another_error():
 
 def test_a_full_screen_still_names_the_second_error_and_counts_the_rest():
     first = FINDING._replace(steps=tuple(Step(f"Check disk {number}.") for number in range(30)))
-    others = [NO_ROUTE._replace(title=f"{name} could not start", resource=name) for name in ("db", "mail", "dns")]
+    others = [
+        NO_ROUTE._replace(resource=name).reworded(title=f"{name} could not start") for name in ("db", "mail", "dns")
+    ]
     lines = brief_view.lines(build_report(nic_none(), with_numbers([first, *others]), version=VERSION), Terminal())
     assert "Also found: db could not start (and 2 more)" in lines
     assert rows(lines) <= brief_view.ROWS

@@ -23,7 +23,7 @@ from tests.reports.sample_data import BEGIN_US, NO_ROUTE, VERSION, nic_none
 from tests.support.cluster_data import data_of
 
 TOKYO = timezone(timedelta(hours=9))
-LATER = NO_ROUTE._replace(title=Phrase("r_ip failed at {time}", time=format_time(BEGIN_US)))
+LATER = NO_ROUTE.reworded(title=Phrase("r_ip failed at {time}", time=format_time(BEGIN_US)))
 
 
 @pytest.fixture(scope="module")

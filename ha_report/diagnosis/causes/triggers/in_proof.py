@@ -4,7 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.results.finding import Aspect, Finding
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect
 
 
 def with_trigger_ids(data: ClusterData, finding: Finding) -> Finding:
@@ -17,8 +18,10 @@ def with_trigger_ids(data: ClusterData, finding: Finding) -> Finding:
 def _connected_lines(finding: Finding) -> list[Evidence]:
     """Return the proof of a finding without the changes that it only mentions."""
     faulty = finding.claim.reasoning.faulty_object
-    lines = [line for part in finding.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof]
-    changed = [line for part in finding.parts if part.aspect is Aspect.CHANGED for line in part.proof]
+    lines = [
+        line for part in finding.wording.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof
+    ]
+    changed = [line for part in finding.wording.parts if part.aspect is Aspect.CHANGED for line in part.proof]
     if not changed:
         return [*lines, *finding.evidence]
     return [*lines, *(line for line in changed if faulty and faulty in line.text)]

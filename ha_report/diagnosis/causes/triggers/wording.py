@@ -16,7 +16,7 @@ from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.evidence.activities import edits_accounts, is_file_change
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.logs.lines.message_form import without_header
-from ha_report.results.finding import Aspect, DatedChange, Part
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Step, Steps
 
 _FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")

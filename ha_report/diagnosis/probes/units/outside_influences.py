@@ -24,7 +24,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import (
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.message_form import clause_of, is_complaint
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Purpose, Step
 
 _DEPENDENCY_SETTINGS = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")

@@ -18,7 +18,7 @@ from ha_report.diagnosis.probes.units.unit_inquiry import UnitInquiry, is_restri
 from ha_report.diagnosis.symptom_match import error_class_regex
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.named_things import Error, Message
-from ha_report.results.finding import Aspect, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 _SYSTEM_DIRECTORIES, _HOMES, _KERNEL_DIRECTORIES = (

@@ -32,7 +32,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.named_things import Message
 from ha_report.logs.reader.log_text import few_repeats
 from ha_report.logs.reader.message import is_outside_cluster
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Step, Steps
 
 _UNRESTRICTED_VALUES = (

@@ -17,7 +17,7 @@ from ha_report.diagnosis.causes.shared_fixes import merged_steps
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.rules.addresses.suspect_interfaces import Suspect, suspect_interface
 from ha_report.evidence.troubles import from_failures
-from ha_report.results.finding import Part
+from ha_report.results.finding_wording import Part
 from ha_report.results.step import Steps
 
 

@@ -18,7 +18,8 @@ from ha_report.diagnosis.probes.dead_links import interface_of_address
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 

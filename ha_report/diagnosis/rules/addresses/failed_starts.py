@@ -56,8 +56,10 @@ from ha_report.history.operations.folded_failures import failures as all_failure
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
+from ha_report.results.claim import Basis
 from ha_report.results.command import Guess
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Purpose, Step, Steps
 
 
@@ -356,7 +358,9 @@ def _predicted_failure_findings(data: ClusterData) -> Iterator[Finding]:
             )
             draft = Finding(
                 severity="warning",
-                parts=tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:])),
+                wording=FindingWording(
+                    parts=tuple(dict.fromkeys(part for fault in faults for part in fault.parts[1:]))
+                ),
                 evidence=(*quotes(data, [resource.parameter_sources["ip"]]), *proof),
                 steps=merged_steps({node: fault.fix for node, fault in by_node.items()}),
                 checks=_no_route_verify_steps(list(by_node), address),

@@ -37,7 +37,8 @@ from ha_report.history.run_intervals import next_start
 from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import Claim, Depth, Finding, Topic
+from ha_report.results.claim import Claim, Depth, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
 _NOT_ANNOUNCED = lazy_compile(

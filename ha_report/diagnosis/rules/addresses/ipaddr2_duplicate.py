@@ -38,8 +38,9 @@ from ha_report.history.operations.folded_failures import lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.lines.agent_lines import agent_message
+from ha_report.results.claim import Basis, Claim, ClaimScope
 from ha_report.results.command import Blank, Command
-from ha_report.results.finding import Basis, Claim, ClaimScope, Finding
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps
 
 _COLLISION = lazy_compile(

@@ -36,7 +36,9 @@ from ha_report.history.operations.address_failures import monitor_found_stopped
 from ha_report.history.operations.folded_failures import failures as all_failures
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 

@@ -26,7 +26,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import Attempt
 from ha_report.diagnosis.rules.addresses.route_steps import has_worked, name_interface, runs_elsewhere
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import Step
 
 

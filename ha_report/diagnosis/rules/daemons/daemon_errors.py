@@ -50,7 +50,9 @@ from ha_report.history.time_bounds import is_later
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN
-from ha_report.results.finding import Aspect, Basis, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
+from ha_report.results.claim import Basis, Claim, ClaimScope, StateAtEnd, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
 
 _MAX_QUOTED = 4  # lines of each problem
@@ -90,7 +92,7 @@ def _without_spent_repair(data: ClusterData, problem: DaemonProblem, finding: Fi
         sentence = Phrase("Start the cluster on {nodes}:", nodes=problem.node)
         steps.insert(0, Step.run(sentence, start_cluster(data).on(problem.node)))
     ending = Part(Aspect.CAUSE, Phrase("A later line shows that this had ended."), (line,))
-    return finding._replace(steps=tuple(steps), parts=(*finding.parts, ending))
+    return finding._replace(steps=tuple(steps)).reworded(parts=(*finding.wording.parts, ending))
 
 
 def _has_exited_since(data: ClusterData, problem: DaemonProblem) -> bool:
@@ -167,7 +169,7 @@ def _finding(
     offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=symptom_match.confidence, clause="")
     draft = Finding(
         severity=problem.severity,
-        parts=(*parts, *concurrent_errors, *_history_parts(data, problem)),
+        wording=FindingWording(parts=(*parts, *concurrent_errors, *_history_parts(data, problem))),
         node=problem.node,
         resource=problem.names.get("resource"),
         claim=Claim(

@@ -49,7 +49,9 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import rejoined_after_boot
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
+from ha_report.results.claim import Basis, Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
@@ -125,9 +127,11 @@ def _finding(data: ClusterData, node: str | None, daemon: str, events: list[Even
         open_question=WHAT_LED_TO_IT,
     )
     draft = Finding(
-        parts=(
-            *fact_parts(data, effects, Aspect.IMPACT),
-            Part(Aspect.MEANING, Phrase.joined(_respawn_sentences(daemon, related_events))),
+        wording=FindingWording(
+            parts=(
+                *fact_parts(data, effects, Aspect.IMPACT),
+                Part(Aspect.MEANING, Phrase.joined(_respawn_sentences(daemon, related_events))),
+            )
         ),
         node=node,
         time=utc(first.time_us),

@@ -21,7 +21,8 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.last_state import has_stopped_cluster, is_node_up
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.knowledge.model import CLUSTER_DAEMONS
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 # For each daemon, the name prefixes of the collected items whose commands need it to respond.
@@ -104,7 +105,7 @@ def _unresponsive_finding(data: ClusterData, node: CollectedNode, daemons: list[
         Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
     )
     draft = Finding(
-        parts=tuple(parts),
+        wording=FindingWording(parts=tuple(parts)),
         evidence=quotes(data, [*lines[:3], node.source]),
         steps=(
             Step.run(

@@ -21,7 +21,9 @@ from ha_report.facts.model import ids_of
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.fencing import fencing_succeeded
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.results.claim import Claim, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _HOST_MAP = "pcmk_host_map"
@@ -76,9 +78,11 @@ def _finding(data: ClusterData, name: str, plugs: dict[str, str], result: NodeEv
         Phrase('The map has "{target}:{plug}", and {device} reported success.', **words),
     )
     draft = Finding(
-        parts=(
-            *fact_parts(data, [episodes(data)[loss].fact]),
-            Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
+        wording=FindingWording(
+            parts=(
+                *fact_parts(data, [episodes(data)[loss].fact]),
+                Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
+            )
         ),
         claim=Claim(nodes=(victim, target)),
         evidence=quotes(data, [map_source, result, loss.reports[0]]),

@@ -8,7 +8,7 @@ from ha_report.diagnosis.rules.fencing.device_attempts import DeviceAttempt
 from ha_report.history.disabled_periods import DISABLED
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import Purpose, Step
 
 

@@ -51,8 +51,10 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.results.claim import Basis, Claim
 from ha_report.results.command import Blank
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 _MESSAGE_PREFIX = lazy_compile(
@@ -241,7 +243,7 @@ def _agent_error_findings(
     offer = Cause(kind=CauseKind.RULE, basis=Basis.STATED, confidence=LIKELY, clause=title_for(error), is_presumed=True)
     draft = Finding(
         severity="warning" if has_operation_results or lists_failures else "error",
-        parts=tuple(_unknown_result_parts(data, target)),
+        wording=FindingWording(parts=tuple(_unknown_result_parts(data, target))),
         resource=device,
         node=target or node,
         time=utc(time_us),
@@ -317,7 +319,7 @@ def _unfencing_finding(data: ClusterData, event: Event, trouble: Trouble) -> Fin
         open_question=WHAT_LED_TO_IT,
     )
     draft = Finding(
-        parts=(Part(Aspect.CAUSE, summary), Part(Aspect.MEANING, impact)),
+        wording=FindingWording(parts=(Part(Aspect.CAUSE, summary), Part(Aspect.MEANING, impact))),
         node=event.node,
         time=utc(event.time_us),
         evidence=quotes(data, [event, *trouble.reports[:2]]),

@@ -39,7 +39,8 @@ from ha_report.history.nodes.fencing import Fencing, fencing_succeeded
 from ha_report.history.settings.folds import is_put_in_standby
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
@@ -65,7 +66,7 @@ def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot, fact: Fac
         headline(fact), CERTAIN, Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words)
     )
     draft = Finding(
-        parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED),
+        wording=FindingWording(parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED)),
         evidence=quotes(data, [event, boot.source]),
         steps=(
             *_restart_steps(data, boot.node),
@@ -146,7 +147,7 @@ def _finding(data: ClusterData, notice: FencingNotice, fact: Fact) -> Finding:
         ),
     )
     draft = Finding(
-        parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None)),
+        wording=FindingWording(parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None))),
         evidence=quotes(data, [activity, event, success]),
         steps=remedy,
         checks=(status_check(data),),

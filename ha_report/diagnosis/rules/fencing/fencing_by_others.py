@@ -22,7 +22,8 @@ from ha_report.facts.model import ids_of
 from ha_report.history.nodes.fencing import Fencing
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
@@ -87,7 +88,7 @@ def broken_handler_findings(data: ClusterData) -> Iterator[Finding]:
             broken_handler_sentence(event),
         )
         draft = Finding(
-            parts=(Part(Aspect.MEANING, impact),),
+            wording=FindingWording(parts=(Part(Aspect.MEANING, impact),)),
             evidence=quotes(data, [event]),
             steps=tuple(steps_to_repair_handler()),
             checks=(

@@ -74,7 +74,9 @@ from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.operations.folded_failures import failures, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, Topic
+from ha_report.results.claim import Basis, Claim, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step, Steps
 from ha_report.wording.statements import describe_start
 
@@ -184,14 +186,13 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], fa
     absence = absence_at(data, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
     sources = [*give_up_events(data, fencing)[:1], *fencing.results[:1]]
-    parts = [*finding.parts, *_circumstance_parts(data, attempts, failed)]
+    parts = [*finding.wording.parts, *_circumstance_parts(data, attempts, failed)]
     if loss:
         sources += [loss.reports[0], *loss.proof[:1]]
         parts += fact_parts(data, [episodes(data)[loss].fact])
     broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
     return finding._replace(
         severity=_severity(data, fencing, failed),
-        parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=(*merge_evidence(finding.evidence, quotes(data, sources)), *merge_evidence(broken)),
@@ -202,7 +203,7 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], fa
         claim=finding.claim._replace(
             failures=failure_ids(data, _device_failures(data, attempts)), over_us=fencing_wait_end_us(data, fencing)
         ),
-    )
+    ).reworded(parts=tuple(parts))
 
 
 def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) -> tuple[str, Finding]:
@@ -235,7 +236,7 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) 
     )
     disabled = disabled_device_cause(data, attempt)
     draft = Finding(
-        parts=() if disabled else tuple(_earlier_failure_parts(data, attempt)),
+        wording=FindingWording(parts=() if disabled else tuple(_earlier_failure_parts(data, attempt))),
         resource=device,
         checks=(Step.run(Phrase("Check that the last fencing succeeded:"), fencing_history(data)),),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
@@ -269,17 +270,19 @@ def _finding_on_levels(
         key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
     )
     offer = Cause(
-        CauseKind.STATE, first.basis, confidence, why, Phrase.joined(causes), open_question=first.open_question
+        CauseKind.STATE, first.basis, confidence, why, Phrase.joined(causes), open_question=first.wording.open_question
     )
     draft = Finding(
         resource=first.resource,
         symptom=first.symptom,
         checks=first.checks,
         references=first.references,
-        parts=tuple(
-            _attributed_to(part, device_finding.resource)
-            for device_finding in device_findings
-            for part in device_finding.parts
+        wording=FindingWording(
+            parts=tuple(
+                _attributed_to(part, device_finding.resource)
+                for device_finding in device_findings
+                for part in device_finding.wording.parts
+            )
         ),
         evidence=tuple(line for device_finding in device_findings for line in device_finding.evidence),
         steps=tuple(step for device_finding in device_findings for step in _remedy_naming_device(device_finding)),

@@ -61,8 +61,10 @@ from ha_report.logs.reader.status_lines import (
     status_line_of,
     unclean_nodes,
 )
+from ha_report.results.claim import Claim
 from ha_report.results.command import Blank
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Claim, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
 from ha_report.results.step import Step, commands_in
 from ha_report.wording.statements import describe_start
 
@@ -203,7 +205,7 @@ def _cannot_fence_finding(
         trouble = trouble_of_state(TroubleKind.FENCING, node=node, time_us=time_us, facts=facts)
     draft = Finding(
         claim=Claim(resources=tuple(blocked)),
-        parts=tuple(parts),
+        wording=FindingWording(parts=tuple(parts)),
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(

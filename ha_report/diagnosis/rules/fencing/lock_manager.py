@@ -41,7 +41,9 @@ from ha_report.history.operations.folded_failures import failures, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Claim, Finding
+from ha_report.results.claim import Basis, Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording
 from ha_report.results.step import Step
 
 _LOCK_MANAGERS = ("controld",)
@@ -92,7 +94,9 @@ def lock_manager_findings(data: ClusterData, no_device_evidence: tuple[Evidence,
         ),
     )
     draft = Finding(
-        parts=tuple(fact_parts(data, (failed_facts(data)[failure] for failure in client_failures), Aspect.IMPACT)),
+        wording=FindingWording(
+            parts=tuple(fact_parts(data, (failed_facts(data)[failure] for failure in client_failures), Aspect.IMPACT))
+        ),
         claim=Claim(
             facts=ids_of(*(failed_facts(data)[failure] for failure in (*failed, *client_failures))),
         ),

@@ -12,7 +12,7 @@ from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import LIKELY
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import Step
 
 _NO_ANSWER = lazy_compile(

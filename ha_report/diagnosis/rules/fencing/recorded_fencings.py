@@ -26,8 +26,10 @@ from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_sl
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.incidents.before_the_logs import is_bygone
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.results.claim import Claim
 from ha_report.results.command import Blank
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind
 
 
@@ -118,11 +120,15 @@ def _history_finding(data: ClusterData, fencing: Fencing) -> Finding:
     offer = state_cause(headline(fact), CAUSE_UNKNOWN)
     draft = Finding(
         severity="notice" if fencing.client else "warning",
-        parts=(
-            Part(
-                Aspect.OPEN,
-                Phrase("The fencing history lists it. No logs from that time were read, so the reason is not known."),
-            ),
+        wording=FindingWording(
+            parts=(
+                Part(
+                    Aspect.OPEN,
+                    Phrase(
+                        "The fencing history lists it. No logs from that time were read, so the reason is not known."
+                    ),
+                ),
+            )
         ),
         evidence=quotes(data, fencing.results[:1]),
         steps=(

@@ -67,7 +67,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes, root_clauses
 from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.placement.reasons.without_cib import node_state_sentence
-from ha_report.results.finding import Claim, ClaimScope, Finding
+from ha_report.results.claim import Claim, ClaimScope
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _LONGEST_REASONS = 100  # characters in a headline
@@ -125,7 +126,7 @@ def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacle
         blocking.remedy(data),
         confidence=confidence,
     )
-    return finding._replace(parts=blocking.parts(data, why, _only_reason_in_title(blocking)))
+    return finding.reworded(parts=blocking.parts(data, why, _only_reason_in_title(blocking)))
 
 
 def _main_roots(blocking: Obstacles) -> list[Reason]:

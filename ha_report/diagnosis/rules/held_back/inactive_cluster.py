@@ -48,7 +48,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.reason import Reason, links_of
-from ha_report.results.finding import Claim, ClaimScope, Finding
+from ha_report.results.claim import Claim, ClaimScope
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _MAX_VOTERS = 3  # missing voters named in a title

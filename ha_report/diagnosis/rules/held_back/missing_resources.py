@@ -29,8 +29,9 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.placement.reasons.without_cib import bans_on
+from ha_report.results.claim import Basis
 from ha_report.results.command import Blank
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 

@@ -88,7 +88,8 @@ from ha_report.placement.cib_at_time import latest_cib, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import without_dependencies
 from ha_report.placement.reasons.without_cib import hidden_banned_resources
-from ha_report.results.finding import Basis, Claim, Depth, Finding, Topic
+from ha_report.results.claim import Basis, Claim, Depth, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, commands_in
 
 _KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")

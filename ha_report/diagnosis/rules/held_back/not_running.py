@@ -18,7 +18,8 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.transcripts import change_by, lost_clusters
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.results.finding import Claim, Depth, Finding, StateAtEnd
+from ha_report.results.claim import Claim, Depth, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
 

@@ -13,7 +13,8 @@ from ha_report.history.final_status import last_status
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 

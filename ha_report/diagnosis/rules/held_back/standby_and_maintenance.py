@@ -28,7 +28,8 @@ from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 from ha_report.wording.statements import describe_state
 

@@ -19,7 +19,9 @@ from ha_report.history.settings.model import CLUSTER_MAINTENANCE
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import WHAT_LED_TO_IT, Basis, Claim, ClaimScope, Finding
+from ha_report.results.claim import Basis, Claim, ClaimScope
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT
 from ha_report.results.step import Steps
 
 _FEW_NAMES = 2  # that a title lists even if they make up a group

@@ -22,6 +22,7 @@ from ha_report.history.nodes.unmonitored_services import UnwatchedStop
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_line_of
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step
 
 _STOPS = lazy_compile(r"\b(?:stop|p?kill|killall|shutdown)\b")
@@ -38,7 +39,7 @@ def unwatched_stop_findings(data: ClusterData) -> Iterator[Finding]:
         time_us = stop.stop.time_us if stop.stop.is_exact else None
         trouble = trouble_of_refusal(data, [stop.resource], node=stop.node, time_us=time_us)
         draft = Finding(
-            parts=(command_part(data, command),) if command else (),
+            wording=FindingWording(parts=(command_part(data, command),) if command else ()),
             evidence=(
                 *quotes(data, [stop.stop.source, holds[0].source]),
                 *status_line_of(data, stop.resource, "tarted"),

@@ -55,7 +55,9 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_cib, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, is_banned_everywhere
-from ha_report.results.finding import Claim, Finding
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step, StepKind, Steps
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
@@ -101,7 +103,7 @@ def _forbidden_promotion_findings(data: ClusterData, stopped: list[str]) -> Iter
         trouble = trouble_of_refusal(data, (name, *dependents))
         draft = Finding(
             severity="notice" if is_intended else "error",
-            parts=blocking.parts(data, why),
+            wording=FindingWording(parts=blocking.parts(data, why)),
             claim=Claim(resources=(name, *dependents)),
             evidence=blocking.proof(data),
             steps=(*blocking.remedy(data), *_promotion_score_steps(data, blocking)),

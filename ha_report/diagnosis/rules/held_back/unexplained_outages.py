@@ -23,8 +23,9 @@ from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.results.claim import ClaimScope, Depth, Topic
 from ha_report.results.command import Blank
-from ha_report.results.finding import ClaimScope, Depth, Finding, Topic
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 
@@ -144,4 +145,4 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     if stops[0].lasts:
         return finding
     # Something else began the outage, so the edit has a time of its own.
-    return finding._replace(time=None, parts=(*finding.parts, triggering_change_part(data, edit)))
+    return finding._replace(time=None).reworded(parts=(*finding.wording.parts, triggering_change_part(data, edit)))

@@ -22,7 +22,9 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cib_at_time import latest_answers, latest_evaluation
 from ha_report.placement.reasons.for_all_nodes import root_clauses
 from ha_report.placement.reasons.reason import Reason
-from ha_report.results.finding import Claim, Finding, StateAtEnd
+from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step
 
 
@@ -84,7 +86,7 @@ def _finding(data: ClusterData, subject: Phrase, reasons: list[Reason], names: S
     offer = state_cause(with_reason(subject, why), LIKELY)
     draft = Finding(
         severity="warning",
-        parts=blocking.parts(data, why),
+        wording=FindingWording(parts=blocking.parts(data, why)),
         evidence=blocking.proof(data),
         steps=blocking.remedy(data),
         claim=Claim(at_end=StateAtEnd(lacks_redundancy=True)),

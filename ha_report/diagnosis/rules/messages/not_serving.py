@@ -32,8 +32,10 @@ from ha_report.evidence.unnoticed.clients import Client, main_client
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.history.nodes.full_file_systems import full_file_systems
 from ha_report.knowledge.confidence import CERTAIN
+from ha_report.results.claim import Basis, Claim, StateAtEnd
 from ha_report.results.command import Command
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Finding, Part, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, Part
 from ha_report.results.step import Step, StepKind
 
 _MEGABYTE = 1 << 20

@@ -20,7 +20,9 @@ from ha_report.evidence.unnoticed.model import Ailment
 from ha_report.evidence.unnoticed.refused_clients import RefusalRun, refusal_runs
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Claim, ClaimScope, Finding, StateAtEnd
+from ha_report.results.claim import Claim, ClaimScope, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step
 
 _MAX_RUNS = 20  # the latest get a finding; `list` has all
@@ -50,7 +52,7 @@ def _finding(data: ClusterData, run: RefusalRun) -> Finding:
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(run.first.time_us),
         evidence=run.proof,
-        parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers),
+        wording=FindingWording(parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers)),
         steps=() if run.end else (_step(data, run),),
         claim=Claim(
             over_us=run.end and run.end.time_us,

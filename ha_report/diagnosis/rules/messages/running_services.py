@@ -35,7 +35,9 @@ from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.logs.reader.merged_logs import log_reader
 from ha_report.logs.reader.message import LogMessage
-from ha_report.results.finding import Basis, Claim, Finding, StateAtEnd
+from ha_report.results.claim import Basis, Claim, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step, StepKind
 
 _CANNOT_WRITE = ("agent-no-space", "agent-read-only")
@@ -150,7 +152,7 @@ def _finding(data: ClusterData, run: RunInterval, repeats: Sequence[LogMessage],
         node=run.node,  # and no resource, as it explains none of its failures or outages
         time=utc(repeats[0].time_us),
         evidence=tuple(dict.fromkeys((*first.proof, *last.proof))),
-        parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers),
+        wording=FindingWording(parts=tuple(complaint_part(data, trigger, trouble) for trigger in triggers)),
         steps=(
             Step(
                 Phrase("Check whether clients can use {resource}; its monitor may not notice.", resource=run.resource),

@@ -43,7 +43,8 @@ from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.reader.pasted_text import pasted_text
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 from ha_report.wording.fencing_reasons import reason_for_fencing
 

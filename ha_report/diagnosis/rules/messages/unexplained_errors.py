@@ -63,8 +63,10 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS, Symptom
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.lines.message_form import bare_message, is_complaint
 from ha_report.logs.reader.pasted_text import pasted_text
+from ha_report.results.claim import Basis, Claim, Depth
 from ha_report.results.command import Blank
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind
 
 # Prefixes of the event kinds that other rules handle.
@@ -411,13 +413,15 @@ def _finding(data: ClusterData, error_groups: list[_ErrorGroup]) -> Finding:
     draft = Finding(
         severity="error" if failed else "warning",
         claim=Claim(depth=Depth.FAILURE if failed else Depth.QUOTATION),
-        parts=(
-            Part(Aspect.CAUSE, full_message if len(title) > LONGEST_HEADLINE else ""),
-            *(
-                also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(data, [line.source]))
-                for line in others
-            ),
-            *_error_count_parts(error_groups),
+        wording=FindingWording(
+            parts=(
+                Part(Aspect.CAUSE, full_message if len(title) > LONGEST_HEADLINE else ""),
+                *(
+                    also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(data, [line.source]))
+                    for line in others
+                ),
+                *_error_count_parts(error_groups),
+            )
         ),
         evidence=quotes(data, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
         steps=(Step(step, kind=StepKind.SEARCH),),
@@ -450,7 +454,7 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     draft = Finding(node=line.node, time=utc(line.event and line.event.time_us), evidence=quotes(data, [line.source]))
     if line.event and is_plain_output(line.event):
         doubt = Phrase("This is only output of the agent. The operation may well have succeeded.")
-        draft = draft._replace(severity="warning", parts=(Part(Aspect.MEANING, doubt),))
+        draft = draft._replace(severity="warning").reworded(parts=(Part(Aspect.MEANING, doubt),))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     time_us = line.event.time_us if line.event else None
@@ -464,5 +468,9 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
         if len(steps) > len(finding.steps):
             finding = finding._replace(steps=steps)
     # This trouble has no lines of its own for a quotation to cite.
-    parts = (part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.parts)
-    return finding._replace(parts=tuple(parts), steps=finding.steps or (Step(_GIVE_FULL_LOG, kind=StepKind.SEARCH),))
+    parts = (
+        part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.wording.parts
+    )
+    return finding._replace(steps=finding.steps or (Step(_GIVE_FULL_LOG, kind=StepKind.SEARCH),)).reworded(
+        parts=tuple(parts)
+    )

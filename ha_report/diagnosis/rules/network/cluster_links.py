@@ -60,7 +60,9 @@ from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 _CANNOT_FORM = "corosync-cannot-form"
@@ -212,7 +214,9 @@ def _all_rings_faulty_findings(data: ClusterData) -> Iterator[Finding]:
             CAUSE_UNKNOWN,
         )
         draft = Finding(
-            parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),),
+            wording=FindingWording(
+                parts=(Part(Aspect.OPEN, Phrase("The other nodes are down, or both ring networks are.")),)
+            ),
             evidence=quotes(data, [*faulty, problem.events[0]]),
             steps=(
                 Step.search(Phrase("Check which nodes and links are up:"), LINKS),
@@ -252,7 +256,7 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     )
     draft = Finding(
         evidence=quotes(data, [event]),
-        parts=tuple(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown]),
+        wording=FindingWording(parts=tuple(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown])),
         steps=(Step.search(Phrase("Check which nodes and links are up:"), LINKS),),
         checks=(links_check(data),),
     )
@@ -274,11 +278,15 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
         Phrase("{node|This node} lost its last link to {peer}", node=event.writer, peer=peer), CAUSE_UNKNOWN
     )
     draft = Finding(
-        parts=(
-            Part(
-                Aspect.OPEN,
-                Phrase("ha-report could not tell from these files whether {peer} is down or only cut off.", peer=peer),
-            ),
+        wording=FindingWording(
+            parts=(
+                Part(
+                    Aspect.OPEN,
+                    Phrase(
+                        "ha-report could not tell from these files whether {peer} is down or only cut off.", peer=peer
+                    ),
+                ),
+            )
         ),
         evidence=quotes(data, [event]),
         steps=(
@@ -292,7 +300,7 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     )
     if event.time_us is not None and (back_us := _reunited_us(data, event.writer, peer, event.time_us)):
         steps = tuple(previous_boot_steps(data, peer, event.time_us))
-        draft = draft._replace(parts=(), steps=steps, claim=Claim(over_us=back_us))
+        draft = draft._replace(steps=steps, claim=Claim(over_us=back_us)).reworded(parts=())
     return decided_finding(data, trouble, draft, offer)
 
 
@@ -328,9 +336,11 @@ def _link_down_finding(data: ClusterData, losses: list[Fact], no_link_reports: l
     offer = inferred_cause(headline(link), CERTAIN)
     draft = Finding(
         severity="warning",
-        parts=(
-            *_ring_address_parts(data, [link]),
-            Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if no_link_left else ""),
+        wording=FindingWording(
+            parts=(
+                *_ring_address_parts(data, [link]),
+                Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if no_link_left else ""),
+            )
         ),
         evidence=quotes(data, [*(fact.sources[0] for fact in (link, *losses[:3])), *no_link_left]),
         checks=(links_check(data),),
@@ -385,10 +395,12 @@ def _dead_interface_finding(data: ClusterData, error: TimedEvent) -> Finding:
     )
     draft = Finding(
         severity="warning",
-        parts=(
-            *fact_parts(data, links[:1]),
-            *_ring_address_parts(data, links[:1]),
-            *planned_move_parts(data, node, time_us),
+        wording=FindingWording(
+            parts=(
+                *fact_parts(data, links[:1]),
+                *_ring_address_parts(data, links[:1]),
+                *planned_move_parts(data, node, time_us),
+            )
         ),
         evidence=quotes(data, [error]),
         steps=(

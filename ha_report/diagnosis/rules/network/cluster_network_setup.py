@@ -44,7 +44,8 @@ from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.nodes.partitions import partitions
 from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 _NO_TRAFFIC = Phrase("This keeps corosync traffic from reaching the other nodes.")
@@ -98,7 +99,7 @@ def _finding(
     trouble = trouble_of_state(TroubleKind.LINK, node=node, context=context)
     draft = Finding(
         severity="error" if confidence == CERTAIN else "warning",
-        parts=(Part(Aspect.MEANING, meaning),) if meaning else (),
+        wording=FindingWording(parts=(Part(Aspect.MEANING, meaning),) if meaning else ()),
         evidence=quotes(data, proof),
         steps=remedy,
         checks=(links_check(data),),

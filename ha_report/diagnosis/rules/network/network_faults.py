@@ -54,7 +54,9 @@ from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Claim, ClaimScope, Finding, Part, StateAtEnd, Topic
+from ha_report.results.claim import Claim, ClaimScope, StateAtEnd, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 from ha_report.wording.statements import describe_start
 
@@ -114,7 +116,7 @@ def _partition_finding(data: ClusterData, partition: Partition) -> Finding:
     links = fact_parts(data, links_of_split(data, partition))
     if len(stalls) == 1:  # a frozen host is silent on all its links
         links = [part._replace(addition="") for part in links]
-    return finding._replace(parts=(*finding.parts, *links))
+    return finding.reworded(parts=(*finding.wording.parts, *links))
 
 
 def _partition_causes(data: ClusterData, trouble: Trouble, partition: Partition, fact: Fact) -> Iterator[Cause]:
@@ -222,7 +224,7 @@ def _ping_drop_finding(data: ClusterData, loss: Fact) -> Finding:
             resources=tuple(dict.fromkeys(filter(None, names))),
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
-        parts=(*fact_parts(data, links[:1]), *planned_move_parts(data, node, time_us)),
+        wording=FindingWording(parts=(*fact_parts(data, links[:1]), *planned_move_parts(data, node, time_us))),
         evidence=quotes(data, [*loss.sources, *reports[:2]]),
         steps=(
             Step(
@@ -270,7 +272,7 @@ def _pause_findings(data: ClusterData) -> Iterator[Finding]:
             severity="warning",
             claim=Claim(stated=trouble.context),
             evidence=quotes(data, [stall.sources[0] for stall in (longest, *stalls[:3])]),
-            parts=token_timeout_parts(data, node),
+            wording=FindingWording(parts=token_timeout_parts(data, node)),
             steps=tuple(stall_steps(data, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )

@@ -71,7 +71,9 @@ from ha_report.history.run_intervals import concurrent_runs_during
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, ClaimScope, Finding, Part, Topic
+from ha_report.results.claim import Claim, ClaimScope, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 from ha_report.wording.statements import describe_start
 
@@ -138,7 +140,7 @@ def _split_brain_finding(data: ClusterData, partition: Partition) -> Finding:
     trouble = trouble_of_split(data, partition)
     draft = Finding(
         severity="warning" if not is_still_split and is_stopped_on_all_nodes(data) else "error",
-        parts=tuple(fact_parts(data, links_of_split(data, partition))),
+        wording=FindingWording(parts=tuple(fact_parts(data, links_of_split(data, partition)))),
         resource=names[0] if names else None,
         claim=Claim(
             resources=tuple(names), scope=ClaimScope(includes_quorum=was_quorum_ignored(data, partition.begin_us))
@@ -238,9 +240,11 @@ def separate_clusters_finding(data: ClusterData, separated: SeparatedNodes) -> F
     )
     draft = Finding(
         claim=Claim(resources=tuple(down), nodes=tuple(separated.nodes), scope=ClaimScope(includes_quorum=bool(down))),
-        parts=(
-            Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
-            Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),
+        wording=FindingWording(
+            parts=(
+                Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
+                Part(Aspect.MEANING, _duplicate_resources_sentence(data, separated)),
+            )
         ),
         evidence=(*separated.lines, *quotes(data, [*separated.refused, *_first_key_errors(data, separated)])),
         steps=tuple(_steps_to_end_separation(data, separated)),

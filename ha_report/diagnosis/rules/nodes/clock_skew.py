@@ -22,7 +22,8 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _CLOCKS_FAR_APART_S = 60  # a larger difference is an error
@@ -61,7 +62,7 @@ def _clock_finding(data: ClusterData, node: CollectedNode, difference_s: float) 
     )
     draft = Finding(
         severity="error" if abs(difference_s) >= _CLOCKS_FAR_APART_S else "warning",
-        parts=(Part(Aspect.MEANING, impact),),
+        wording=FindingWording(parts=(Part(Aspect.MEANING, impact),)),
         evidence=quotes(data, [node.source]),
         steps=(
             Step.run(
@@ -111,7 +112,11 @@ def _logged_skew_findings(data: ClusterData) -> Iterator[Finding]:
             )
             draft = Finding(
                 severity="warning",
-                parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
+                wording=FindingWording(
+                    parts=(
+                        Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),
+                    )
+                ),
                 evidence=quotes(data, lines[dc, node]),
                 steps=(
                     Step.run(

@@ -19,7 +19,9 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.nodes.full_file_systems import full_file_systems, writable_devices
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Claim, Finding, Part, StateAtEnd
+from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _OUT_OF_SPACE = "No space left on device"
@@ -54,7 +56,7 @@ def file_system_full(data: ClusterData, findings: Sequence[Finding]) -> Iterator
     """Warn of a local, writable file system that has no space or no inodes left, unless another finding names it."""
     if not full_file_systems(data):
         return
-    proofs = (proof for each in findings for proof in (each.evidence, *(part.proof for part in each.parts)))
+    proofs = (proof for each in findings for proof in (each.evidence, *(part.proof for part in each.wording.parts)))
     cited = {(line.file, line.line) for proof in proofs for line in proof}
     for node, full in full_file_systems(data).items():
         for mounts in grouped(full, writable_devices(data, node).get).values():
@@ -83,7 +85,7 @@ def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Find
         CERTAIN,
     )
     draft = Finding(
-        parts=(Part(Aspect.MEANING, impact),),
+        wording=FindingWording(parts=(Part(Aspect.MEANING, impact),)),
         evidence=quotes(data, [disk.source]),
         steps=(
             Step.run(

@@ -35,7 +35,9 @@ from ha_report.history.nodes.boots import has_booted_since
 from ha_report.history.operations.folded_failures import result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
 
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
@@ -208,7 +210,7 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
         context=fault_of_node(data, event.writer, event.time_us),
     )
     draft = Finding(
-        parts=(*fact_parts(data, fenced), Part(Aspect.MEANING, impact)),
+        wording=FindingWording(parts=(*fact_parts(data, fenced), Part(Aspect.MEANING, impact))),
         evidence=merge_evidence(quotes(data, [event]), frame_lines, (line for line, _ in processes)),
         steps=(
             *_steps_to_restart(data, event),

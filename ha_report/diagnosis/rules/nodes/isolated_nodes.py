@@ -25,7 +25,8 @@ from ha_report.facts.model import Fact, ids_of
 from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Claim, ClaimScope, Finding
+from ha_report.results.claim import Claim, ClaimScope
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")

@@ -19,7 +19,9 @@ from ha_report.history.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 
@@ -48,7 +50,7 @@ def node_listed_twice(data: ClusterData) -> Iterator[Finding]:
         )
         draft = Finding(
             severity="warning",
-            parts=(Part(Aspect.MEANING, risk),) if may_be_fenced else (),
+            wording=FindingWording(parts=(Part(Aspect.MEANING, risk),) if may_be_fenced else ()),
             evidence=node.lines,
             steps=tuple(_remedy(data, node)),
             checks=(Step.run(Phrase("{name} must be listed once:", name=node.name), watch(data)),),
@@ -72,11 +74,14 @@ def node_left_over(data: ClusterData) -> Iterator[Finding]:
         yield Finding(
             severity="notice",
             confidence=CERTAIN,
-            title=Phrase(
-                "{name} is listed as offline, but is not a node of this cluster: it is not in corosync.conf", name=name
-            ),
-            cause=Phrase(
-                "The entry is left over from an earlier configuration, such as the sample that Debian installs."
+            wording=FindingWording(
+                title=Phrase(
+                    "{name} is listed as offline, but is not a node of this cluster: it is not in corosync.conf",
+                    name=name,
+                ),
+                cause=Phrase(
+                    "The entry is left over from an earlier configuration, such as the sample that Debian installs."
+                ),
             ),
             node=name,
             evidence=(

@@ -71,7 +71,9 @@ from ha_report.history.operations.folded_failures import failures, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Claim, ClaimScope, Depth, Finding, Part, Topic
+from ha_report.results.claim import Basis, Claim, ClaimScope, Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 from ha_report.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.wording.recorded_absences import (
@@ -163,18 +165,21 @@ def _common_draft(data: ClusterData, together: Sequence[Episode]) -> Finding:
         over_us=max(ends) if len(ends) == len(claims) else None,
     )
     on_one_node = [no_shutdown_sentence(report) for report in map(missed_leave, together) if report]
-    parts = (part for draft in drafts for part in draft.parts if part.sentence not in on_one_node)
+    parts = (part for draft in drafts for part in draft.wording.parts if part.sentence not in on_one_node)
     steps = (
         *(step for episode in together for step in _steps_to_reach_node(data, episode)),
         *(step for episode in together for step in _steps_to_find_cause(data, episode)),
         *(step for episode in together for step in rejoin(data, episode.node, episode.departure.time_us)),
     )
-    return drafts[0]._replace(
-        severity="error" if any(draft.severity == "error" for draft in drafts) else drafts[0].severity,
-        evidence=merge_evidence(*(draft.evidence for draft in drafts)),
-        parts=tuple(dict.fromkeys(parts)),
-        steps=steps,
-        claim=claim,
+    return (
+        drafts[0]
+        ._replace(
+            severity="error" if any(draft.severity == "error" for draft in drafts) else drafts[0].severity,
+            evidence=merge_evidence(*(draft.evidence for draft in drafts)),
+            steps=steps,
+            claim=claim,
+        )
+        .reworded(parts=tuple(dict.fromkeys(parts)))
     )
 
 
@@ -195,8 +200,8 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
 
 
 def _with_triggers(data: ClusterData, finding: Finding, triggers: Sequence[Trigger]) -> Finding:
-    return finding._replace(
-        parts=(*finding.parts, *loss_parts(data, triggers)), steps=(*loss_steps(triggers), *finding.steps)
+    return finding._replace(steps=(*loss_steps(triggers), *finding.steps)).reworded(
+        parts=(*finding.wording.parts, *loss_parts(data, triggers))
     )
 
 
@@ -236,7 +241,7 @@ def _draft(data: ClusterData, episode: Episode) -> Finding:
         references=(
             'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
         ),
-        parts=(*_circumstance_parts(data, episode), *no_rejoin_parts(data, episode.boot_end)),
+        wording=FindingWording(parts=(*_circumstance_parts(data, episode), *no_rejoin_parts(data, episode.boot_end))),
         checks=(status_check(data),),
         claim=Claim(
             depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,

@@ -8,7 +8,8 @@ from ha_report.facts.episodes import Episode
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import leave_message
 from ha_report.history.time_bounds import is_same_or_later
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 
 _Loss = tuple[Episode, Finding]  # with the finding that it would get alone
 

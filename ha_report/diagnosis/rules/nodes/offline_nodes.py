@@ -55,8 +55,10 @@ from ha_report.logs.reader.status_lines import (
     status_lines_with_marks,
     unclean_nodes,
 )
+from ha_report.results.claim import Basis, Claim, Depth
 from ha_report.results.command import Command
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind, Steps
 from ha_report.wording.recorded_absences import MissedLeave, no_shutdown_sentence
 
@@ -142,7 +144,7 @@ def _pending_finding(data: ClusterData, node: NodeState) -> Finding:
     )
     draft = Finding(
         severity="warning",
-        parts=(Part(Aspect.OPEN, reasons),),
+        wording=FindingWording(parts=(Part(Aspect.OPEN, reasons),)),
         evidence=status_line_of(data, node.name, "pending"),
         steps=(
             Step.search(
@@ -220,7 +222,7 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     )
     draft = Finding(
         severity=severity,
-        parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
+        wording=FindingWording(parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),)),
         claim=Claim(depth=depth, stated=trouble.context),
         evidence=quotes(data, [*stopped, *unclean_leaves, *lost]) or _offline_status_lines(data, name),
         steps=_steps_after_stop(data, name) if stopped and not unclean_leaves else _steps_after_loss(data, name),
@@ -383,7 +385,7 @@ def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> 
         TroubleKind.LOST_NODE, node=node.name, time_us=snapshot.time_us, facts=ids_of(lasting_absence(data, node.name))
     )
     draft = Finding(
-        parts=(awaiting_fencing_part(data, node.name),),
+        wording=FindingWording(parts=(awaiting_fencing_part(data, node.name),)),
         evidence=(*_offline_status_lines(data, node.name), *quotes(data, [pending])),
         steps=tuple(remedy),
     )

@@ -20,7 +20,9 @@ from ha_report.facts.model import ids_of
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Basis, Claim, Depth, Finding
+from ha_report.results.claim import Basis, Claim, Depth
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step, StepKind
 from ha_report.wording.recorded_absences import LogEnd, broken_off_clause
 
@@ -52,7 +54,7 @@ def _common_finding(data: ClusterData, together: Sequence[_Reboot]) -> Finding:
     draft = Finding(
         node=findings[0].node,
         time=findings[0].time,
-        parts=tuple(part for end in ends for part in no_rejoin_parts(data, end)),
+        wording=FindingWording(parts=tuple(part for end in ends for part in no_rejoin_parts(data, end))),
         evidence=merge_evidence(*(finding.evidence for finding in findings)),
         steps=(
             Step(

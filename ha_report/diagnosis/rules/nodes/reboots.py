@@ -45,7 +45,9 @@ from ha_report.history.remaining_effects import NodeOutsideCluster, outside_clus
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part, Topic
+from ha_report.results.claim import Basis, Claim, Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
 from ha_report.wording.recorded_absences import broken_off_clause
 
@@ -119,7 +121,7 @@ def _unplanned_reboot_finding(data: ClusterData, end: BootEnd, severity: str) ->
     offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=CAUSE_UNKNOWN, clause=frame.title_for(why))
     draft = Finding(
         severity=severity if log_end else "warning",
-        parts=(abrupt_log_end_part(data, end), *no_rejoin_parts(data, end)),
+        wording=FindingWording(parts=(abrupt_log_end_part(data, end), *no_rejoin_parts(data, end))),
         node=node,
         time=utc(end.time_us),
         evidence=quotes(data, [*end.sources, end.boot.source]),
@@ -184,7 +186,7 @@ def _not_rejoined_finding(data: ClusterData, node: str, outside: NodeOutsideClus
     offer = state_cause(with_reason(outside_clause(data, node), why), confidence)
     draft = Finding(
         severity="error" if outside.disabled and present_state(data).down else "warning",
-        parts=tuple(parts),
+        wording=FindingWording(parts=tuple(parts)),
         evidence=quotes(data, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
         steps=tuple(remedy),
         checks=(status_check(data),),

@@ -20,7 +20,9 @@ from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.logs.lines.citations import cite
 from ha_report.logs.lines.message_form import bare_message
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.claim import Basis, Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 _REMOTE_ROWS = "daemons/pacemaker_remote.toml"

@@ -19,7 +19,8 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Depth, Finding
+from ha_report.results.claim import Depth
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _MAX_QUOTED = 4

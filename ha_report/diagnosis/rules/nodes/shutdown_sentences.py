@@ -18,7 +18,9 @@ from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.wording.recorded_absences import LogEnd
 
 
@@ -34,7 +36,7 @@ def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble
         sentence = Phrase("ha-report could not tell from these files who asked for it.")
         if request.running_job:
             sentence = Phrase.joined([sentence, request.running_job])
-        draft = draft._replace(parts=(Part(Aspect.OPEN, sentence),))
+        draft = draft.reworded(parts=(Part(Aspect.OPEN, sentence),))
     return decided_finding(data, as_state(trouble, facts=trouble.facts), draft, offer)
 
 

@@ -48,8 +48,10 @@ from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, required_programs_text
 from ha_report.logs.lines.agent_lines import agent_message
+from ha_report.results.claim import Basis
 from ha_report.results.command import Blank
-from ha_report.results.finding import Aspect, Basis, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
 
 _MISSING_PROGRAM = lazy_compile(

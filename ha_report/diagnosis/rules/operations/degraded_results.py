@@ -18,7 +18,8 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Depth, Finding
+from ha_report.results.claim import Depth
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 

@@ -47,7 +47,8 @@ from ha_report.history.operations.stale_failures import stale_failures
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
-from ha_report.results.finding import Basis, Claim, Depth, Finding
+from ha_report.results.claim import Basis, Claim, Depth
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
 
 _CONFIGURATION_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)

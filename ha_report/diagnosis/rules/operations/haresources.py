@@ -21,7 +21,9 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.history.operations.haresources_results import resource_name
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.results.claim import Basis, Claim, Depth
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _MAX_QUOTED = 4
@@ -63,7 +65,7 @@ def _finding(data: ClusterData, failed: FailedScript) -> Finding:
     gave_up = Phrase("heartbeat then gave up the resources of this group on {node}.", node=node)
     resource = failed.request and resource_name(failed.request)
     draft = Finding(
-        parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
+        wording=FindingWording(parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else ()),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(data, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),

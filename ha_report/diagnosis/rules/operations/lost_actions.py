@@ -12,7 +12,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.history.operations.lost_results import NO_CALL, reports_of_loss
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Basis
+from ha_report.results.claim import Basis
 from ha_report.results.step import Step
 
 _EXIT_REASON = "did not return result in time"

@@ -42,7 +42,9 @@ from ha_report.history.operations.folded_failures import failures, result_lines
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.all_incidents import are_of_one_incident
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.results.claim import Basis, Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 _MIN_SHORT_RUNS = 2  # short runs on one node
@@ -155,7 +157,7 @@ def _finding(data: ClusterData, resource: str, runs: list[ShortRun]) -> Finding:
         details=Phrase.joined(sentences),
     )
     draft = Finding(
-        parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
+        wording=FindingWording(parts=(Part(Aspect.MEANING, expiry_note),) if expiry else ()),
         claim=Claim(facts=ids_of(*(failed_facts(data)[failure] for failure in failures))),
         resource=resource,
         node=first.start.node,

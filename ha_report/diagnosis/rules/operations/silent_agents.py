@@ -40,7 +40,9 @@ from ha_report.history.operations.folded_failures import agent_answered, failure
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import logged_for_run, logged_with_result
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.results.finding import WHAT_LED_TO_IT, Aspect, Basis, Finding, Part
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, Part
 from ha_report.results.step import Step, Steps
 from ha_report.wording.recorded_absences import CompleteRun, silent_agent_clause, silent_agent_sentence
 

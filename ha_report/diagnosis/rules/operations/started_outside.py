@@ -21,7 +21,8 @@ from ha_report.history.operations.found_running import FoundRunning, found_runni
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 from ha_report.logs.reader.status_lines import status_line_of
-from ha_report.results.finding import Aspect, Finding, Part
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
 
 

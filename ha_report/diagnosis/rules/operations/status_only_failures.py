@@ -41,7 +41,9 @@ from ha_report.history.remaining_effects import starts_under_way
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.results.finding import Aspect, Claim, Depth, Finding, Part, StateAtEnd, Topic
+from ha_report.results.claim import Claim, Depth, StateAtEnd, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
 
 
@@ -67,9 +69,11 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
             Phrase("The start has no result yet. It may only be slow; the cluster waits until it ends or times out."),
         )
         draft = Finding(
-            parts=tuple(
-                Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
-                for line, text in messages
+            wording=FindingWording(
+                parts=tuple(
+                    Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=text), (line,), name, text)
+                    for line, text in messages
+                )
             ),
             evidence=(*quotes(data, [start]), *status_lines_with_marks(data, name, "Starting")),
             steps=tuple(unread_log_steps(data, name, node, start.time_us)),
@@ -116,9 +120,11 @@ def _finding(data: ClusterData, stale: StaleFailure) -> Finding:
     )
     draft = Finding(
         severity="notice",
-        parts=(
-            *fact_parts(data, _restart_facts(data, stale), Aspect.IMPACT),
-            *_fail_count_parts(data, failure),
+        wording=FindingWording(
+            parts=(
+                *fact_parts(data, _restart_facts(data, stale), Aspect.IMPACT),
+                *_fail_count_parts(data, failure),
+            )
         ),
         resource=failure.first.resource,
         node=failure.node,
@@ -221,7 +227,7 @@ def shown_failed(data: ClusterData) -> Iterator[Finding]:
         )
         offer = inferred_cause(title, CAUSE_UNKNOWN, details)
         draft = Finding(
-            parts=(Part(Aspect.OPEN, unknown),),
+            wording=FindingWording(parts=(Part(Aspect.OPEN, unknown),)),
             evidence=status_lines_with_marks(data, name, "FAILED", 'failed="true"'),
             steps=tuple(remedy),
         )

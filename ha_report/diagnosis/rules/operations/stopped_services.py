@@ -43,7 +43,8 @@ from ha_report.history.typed_interference import typed_interference
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.lines.message_form import without_header
-from ha_report.results.finding import Basis, Finding
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 from ha_report.wording.recorded_absences import LastSuccess, no_stop_sentence
 

@@ -43,7 +43,9 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.history.operations.stale_failures import stale_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
-from ha_report.results.finding import Aspect, Basis, Claim, Depth, Finding, Part
+from ha_report.results.claim import Basis, Claim, Depth
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip

@@ -21,8 +21,9 @@ from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.message import CLUSTER_PROGRAMS
+from ha_report.results.claim import Claim, Depth, StateAtEnd
 from ha_report.results.command import Command
-from ha_report.results.finding import Claim, Depth, Finding, StateAtEnd
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind
 
 _VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")

@@ -36,7 +36,9 @@ from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.results.finding import Aspect, Claim, Finding, Part
+from ha_report.results.claim import Claim
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 _CHECK_AGAIN = Phrase(
@@ -85,8 +87,12 @@ def _finding(data: ClusterData, device: str, statuses: list[DrbdStatus]) -> Find
     trouble = trouble_of_state(TroubleKind.REPLICATION, resource=name, context=context)
     draft = Finding(
         claim=Claim(failures=failure_facts),
-        parts=tuple(
-            _parts(data, device, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
+        wording=FindingWording(
+            parts=tuple(
+                _parts(
+                    data, device, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed)
+                )
+            )
         ),
         evidence=merge_evidence(
             quotes(data, [row.source for status in statuses for row in status.connections if not is_connected(row)]),

@@ -39,7 +39,9 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.results.finding import Aspect, Depth, Finding, Part
+from ha_report.results.claim import Depth
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind
 
 _SUSPENSIONS = {
@@ -171,7 +173,9 @@ def _quorum_finding(
         details,
     )
     draft = Finding(
-        parts=(Part(Aspect.MEANING, Phrase("Without quorum, DRBD blocks writes and refuses a promotion there.")),),
+        wording=FindingWording(
+            parts=(Part(Aspect.MEANING, Phrase("Without quorum, DRBD blocks writes and refuses a promotion there.")),)
+        ),
         steps=(Step(Phrase("Start DRBD on the missing peers, or repair the replication network.")),),
         checks=(Step.run(Phrase("The status must no longer show quorum:no:"), status),),
     )

@@ -26,7 +26,9 @@ from ha_report.knowledge.affected_versions import (
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.knowledge.model import KnownIssue
 from ha_report.logs.lines.agent_lines import agent_message
-from ha_report.results.finding import Aspect, Depth, Finding, Part, Topic
+from ha_report.results.claim import Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 
 BugDetector = Callable[[ClusterData], tuple[Evidence, ...]]
@@ -83,11 +85,13 @@ def _detected_bug_finding(issue: KnownIssue, version: str, proof: tuple[Evidence
     return Finding(
         severity="warning",
         confidence=POSSIBLE if issue.id in ISSUES_WITH_WEAK_EVIDENCE else LIKELY,
-        title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
-        cause=Phrase("The quoted lines match this bug."),
-        parts=(
-            Part(Aspect.OPEN, doubt if issue.id in ISSUES_WITH_WEAK_EVIDENCE else ""),
-            Part(Aspect.OPEN, _backport_note(version)),
+        wording=FindingWording(
+            title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
+            cause=Phrase("The quoted lines match this bug."),
+            parts=(
+                Part(Aspect.OPEN, doubt if issue.id in ISSUES_WITH_WEAK_EVIDENCE else ""),
+                Part(Aspect.OPEN, _backport_note(version)),
+            ),
         ),
         evidence=tuple(dict.fromkeys(proof)),
         steps=(Step(_update_step([issue], version)),),
@@ -100,9 +104,11 @@ def _version_notice(issues: Sequence[KnownIssue], version: str, source: tuple[Ev
     return Finding(
         severity="notice",
         confidence=POSSIBLE,
-        title=_title(issues, version),
-        cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
-        parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _backport_note(version)])),),
+        wording=FindingWording(
+            title=_title(issues, version),
+            cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
+            parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _backport_note(version)])),),
+        ),
         evidence=source,
         steps=(Step(_update_step(issues, version)),),
         references=tuple(map(_reference, issues)),

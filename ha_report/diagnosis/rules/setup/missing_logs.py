@@ -18,7 +18,9 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.bundle_format import uncollected_caveat
 from ha_report.history.operations.folded_failures import failures
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.finding import Aspect, ClaimScope, Depth, Finding, Part, Topic
+from ha_report.results.claim import ClaimScope, Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
 
 
@@ -151,7 +153,11 @@ def _why_not_covered(logs: list[TimeRange], time_us: int) -> str:
 def _gap_finding(title: str, cause: str, node: str | None, remedy: Steps, impact: str = "") -> Finding:
     parts = (Part(Aspect.MEANING, impact),)
     return Finding(
-        severity="notice", confidence=CERTAIN, title=title, cause=cause, node=node, steps=remedy, parts=parts
+        severity="notice",
+        confidence=CERTAIN,
+        wording=FindingWording(title=title, cause=cause, parts=parts),
+        node=node,
+        steps=remedy,
     )
 
 
@@ -166,16 +172,18 @@ def rate_limited(data: ClusterData) -> Iterator[Finding]:
         gap = Finding(
             severity="notice",
             confidence=CERTAIN,
-            title=Phrase(
-                "{lost} lines from {node} were dropped by its logging service",
-                lost=lost or Phrase("Some"),
-                node=node or Phrase("a node"),
-            ),
-            cause=Phrase("The logging service applies a rate limit."),
-            parts=(
-                Part(
-                    Aspect.MEANING,
-                    Phrase("Lines about a failure may be missing. The detail log (pacemaker.log) is not limited."),
+            wording=FindingWording(
+                title=Phrase(
+                    "{lost} lines from {node} were dropped by its logging service",
+                    lost=lost or Phrase("Some"),
+                    node=node or Phrase("a node"),
+                ),
+                cause=Phrase("The logging service applies a rate limit."),
+                parts=(
+                    Part(
+                        Aspect.MEANING,
+                        Phrase("Lines about a failure may be missing. The detail log (pacemaker.log) is not limited."),
+                    ),
                 ),
             ),
             node=node,

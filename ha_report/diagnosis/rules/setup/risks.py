@@ -17,7 +17,9 @@ from ha_report.history.operations.folded_failures import failures, lines_of_agen
 from ha_report.history.operations.model import Failure
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.check_result import CheckLevel, CheckResult
-from ha_report.results.finding import Claim, ClaimScope, Depth, Finding, Topic
+from ha_report.results.claim import Claim, ClaimScope, Depth, Topic
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import FindingWording
 
 # Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
 _GENERAL_CHECKS = (
@@ -105,8 +107,7 @@ def _finding(result: CheckResult) -> Finding:
     return Finding(
         severity="notice" if result.level == CheckLevel.ADVICE else "warning",
         confidence=CERTAIN,
-        title=result.sentence,
-        cause=result.why,
+        wording=FindingWording(title=result.sentence, cause=result.why),
         resource=result.resource,
         evidence=result.proof,
         steps=result.fix,
