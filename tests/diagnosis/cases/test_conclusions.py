@@ -7,7 +7,7 @@ import pytest
 from ha_report.cluster.model.core import Evidence
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, Part
+from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step
 from tests.diagnosis.cases.conclusions import differences, parsed, written
 from tests.support.all_cases import each_case
@@ -17,8 +17,7 @@ FINDING = Finding(
     "start-failed",
     "error",
     "certain",
-    "web could not start on red: port 80 is in use",
-    "nginx listens on 192.0.2.1.",
+    wording=FindingWording("web could not start on red: port 80 is in use", "nginx listens on 192.0.2.1."),
     resource="web",
     node="red",
     evidence=(Evidence("messages", 1, "bind() failed"), Evidence("messages", 2, "start failed")),
