@@ -158,8 +158,11 @@ def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
     yield from frozen_host_sentences(data, partition)
     if was_fencing_off(data, partition.begin_us):
         yield Phrase("Fencing was off, so neither partition confirmed that the other was down.")
-    if was_quorum_ignored(data, partition.begin_us):
-        yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
+    if partition.without_quorum and was_quorum_ignored(data, partition.begin_us):
+        yield Phrase(
+            "Because of no-quorum-policy=ignore, the loss of quorum did not stop the resources on {nodes}.",
+            nodes=listed(partition.without_quorum),
+        )
 
 
 def frozen_host_sentences(data: ClusterData, partition: Partition) -> Iterator[str]:
