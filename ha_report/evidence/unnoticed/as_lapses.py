@@ -70,7 +70,9 @@ def with_refusals(data: ClusterData, seen: Sequence[Lapse]) -> list[Lapse]:
         sources = (*own, *(source for look in looks for source in look.sources))
         is_certain = any(look.is_certain for look in looks)
         end = None if any(look.end is None for look in looks) else run.end
-        lapses.append(Lapse(run.resource, run.begin, end, is_certain, run.sentence, run.node, sources))
+        # Slots also fill up with clients that hang, so the outage can be older than the first refusal.
+        begin = within(None, run.first.time_us) if run.first.row.limit else run.begin
+        lapses.append(Lapse(run.resource, begin, end, is_certain, run.sentence, run.node, sources))
     return [*lapses, *(lapse for lapse in seen if lapse not in dated)]
 
 

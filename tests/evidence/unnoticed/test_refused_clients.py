@@ -100,3 +100,8 @@ def test_a_run_may_go_on_in_the_gap_after_its_bundle(tmp_path):
     second = bundle(tmp_path / "second", 2000, logged("LOG:  checkpoint starting: time", 1500), since=1400)
     with reading(first, second) as data:
         assert [seconds_of(each.end) for each in lapses_of(data)] == [(460, 1500)]
+
+
+def test_a_lack_of_slots_may_have_begun_with_clients_that_hung(tmp_path):
+    server_log = [*READY, *logged("FATAL:  sorry, too many clients already", *RUN)]
+    assert lapses(tmp_path, server_log) == [((None, 400), (460, 461), False)]
