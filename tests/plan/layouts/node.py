@@ -14,6 +14,7 @@ from tests.plan.layouts.servers import environment_with
 from tests.support.timed_logs import logs
 
 HERE = Path(__file__).parent
+ENTERED_SIZE_KB = 1000  # of the primary's data, for the scripts that cannot measure it
 
 
 class Node:
@@ -63,6 +64,7 @@ class Node:
         script, wait = filter(None, map(script_of, commands_in(steps)))
         self.do("cat >/mnt/script", script.content)
         self.do("cat >/mnt/pasted", f"{script.command} || exit")  # this would switch `set -e` off
+        self.do(f"sed -i 's/^copy_kb=.*/copy_kb={ENTERED_SIZE_KB}/' /mnt/script /mnt/pasted")
         self.do("cat >/mnt/wait", wait.content)
 
     def statements_after_changes(self):

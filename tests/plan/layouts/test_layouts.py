@@ -183,6 +183,17 @@ def test_a_primary_whose_data_would_not_fit_is_not_copied(staged):
 
 
 @pytest.mark.sweeps
+@pytest.mark.parametrize("script", ["rebuild-redis", "rebuild-galera"])
+@pytest.mark.parametrize(
+    ("size_kb", "words"), [("", "set copy_kb"), ("2G", "set copy_kb"), ("999999999999", "Make room")]
+)
+def test_a_copy_that_is_not_known_to_fit_is_not_begun(staged, script, size_kb, words):
+    node = staged(script)
+    node.do(f"sed -i 's/^copy_kb=.*/copy_kb={size_kb}/' /mnt/pasted")
+    assert_refused(node, words)
+
+
+@pytest.mark.sweeps
 def test_data_on_which_a_server_has_run_since_an_interruption_is_saved_too(staged):
     node = staged(REBUILD)
     node.do("sh /mnt/script; check_standby; ln -s $DATA.old $DATA.rebuilding; echo new >$DATA/work; sh /mnt/script")

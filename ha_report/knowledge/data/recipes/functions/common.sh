@@ -121,15 +121,17 @@ measure_room_for_copy() {
     [ "$(stat -c %d "$volume")" != "$(stat -c %d "${saved_in:-${data%/*}/}")" ] || room_kb=$((room_kb - $1))
 }
 
-# Stops unless the new copy fits.  $1 kB are still to be saved; $2 is the copy's size in kB, if that is known.
+# Stops unless the new copy, of $copy_kb kB, fits.  $1 kB are still to be saved.
 check_room_for_copy() {
     measure_room_for_copy "$1"
-    if [ -z "${2-}" ]; then
-        say "There will be $room_kb kB for the data of $primary. This script cannot tell how much that is."
-    elif [ "$2" -ge "$room_kb" ]; then
-        stop "The data of $primary needs $2 kB, and $data would have $room_kb kB." \
-            "Make room, or set saved_in in this script."
-    fi
+    case $copy_kb in
+    '' | *[!0-9]*)
+        stop "The size of the data on $primary is not known. Run du -skL $data there, and set copy_kb in this script."
+        ;;
+    esac
+    [ "$copy_kb" -lt "$room_kb" ] && return
+    stop "The data of $primary needs $copy_kb kB, and $data would have $room_kb kB." \
+        "Make room, or set saved_in in this script."
 }
 
 flush() {

@@ -120,7 +120,8 @@ check_primary() {
     *'The copy can begin.'* | *'single tablespace to stdout'*) ;;
     *) stop "$primary could not send a copy, so this script has changed nothing. $answer" ;;
     esac
-    copy_kb=$(say "$answer" | sed -n 's,.*[0-9]/\([0-9][0-9]*\) kB .*,\1,p' | tail -n 1)
+    reported_kb=$(say "$answer" | sed -n 's,.*[0-9]/\([0-9][0-9]*\) kB .*,\1,p' | tail -n 1)
+    copy_kb=${reported_kb:-$copy_kb}
 }
 
 # Only a start of the server writes postmaster.opts.  Without it, the data is what an earlier run has left.
@@ -133,7 +134,7 @@ save_data() {
     sizes=$(du -sk "$data" "$wal/" "$data"/pg_tblspc/*/ 2>/dev/null)
     [ -n "$sizes" ] || [ ! -e "$data" ] || stop "Could not measure the data."
     check_room "$sizes"
-    check_room_for_copy "$needed_kb" "$copy_kb"
+    check_room_for_copy "$needed_kb"
     keep_off_node
     [ -e "$data" ] || run install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$data"
     run cp -aT --reflink=auto "$data" "$saved.part"
@@ -149,7 +150,7 @@ save_data() {
 
 resume() {
     say "An earlier run has saved the old data in $saved."
-    check_room_for_copy 0 "$copy_kb"
+    check_room_for_copy 0
     keep_off_node
 }
 

@@ -19,6 +19,8 @@ psql='{psql|psql}'
 pg_basebackup='{pg_basebackup|pg_basebackup}'
 # If there is no room beside the data, name another directory for the old data.
 saved_in=''
+# If $primary has tablespaces, it does not tell the size of its data.  Then enter that here, in kB.
+copy_kb=''
 
 main() {
     # Nothing changes until all of these hold.

@@ -12,6 +12,8 @@ clone='{clone}'
 config='{config|}'
 # If there is no room beside the data, name another directory for the old data.
 saved_in=''
+# Enter the size of the data on $primary, in kB.  Only that node can measure it.
+copy_kb=''
 
 main() {
     # Nothing changes until all of these hold.
