@@ -170,11 +170,11 @@ def test_a_title_with_a_state_of_its_own_is_found(title):
 
 def own_conclusions_in(source):
     """Yield the functions that set a finding's title, or give a new one a cause or a confidence."""
+    concluding = {"Finding": {"confidence"}, "FindingWording": {"title", "cause"}, "reworded": {"title"}}
     for function in (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)):
         for call in (node for node in ast.walk(function) if isinstance(node, ast.Call)):
             name = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
-            fields = {"Finding": {"title", "cause", "confidence"}, "_replace": {"title"}}.get(name, set())
-            if fields & {argument.arg for argument in call.keywords}:
+            if concluding.get(name, set()) & {argument.arg for argument in call.keywords}:
                 yield function.name
 
 
@@ -185,7 +185,9 @@ def test_only_risks_known_bugs_and_gaps_are_worded_without_a_decision():
     assert found == {("from_cause", "completed"), ("leftover_nodes", "node_left_over")}
 
 
-@pytest.mark.parametrize("call", ["Finding(title=text)", "Finding(confidence=LIKELY)", "finding._replace(title=text)"])
+@pytest.mark.parametrize(
+    "call", ["FindingWording(title=text)", "Finding(confidence=LIKELY)", "finding.reworded(title=text)"]
+)
 def test_a_rule_with_a_conclusion_of_its_own_is_found(call):
     assert [*own_conclusions_in(f"def find(): return {call}")] == ["find"]
 
@@ -197,7 +199,8 @@ def revised_decisions_in(source):
         if function.returns and ast.unparse(function.returns) in ("Cause", "Cause | None", "Iterator[Cause]"):
             continue
         for call in (node for node in ast.walk(function) if isinstance(node, ast.Call)):
-            if getattr(call.func, "attr", None) == "_replace" and decided & {each.arg for each in call.keywords}:
+            is_revision = getattr(call.func, "attr", None) in ("_replace", "reworded")
+            if is_revision and decided & {each.arg for each in call.keywords}:
                 yield function.name
 
 

@@ -11,7 +11,7 @@ MINUTE = 60_000_000
 
 def error(minute, title, **changes):
     """Return an error that began so many minutes after the first failure."""
-    return NO_ROUTE._replace(**({"title": title, "time": NO_ROUTE.time + timedelta(minutes=minute)} | changes))
+    return NO_ROUTE._replace(**({"time": NO_ROUTE.time + timedelta(minutes=minute)} | changes)).reworded(title=title)
 
 
 def test_only_what_is_before_all_logs_is_older_than_them():
