@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of, property_source
-from ha_report.cluster.model.core import FALSE, TRUE, Source
+from ha_report.cluster.model.core import FALSE, Source
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.bundles import bundle_implying
@@ -14,8 +14,6 @@ from ha_report.diagnosis.advice.resources import manage, set_default, set_meta, 
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.incidents.present_state import present_state
-from ha_report.placement.cib_at_time import latest_cib
-from ha_report.placement.settings import owners_of_value, resource_named
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 
@@ -73,20 +71,6 @@ def _node_holds(data: ClusterData, node: str | None) -> Iterator[Hold]:
 
 
 def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
-    cib = latest_cib(data)
-    scheduled = resource_named(cib.cluster, resource) if cib else None
-    if scheduled is None:
-        yield from _holds_without_cib(data, resource)
-        return
-    if scheduled.meta.get("maintenance", "").lower() in TRUE:
-        for owner in owners_of_value(scheduled, "maintenance"):
-            yield Hold(Phrase("{name} is in maintenance", name=owner), set_meta(data, owner, "maintenance", "false"))
-    if scheduled.meta.get("is-managed", "").lower() in FALSE:
-        for owner in owners_of_value(scheduled, "is-managed"):
-            yield Hold(Phrase("{name} is not managed", name=owner), manage(data, owner))
-
-
-def _holds_without_cib(data: ClusterData, resource: str) -> Iterator[Hold]:
     setting = present_state(data).settings.setting(SettingKey(Kind.UNMANAGED, resource))
     levels = ["", *reversed(lineage_of(data).levels(resource))]
     holders = [holder for holder in setting.to_release if setting.value and holder.owner in levels]

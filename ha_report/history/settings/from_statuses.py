@@ -115,14 +115,21 @@ def demoted_records(data: ClusterData) -> Iterator[SettingRecord]:
 
 
 def unmanaged_records(data: ClusterData, is_in_maintenance: Callable[[Position], bool]) -> Iterator[SettingRecord]:
-    """Yield what each status in `data` shows as managed or not, unless `is_in_maintenance` says that of the cluster."""
+    """Yield what each status in `data` shows as managed or not, unless `is_in_maintenance` says that of the cluster.
+
+    The last CIB has the meta attributes, which count even where a maintenance mode or a failure hides their effect.
+    """
+    last_cib = next((placed for placed in reversed(placed_statuses(data)) if placed.status.is_cib), None)
     for placed in placed_statuses(data):
         status, snapshot = placed.status, placed.status.snapshot
-        if snapshot.input_name or is_in_maintenance(placed.position):
-            continue
-        for name, rows in shown_resources(status).items():
+        are_flags_telling = not (snapshot.input_name or is_in_maintenance(placed.position))
+        for name, rows in shown_resources(status).items() if are_flags_telling or placed is last_cib else ():
             key = SettingKey(Kind.UNMANAGED, name)
-            if any(_is_unmanaged_by_itself(row, status.node_states.get(row.node or "", "")) for row in rows):
+            if placed is last_cib and configured_holders(data, Kind.UNMANAGED, name):
+                yield _with_unmanaging_holders(data, _record(placed, key, value=True), snapshot, name)
+            elif not are_flags_telling:
+                continue
+            elif any(_is_unmanaged_by_itself(row, status.node_states.get(row.node or "", "")) for row in rows):
                 yield _with_unmanaging_holders(data, _record(placed, key, value=True), snapshot, name)
             elif all(row.managed for row in rows):
                 yield _record(placed, key, value=False)
