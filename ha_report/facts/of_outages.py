@@ -14,7 +14,7 @@ from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import failed_facts, last_failure
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
-from ha_report.facts.outages_in_sessions import outages_in_session, stopped_since_us
+from ha_report.facts.outages_in_sessions import outages_in_session, stopped_since_us, until_last_status
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
@@ -26,6 +26,7 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
+from ha_report.history.settings.open_requests import may_have_started
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import (
     UNKNOWN_TIME,
@@ -88,7 +89,11 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
     yield from outages_in_session(data, name)
     is_down = final_resources(data).is_down(name)  # None if that is not known
     has_lasting_gap = gaps and gaps[-1].end_us is None
-    if is_down is not False and not has_lasting_gap:
+    if is_down is False or has_lasting_gap:
+        return
+    if name in may_have_started(data) and (shown_us := _last_state_us(data)):
+        yield from until_last_status(_final_outage(data, name, runs, is_down=True), shown_us)
+    else:
         fact = _final_outage(data, name, runs, is_down=bool(is_down))
         yield from _split_at_unobserved(data, name, fact, fact.begin.latest_us)
 

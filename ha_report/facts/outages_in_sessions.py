@@ -15,7 +15,7 @@ from ha_report.history.settings.folds import was_on
 from ha_report.history.settings.model import Kind, Position, SettingKey
 from ha_report.history.settings.order import position_in_session
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, at
 from ha_report.history.transcripts import transcripts_of, was_shut_down
 
 
@@ -68,6 +68,11 @@ def _cause_of_stop(data: ClusterData, status: ClusterStatus, name: str) -> StopC
     if snapshot.cluster.quorum is False and are_others_down:
         return StopCause.NO_QUORUM
     return None
+
+
+def until_last_status(outage: Fact, shown_us: int) -> tuple[Fact, Fact]:
+    """Split an `outage` that later commands may have ended: certain up to the status at `shown_us`, and then unseen."""
+    return outage._replace(end=Bounds(shown_us, None)), outage._replace(kind=FactKind.UNSEEN, begin=at(shown_us))
 
 
 @per_cluster
