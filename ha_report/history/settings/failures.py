@@ -1,9 +1,11 @@
 """The records on failures: a failed operation puts one on record, and a clean-up or a node's restart erases that."""
 
 from collections.abc import Iterable, Iterator
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import FailCount, FailedOperation, Source, base_name
 from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
 from ha_report.common.times import microseconds
@@ -30,7 +32,8 @@ def failure_fold(data: ClusterData) -> Fold:
         return Fold([])
     nodes = dict.fromkeys(record.key.node for record in failed if record.key.node)
     restarts = [record for node in nodes for record in restart_records(data, node)]
-    return Fold([*failed, *_logged_erasures(data), *restarts, *_absences(data), *requests_of(data, Kind.FAILURE)])
+    erasures = [*_logged_erasures(data), *restarts, *_gone_with_nodes(data, failed), *_absences(data)]
+    return Fold([*failed, *erasures, *requests_of(data, Kind.FAILURE)])
 
 
 def key_of_failure(operation: FailedOperation) -> SettingKey:
@@ -125,6 +128,18 @@ def restart_records(data: ClusterData, node: str) -> list[SettingRecord]:
             if time.latest_us:
                 records.append(logged(key, time, absence.periods[0].source, value=False))
     return records
+
+
+def _gone_with_nodes(data: ClusterData, failed: Iterable[SettingRecord]) -> Iterator[SettingRecord]:
+    """Yield the end of the `failed` records that a session's status no longer lists, as their node is offline."""
+    listed = grouped(failed, attrgetter("position"))
+    for status, position in placed_statuses(data):
+        if status.snapshot.file not in transcripts_of(data):
+            continue
+        spared = frozenset(record.key for record in listed.get(position, ()))
+        for node in (node for node, state in status.node_states.items() if state.startswith("offline")):
+            key, time = SettingKey(Kind.FAILURE, None, node, None), Bounds(None, status.time_us)
+            yield SettingRecord(key, False, position, Origin.OUTPUT, time, status.source, spared=spared)
 
 
 def _absences(data: ClusterData) -> Iterator[SettingRecord]:
