@@ -13,6 +13,7 @@ from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.history.time_bounds import is_later, last_of
+from ha_report.history.waiting_resources import waiting_for_disabled
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.claim_subjects import explained_failures
@@ -33,6 +34,8 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
         for finding in own:
             if _keeps_replica_out(data, finding):
                 return None if finding is fault else finding
+        if disabling := _disabling_in_the_way(data, choice.considered, fault):
+            return disabling
         if choice.is_about_present:
             return _trouble_after_repair(data, fault, own)
         return None
@@ -44,6 +47,14 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     if is_present_state:
         return None
     return _obstacle_of_outage(data, choice, incident, fault)
+
+
+def _disabling_in_the_way(data: ClusterData, findings: Sequence[Finding], fault: Finding | None) -> Finding | None:
+    """Return the one of `findings` that says that the resource of `fault` is down only as another is disabled."""
+    if fault is None or fault.claim.outages or fault.resource not in waiting_for_disabled(data):
+        return None
+    held_back = (each for each in findings if each.claim.topic is Topic.HELD_BACK)
+    return next((each for each in held_back if fault.resource in each.claim.outages), None)
 
 
 def _pending_operation(findings: Sequence[Finding], fault: Finding | None) -> Finding | None:

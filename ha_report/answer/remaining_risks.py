@@ -151,7 +151,10 @@ def _still_running_lines(
 
 
 def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: set[str]) -> list[str]:
-    """Return the running services that are not in `with_outage` and have not lost a promoted instance."""
+    """Return the running services that are not in `with_outage` and have not lost a promoted instance.
+
+    Of a service with a disabled member, only the members that run are returned.
+    """
     if last_witness_left_us(data):
         return []
     present = present_state(data)
@@ -164,6 +167,7 @@ def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: se
             affected.add(service_name(data, name))
     left_out = present.impaired | (multi_node_resources(data) - with_primary)
     left_out |= {service.name for service in state.flapping}
+    partly_stopped = {service_name(data, name) for name in present.stopped}
     services = []
     for name in dict.fromkeys(base_name(row.id) for row in data.resources):
         if name in left_out or not is_user_service(data, name):
@@ -172,7 +176,7 @@ def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: se
             continue
         service = service_name(data, name)
         if service not in affected:
-            services.append(service)
+            services.append(name if service in partly_stopped else service)
     return list(dict.fromkeys(services))
 
 

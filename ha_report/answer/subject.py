@@ -19,6 +19,7 @@ from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.remaining_effects import is_unattended
 from ha_report.history.service_state_model import ServiceState
+from ha_report.history.settings.folds import is_disabled_by_command
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -137,6 +138,8 @@ def _most_urgent(
         candidates.notices(),
     )
     subject = preferred or next(subjects, Subject())
+    if _is_only_absence(subject):
+        subject = next(candidates.disabled_in_session(), subject)
     if subject.incident and not subject.findings:
         subject = next(candidates.possible_causes_of(subject.incident), subject)
     ongoing = chain(
@@ -267,6 +270,13 @@ class _Candidates:
         is_only_news = not (has_other_news or _is_old_notice(data, first))
         if explains_status or is_only_news:
             yield from self._of([first])
+
+    def disabled_in_session(self) -> Iterator[Subject]:
+        """The resources that a command of a pasted session has stopped."""
+        for finding in self._unresolved:
+            is_typed = any(is_disabled_by_command(self._data, name) for name in finding.claim.resources)
+            if is_typed and finding.claim.topic is Topic.HELD_BACK:
+                yield from self._of([finding])
 
     def errors_outside_incidents(self) -> Iterator[Subject]:
         """The errors that are not over, and that no incident explains."""
@@ -409,6 +419,14 @@ def _is_outage_unconfirmed(incident: Incident) -> bool:
 def _is_loss(trouble: Fact) -> bool:
     """Say whether `trouble` is the loss of a node.  A node that is simply offline may have been shut down long ago."""
     return trouble.kind in _LOSSES and trouble.onset is not Onset.UNKNOWN
+
+
+def _is_only_absence(subject: Subject) -> bool:
+    """Say whether `subject` is only that nodes are offline, since a time and for a reason that the files do not show."""
+    incident = subject.incident
+    if incident is None or incident.outages or any(finding.basis.names_cause for finding in subject.findings):
+        return False
+    return all(fact.onset is Onset.UNKNOWN and fact.begin.earliest_us is None for fact in incident.troubles)
 
 
 def _lost_nodes(incident: Incident) -> set[str | None]:

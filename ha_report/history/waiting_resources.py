@@ -1,6 +1,7 @@
 """Finds stopped resources that only wait for another stopped one: by group, order or colocation."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -9,6 +10,7 @@ from ha_report.cluster.config.lookups import group_of, multi_node_resources, res
 from ha_report.cluster.model.core import base_name
 from ha_report.history.final_resources import final_resources
 from ha_report.history.operations.folded_failures import failures
+from ha_report.history.settings.folds import is_disabled
 
 
 def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[ConstraintEdge]]:
@@ -22,6 +24,19 @@ def blocking_roots(data: ClusterData, stopped: list[str]) -> dict[str, list[Cons
         if root != name:
             waiting.append(needs[name])
     return roots
+
+
+@per_cluster
+def waiting_for_disabled(data: ClusterData) -> dict[str, str]:
+    """Map each enabled resource in `data` that is stopped and waits for a disabled one to the disabled one."""
+    final = final_resources(data)
+    roots = blocking_roots(data, [name for name in final.stopped if final.is_stopped(name)])
+    return {
+        edge.dependent: root
+        for root, edges in roots.items()
+        for edge in edges
+        if is_disabled(data, root) and not is_disabled(data, edge.dependent)
+    }
 
 
 def _end_of_chain(name: str, needs: dict[str, ConstraintEdge], root_cache: dict[str, str]) -> str:
@@ -61,6 +76,13 @@ def _dependents_by_resource(data: ClusterData) -> dict[str, list[ConstraintEdge]
         if edge.dependent not in failed:
             by_needed[edge.needed].append(edge)
     return dict(by_needed)
+
+
+def earlier_members(data: ClusterData, name: str) -> Sequence[str]:
+    """Return the members that precede the primitive `name` in a group, by the configuration or else the status."""
+    group = group_of(data, name)
+    groups = [group.children] if group else _groups_in_status(data)
+    return next((members[: members.index(name)] for members in groups if name in members), ())
 
 
 @per_cluster

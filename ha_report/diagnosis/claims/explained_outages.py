@@ -13,6 +13,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
 from ha_report.history.remaining_effects import starts_under_way
 from ha_report.history.run_gaps import is_superseded
+from ha_report.history.waiting_resources import waiting_for_disabled
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since
@@ -31,7 +32,8 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
         return finding
     names = _affected_and_waiting_resources(data, finding)
     outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
-    if have_run_since(data, outages, finding) and _bars_no_node(data, finding):
+    has_other_reason = have_run_since(data, outages, finding) or waiting_for_disabled(data).keys() >= set(outages)
+    if has_other_reason and _bars_no_node(data, finding):
         return finding
     stated = list(claim.stated)
     if claim.topic == Topic.HELD_BACK:  # the title of such a finding names the outage

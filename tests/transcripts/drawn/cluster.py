@@ -29,6 +29,7 @@ class Cluster:
     standby: set[str] = field(default_factory=set)
     bans: set[tuple[str, str]] = field(default_factory=set)  # outermost resource, node
     disabled: set[str] = field(default_factory=set)
+    unmanaged: set[str] = field(default_factory=set)  # at most the group's first member, and only while that runs
     maintenance: bool = False
     failures: dict[tuple[str, str], tuple[str, object]] = field(default_factory=dict)  # their operation and time
     places: dict[str, list[str]] = field(default_factory=dict)  # of the clone, the promoted one is the first
@@ -49,7 +50,7 @@ class Cluster:
     @property
     def settings(self):
         """A copy of all that a command can change."""
-        sets = self.offline, self.unclean, self.standby, self.bans, self.disabled, self.failures
+        sets = self.offline, self.unclean, self.standby, self.bans, self.disabled, self.unmanaged, self.failures
         return *map(frozenset, sets), self.maintenance
 
     def blocked_on(self, name):
@@ -74,7 +75,10 @@ class Cluster:
         chains = [[*MEMBERS, SINGLE]] if self.is_colocated else [[*MEMBERS], [SINGLE]]
         for chain in chains:
             node = max((*self.places.get(chain[0], ()), *self.nodes), key=lambda each: len(self._runnable(chain, each)))
-            self.places |= {name: [node] if name in self._runnable(chain, node) else [] for name in chain}
+            managed = [name for name in chain if name not in self.unmanaged]
+            if managed != chain:  # the first stays, and the others can run only with it
+                [node] = self.places[chain[0]]
+            self.places |= {name: [node] if name in self._runnable(managed, node) else [] for name in managed}
         if self.has_clone:
             nodes = dict.fromkeys((*self.places.get(INSTANCE, ()), *self.nodes))
             self.places[INSTANCE] = [node for node in nodes if self._may_run(INSTANCE, node)]
@@ -127,8 +131,10 @@ class Cluster:
                 _switch(self.disabled, owner, is_on=value == "Stopped")
             case "maintenance-mode":
                 self.maintenance = value == "true"
+            case "is-managed":
+                _switch(self.unmanaged, owner, is_on=value == "false")
             case _:
-                return name in ("is-managed", "maintenance")  # no session sets these, so there is nothing to end
+                return name == "maintenance"  # no session sets this, so there is nothing to end
         return True
 
 

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 from random import Random
 
-from tests.transcripts.drawn.cluster import SINGLE, Cluster, top_of
+from tests.transcripts.drawn.cluster import MEMBERS, SINGLE, Cluster, top_of
 from tests.transcripts.drawn.statuses import VERSIONS, status_of
 
 START = datetime(2026, 5, 4, 10, tzinfo=UTC)
@@ -24,6 +24,16 @@ COMMANDS = {
         "crm resource start {resource}",
         "pcs resource enable {resource}",
     ),
+    "unmanage": (
+        ("set meta attribute", "is-managed", "false"),
+        "crm resource unmanage {resource}",
+        "pcs resource unmanage {resource}",
+    ),
+    "manage": (
+        ("set meta attribute", "is-managed", "true"),
+        "crm resource manage {resource}",
+        "pcs resource manage {resource}",
+    ),
     "freeze": (
         ("set property", "maintenance-mode", "true"),
         "crm configure property maintenance-mode=true",
@@ -39,7 +49,7 @@ COMMANDS = {
     "start node": (("start node", None, None), "ssh {node} service corosync start", "pcs cluster start {node}"),
     "fence": (("fence", None, None), "crm -F node fence {node}", "pcs stonith fence {node}"),
 }
-UNDOING = ("unstandby", "clear", "enable", "thaw", "clean up", "start node")
+UNDOING = ("unstandby", "clear", "enable", "manage", "thaw", "clean up", "start node")
 
 
 class Session:
@@ -80,19 +90,24 @@ class Session:
         moves = [("unstandby", None, node) for node in sorted(cluster.standby)]
         moves += [("clear", name, None) for name, _ in sorted(cluster.bans)]
         moves += [("enable", name, None) for name in sorted(cluster.disabled)]
+        moves += [("manage", name, None) for name in sorted(cluster.unmanaged)]
         moves += [("clean up", name, None) for name, _ in cluster.failures]
         moves += [("start node", None, node) for node in sorted(cluster.offline)]
         if cluster.maintenance:
             return [("thaw", None, None)]
+        if cluster.unmanaged:  # no failure and no shutdown, which the cluster could not deal with
+            return [*moves, *(move for move in self._holds() if move[0] in ("standby", "ban"))]
         return [] if cluster.unclean else [*moves, *self._holds(), *self._faults()]
 
     def _holds(self):
         cluster = self.cluster
         yield "freeze", None, None
+        if cluster.runs("vip"):
+            yield "unmanage", "vip", None
         yield from (("standby", None, node) for node in cluster.members if node not in cluster.standby)
         for name in cluster.primitives:
             if cluster.runs(name):
-                yield "disable", self._random.choice((name, top_of(name))) if name == "web" else top_of(name), None
+                yield "disable", self._random.choice((name, top_of(name))) if name in MEMBERS else top_of(name), None
                 if self.version != "1.0" and name != "store":
                     yield "ban", top_of(name), cluster.places[name][0]
                 if name != "store" and all(ban[0] != top_of(name) for ban in cluster.bans):

@@ -112,7 +112,7 @@ def flags_of(cluster, version, name, *more):
     flags = [
         *more,
         *["disabled"] * (version != "1.0" and cluster.is_disabled(name)),
-        *["unmanaged"] * cluster.maintenance,
+        *["unmanaged"] * (cluster.maintenance or name in cluster.unmanaged),
     ]
     return f" ({', '.join(flags)})" if flags else ""
 

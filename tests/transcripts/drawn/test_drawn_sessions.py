@@ -46,7 +46,8 @@ def test_the_judge_notices_a_report_on_another_state(tmp_path):
 def test_the_model_runs_what_pacemakers_scheduler_would(tmp_path):
     clusters = {seed: Session(seed).cluster for seed in QUICK_SEEDS}
     for seed, cluster in clusters.items():
-        if not (cluster.maintenance or cluster.unclean or cluster.blocked_on("mail")):  # nothing is placed anew
+        is_frozen = cluster.maintenance or cluster.unmanaged or cluster.unclean or cluster.blocked_on("mail")
+        if not is_frozen:
             (tmp_path / "cib.xml").write_text(as_cib(cluster))
             command = ["crm_simulate", "--simulate", "--xml-file", tmp_path / "cib.xml"]
             output = subprocess.run(command, capture_output=True, text=True, check=True).stdout

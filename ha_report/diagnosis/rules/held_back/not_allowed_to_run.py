@@ -56,6 +56,7 @@ from ha_report.diagnosis.rules.held_back.missing_resources import (
 from ha_report.diagnosis.rules.held_back.no_members import no_member_findings
 from ha_report.diagnosis.rules.held_back.not_running import not_running_findings
 from ha_report.diagnosis.rules.held_back.offline_dc import offline_dc_findings
+from ha_report.diagnosis.rules.held_back.pinned_groups import pinned_group_findings
 from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance_findings, standby_findings
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
@@ -80,7 +81,7 @@ from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_sta
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.periods import history_of
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
-from ha_report.history.waiting_resources import blocking_roots
+from ha_report.history.waiting_resources import blocking_roots, waiting_for_disabled
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
@@ -155,6 +156,7 @@ def _held_back_findings(data: ClusterData, stopped: list[str]) -> Iterator[Findi
     errors = [finding for finding in findings if finding.severity == "error"]
     findings += no_allowed_node_findings(data, possibly_banned, _resources_of(errors))
     explained = {finding.resource for finding in (*findings, *disabled)}
+    findings += pinned_group_findings(data, [name for name in possibly_banned if name not in _resources_of(findings)])
     findings += failed_probe_findings(data, [name for name in unexplained if name not in explained])
     findings += leftover_constraint_findings(data, explained)
     findings += unplaced_constraint_findings(data, explained)
@@ -218,11 +220,15 @@ def _stopped_without_failure(data: ClusterData) -> list[str]:
 
 
 def _is_left_stopped(data: ClusterData, name: str) -> bool:
-    """Say whether the cluster does not try to start the primitive `name`, as that is unmanaged or in maintenance."""
-    settings = present_state(data).settings
-    return latest_cib(data) is None and (
-        settings.is_on(SettingKey(Kind.UNMANAGED, name)) or settings.is_on(CLUSTER_MAINTENANCE)
-    )
+    """Say whether the settings keep the cluster from trying to start the primitive `name`, where no CIB tells.
+
+    That is so if `name` is unmanaged or in maintenance, waits for a disabled resource, or is that disabled resource.
+    """
+    if latest_cib(data):
+        return False
+    settings, waiting = present_state(data).settings, waiting_for_disabled(data)
+    is_unmanaged = settings.is_on(SettingKey(Kind.UNMANAGED, name)) or settings.is_on(CLUSTER_MAINTENANCE)
+    return is_unmanaged or name in waiting or name in waiting.values()
 
 
 def _intended_stop_findings(data: ClusterData) -> Iterator[Finding]:

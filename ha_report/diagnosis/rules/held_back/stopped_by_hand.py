@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import outermost_resource
-from ha_report.cluster.config.lookups import parents_of, resource_of
+from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.common.phrases import listed
@@ -27,7 +27,9 @@ from ha_report.diagnosis.findings.trouble_context import trouble_of_refusal
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.evidence.adjacent import setting_of_resource
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
+from ha_report.history.settings.folds import is_disabled
 from ha_report.history.settings.model import Kind, Setting, SettingKey
+from ha_report.history.waiting_resources import earlier_members
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.logs.reader.pasted_text import pasted_text
@@ -37,7 +39,7 @@ from ha_report.results.step import Purpose, Step, Steps
 
 _STOPPING = lazy_compile(
     r"deactivating \(stop|Still waiting for (?:subdaemon )?\S+ (?:\([^)]*\) )?to terminate|Stopping Cluster \(pacemaker\)|Stopping Pacemaker High Availability"
-    r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop|\(disabled, unmanaged\)|\(unmanaged, disabled\)"
+    r"|(?:Waiting|waiting) for (?:the )?(?:cluster|pacemaker|shutdown)|unmanaged, unrunnable stop"
 )
 
 
@@ -96,9 +98,11 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
     told = {outermost_resource(data, stop.resource) for stop in lasting_unwatched_stops(data)}
     states = [state for state in states if outermost_resource(data, base_name(state.id)) not in told]
     stopping = _pending_stop_evidence(data) if states else ()
-    if not states or (len(states) == len([state for state in data.resources if state.runs]) and not stopping):
-        return
     names = list(dict.fromkeys(base_name(state.id) for state in states))
+    disabled = [name for name in names if is_disabled(data, name)]
+    is_stop_pending = bool(stopping or disabled)
+    if not states or (len(states) == len([state for state in data.resources if state.runs]) and not is_stop_pending):
+        return
     nodes = list(dict.fromkeys(state.node for state in states if state.node))
     blocked_members = _earlier_in_groups(data, names)
     examples = Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else ""
@@ -107,10 +111,19 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
         others=examples,
     )
     if stopping:
-        title = Phrase(
+        title = Phrase.counted(
             "{nodes} cannot finish shutting down: {resources} is not managed",
+            "{nodes} cannot finish shutting down: {resources} are not managed",
+            len(names),
             nodes=listed(nodes),
             resources=listed(names),
+        )
+    elif disabled:
+        title = Phrase.counted(
+            "{resources} is disabled but not managed, so the cluster does not stop it",
+            "{resources} are disabled but not managed, so the cluster does not stop them",
+            len(disabled),
+            resources=listed(disabled),
         )
     else:
         title = Phrase.counted(
@@ -126,7 +139,7 @@ def unmanaged_running_findings(data: ClusterData) -> Iterator[Finding]:
         Phrase.joined([Phrase("The cluster does not stop a resource that is unmanaged or in maintenance."), waits]),
     )
     draft = Finding(
-        severity="error" if stopping else "warning",
+        severity="error" if is_stop_pending else "warning",
         evidence=(*status_line_of(data, names[0], "unmanaged"), *stopping),
         steps=(
             Step.run(
@@ -155,17 +168,8 @@ def _is_running_unmanaged(state: ResourceState) -> bool:
 
 def _earlier_in_groups(data: ClusterData, names: list[str]) -> list[str]:
     """Return the group members that precede `names`, and can therefore stop only after them."""
-    holders = dict.fromkeys(state.parent for state in data.resources if state.parent)
-    groups = [
-        *(parent.children for name in names for parent in parents_of(data, name) if parent.kind == "group"),
-        *(tuple(base_name(state.id) for state in data.resources if state.parent == holder) for holder in holders),
-    ]
-    earlier = [
-        member
-        for group in groups
-        for member in group[: max((group.index(name) for name in names if name in group), default=0)]
-    ]
-    return [name for name in dict.fromkeys(earlier) if name not in names]
+    earlier = dict.fromkeys(member for name in names for member in earlier_members(data, name))
+    return [name for name in earlier if name not in names]
 
 
 def _pending_stop_evidence(data: ClusterData) -> tuple[Evidence, ...]:
