@@ -88,7 +88,13 @@ class Baseline:
         """Return the baseline for an existing scheduler result."""
         cluster, root = before.cluster, before.cluster.document.root
         running = {top.id: instances_of(before, top) for top in cluster.resources if is_service(top)}
-        return cls(what_if.without_idle_probes(root, cluster), cluster.document, before, running, is_assumed)
+        return cls(
+            what_if.without_idle_probes(root, cluster.nodes, cluster.resources),
+            cluster.document,
+            before,
+            running,
+            is_assumed,
+        )
 
     @property
     def cluster(self) -> ClusterModel:

@@ -181,6 +181,7 @@ class Resource:
         self.active_on: list[Node] = []
         self.assigned_to: Node | None = None
         self.assigned_score = 0  # that of the node when it was chosen
+        self.is_placed_by_load = False  # the number of resources on each node may have decided between equal scores
         self.node_scores: NodeScores = {}
         self.probed_on: set[str] = set()
         self.history_id: str | None = None

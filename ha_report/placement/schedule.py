@@ -4,6 +4,7 @@ Source of the order of steps: Pacemaker's lib/pacemaker/pcmk_scheduler.c (pcmk__
 lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/pcmk_sched_resource.c (pcmk__sort_resources).
 """
 
+from collections.abc import Mapping
 from datetime import datetime, timezone
 
 from ha_report.cluster.config.cib_tree import Element
@@ -37,7 +38,12 @@ _GUEST_META_ATTRIBUTES = {"remote-allow-migrate": "allow-migrate", "is-managed":
 def evaluate(root: Element, now: datetime | None = None) -> tuple[ClusterModel, Assigner]:
     """Run the scheduler on a CIB, at the time of its execution-date or else at `now`."""
     cluster = read_at_execution_date(root, now)
-    return cluster, assign_all(cluster, with_all_scores=len(cluster.by_id) * len(cluster.nodes) < _LARGE_CLUSTER)
+    return cluster, assign_all(cluster, with_all_scores=has_all_scores(cluster))
+
+
+def has_all_scores(cluster: ClusterModel) -> bool:
+    """Say whether `cluster` is small enough to compute even the scores that decide nothing."""
+    return len(cluster.by_id) * len(cluster.nodes) < _LARGE_CLUSTER
 
 
 def outdated_failures(root: Element) -> list[Element]:
@@ -58,8 +64,13 @@ def scheduler_result(cluster: ClusterModel, assigner: Assigner) -> SchedulerResu
     return SchedulerResult(cluster, assigner, find_blocks(cluster))
 
 
-def assign_all(cluster: ClusterModel, *, with_all_scores: bool = True) -> Assigner:
-    """Apply the constraints, and decide where each resource goes."""
+def assign_all(
+    cluster: ClusterModel, *, with_all_scores: bool = True, other_loads: Mapping[str, Mapping[str, int]] | None = None
+) -> Assigner:
+    """Apply the constraints, and decide where each resource goes.
+
+    If `cluster` is only a part, `other_loads` has what the rest adds to each node just before the turn of a resource.
+    """
     assigner = Assigner(cluster, with_all_scores=with_all_scores)
     _apply_constraints(cluster)
     for resource in cluster.resources:
@@ -71,7 +82,7 @@ def assign_all(cluster: ClusterModel, *, with_all_scores: bool = True) -> Assign
             assigner.assign(resource, resource.migration_target)
     for resource in cluster.resources:
         if not resource.is_connection:
-            assigner.assign(resource)
+            assigner.take_turn(resource, other_loads.get(resource.id, {}) if other_loads else {})
     return assigner
 
 

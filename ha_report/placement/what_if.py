@@ -152,15 +152,15 @@ def _with_start(root: Element, resource: Resource, node: Node) -> Element:
     return map_node_state(root, node, lambda state: with_results(state, resource.id, results))
 
 
-def without_idle_probes(root: Element, cluster: ClusterModel) -> Element:
+def without_idle_probes(root: Element, nodes: Iterable[Node], resources: Iterable[Resource]) -> Element:
     """Return a CIB without the probes that found a resource stopped, where these decide nothing.
 
     They are most of the status of a large cluster.  They count for clones, and on nodes that are joining.
     """
-    if any(node.pending for node in cluster.nodes):
+    if any(node.pending for node in nodes):
         return root
     uncloned_ids = {
-        part.id for top in cluster.resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
+        part.id for top in resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
     }
 
     def is_relevant(entry: Element) -> bool:

@@ -20,7 +20,6 @@ from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.possible_stops import possible_stops
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster, primitives_of
-from ha_report.placement.settings import resource_named
 from ha_report.plan.starting_state import is_in_motion, starting_state
 from ha_report.plan.unpredicted import is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
@@ -71,7 +70,7 @@ def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
     """Say whether services compete for nodes, by capacity or anti-colocation.  Versions settle that differently."""
     if is_capacity_limited(data):
         return True
-    apart = (each for resource in state.cluster.by_id.values() for each in resource.this_with if each.score < 0)
+    apart = (each for top in state.resources for part in top.walk() for each in part.this_with if each.score < 0)
     return any(service_of(data, base_name(part.id)) for each in apart for part in primitives_of(each.dependent))
 
 
@@ -108,7 +107,7 @@ def _resources_at_risk(data: ClusterData, before: SettledCluster, after: Settled
     stops = (each for each in possible_stops(before, after) if _interrupts(before, after, each))
     names = dict.fromkeys(each.resource for each in stops)
     services = _running_among(data, [name for name in names if service_of(data, name)], before)
-    resources = filter(None, (resource_named(after.cluster, name) for name in names))
+    resources = filter(None, map(after.resource, names))
     return [*services, *(each.outermost.id for each in resources if each.is_container)]
 
 
@@ -144,7 +143,7 @@ def interrupted_resources(data: ClusterData, before: SettledCluster, after: Sett
 
 def _interrupts(before: SettledCluster, after: SettledCluster, operation: Operation) -> bool:
     task, name, node = operation
-    resource, nodes = resource_named(before.cluster, name), before.places.get(name, {})
+    resource, nodes = before.resource(name), before.places.get(name, {})
     if resource is None or task not in ("stop", "demote") or node not in nodes:
         return False
     if resource.top.promotable:
@@ -195,7 +194,7 @@ def _is_whole_story(data: ClusterData, step: Step, before: SettledCluster, after
     """
     setters = {resource.id for resource in attribute_setters(data).values()}
     for operation in operations_between(before, after):
-        resource = resource_named(after.cluster, operation.resource)
+        resource = after.resource(operation.resource)
         if operation.resource in setters or (resource and resource.top.promotable):
             return False
     is_mild = all(command.effect == "changes" and affects_placement(command.action) for command in step.commands)

@@ -157,6 +157,11 @@ def _is_compatible_instance(instance: Resource, node: Node | None, role: Role, c
     return colocation_attribute(instance_node, colocation, instance) == colocation_attribute(node, colocation, instance)
 
 
+def _nodes_by_preference(dependent: Resource) -> list[Node]:
+    dependent.is_placed_by_load = True
+    return [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
+
+
 def compatible_instance(
     dependent: Resource, clone: Resource, role: Role = Role.UNKNOWN, colocation: Colocation | None = None
 ) -> Resource | None:
@@ -165,7 +170,7 @@ def compatible_instance(
     if node is not None:
         nodes = [node]
     else:
-        nodes = [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
+        nodes = _nodes_by_preference(dependent)
     return next(
         (
             instance
@@ -238,7 +243,7 @@ def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | N
     if node and node.host:
         nodes = [node]
     else:
-        nodes = [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
+        nodes = _nodes_by_preference(dependent)
     containers = [replica.container for replica in bundle.replicas]
     return next(
         (

@@ -3,6 +3,7 @@
 Source: Pacemaker's lib/pacemaker: pcmk__primitive_assign, pcmk__group_assign, pcmk__clone_assign, pcmk__bundle_assign.
 """
 
+from collections.abc import Mapping
 from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply
@@ -44,6 +45,17 @@ class Assigner:
         }
         self.scores: dict[tuple[Resource, str], int] = {}  # by primitive and node id, at assignment
         self.loads: dict[Resource, dict[str, int]] = {}  # number of resources on each node, at assignment
+        self.turns: dict[Resource, tuple[str, ...]] = {}  # by outermost resource: a node's id for each load added
+
+    def take_turn(self, resource: Resource, other_loads: Mapping[str, int]) -> None:
+        """Assign the outermost `resource`, after resources outside the model have added `other_loads` to the nodes."""
+        nodes = self._cluster.nodes
+        for node in nodes if other_loads else ():
+            node.assigned_count += other_loads.get(node.id, 0)
+        before = [node.assigned_count for node in nodes]
+        self.assign(resource)
+        added = zip(nodes, before, strict=True)
+        self.turns[resource] = tuple(node.id for node, count in added for _ in range(count, node.assigned_count))
 
     def assign(self, resource: Resource, prefer: Node | None = None, *, stop_if_fail: bool = True) -> Node | None:
         """Assign a resource to a node, after the resources that it depends on."""
@@ -125,6 +137,8 @@ class Assigner:
         preferred = resource.node_scores.get(prefer.id) if prefer is not None else None
         if preferred is not None and preferred.score >= best.score and preferred.is_allowed:
             return preferred
+        if best.is_allowed and any(other.score == best.score and other.is_allowed for other in node_scores[1:2]):
+            resource.is_placed_by_load = True
         parent = resource.parent
         is_unique_instance = parent is not None and parent.kind == ResourceKind.CLONE and parent.unique
         if is_unique_instance or best.score <= 0 or not best.node.is_available or current is None:

@@ -34,11 +34,7 @@ def read_status(cluster: ClusterModel) -> None:
     for ticket in children(child(status, "tickets"), "ticket_state"):
         cluster.tickets[ticket.attrib.get("id", "")] = {**ticket.attrib, "line": str(ticket.line)}
     states = list(children(status, "node_state"))
-    cluster.histories = {
-        (state.attrib.get("uname", ""), entry.attrib.get("id", "")): entry
-        for state in states
-        for entry in _lrm_resources(state)
-    }
+    cluster.histories = histories_in(status)
     for state in states:
         read_node_state(cluster, state)
     while sum(_read_node_history(cluster, state) for state in states):  # remote nodes depend on their connections
@@ -46,6 +42,15 @@ def read_status(cluster: ClusterModel) -> None:
     for state in states:
         _read_node_history(cluster, state, everything=is_on(cluster.options, "fencing-enabled"))
     _set_remote_nodes_online(cluster)
+
+
+def histories_in(status: Element | None) -> dict[tuple[str, str], Element]:
+    """Return each lrm_resource of a `status` section, by the name of the node and the id of the resource."""
+    return {
+        (state.attrib.get("uname", ""), entry.attrib.get("id", "")): entry
+        for state in children(status, "node_state")
+        for entry in _lrm_resources(state)
+    }
 
 
 def _set_remote_nodes_online(cluster: ClusterModel) -> None:

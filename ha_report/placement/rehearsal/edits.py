@@ -57,6 +57,11 @@ def affects_placement(action: Action) -> bool:
     return action.verb not in _VERBS_WITHOUT_PLACEMENT
 
 
+def needs_whole_cluster(action: Action) -> bool:
+    """Say whether `edited` needs to know more of the cluster for `action` than the nodes and the resource that it names."""
+    return action.verb is Verb.SET_CONSTRAINT_NODE or (action.verb is Verb.CLEAR_FAILURES and not action.resource)
+
+
 def with_side_effects(actions: Iterable[Action]) -> list[Action]:
     """Add what may follow from actions: the scheduler clears the failures of a resource whose parameters change."""
     followed = []
@@ -102,6 +107,8 @@ def _counted_resource(attribute: str) -> str | None:
 
 def _rewritten(element: Element, is_target: _Test, change: Callable[[Element], Element | None]) -> Element:
     """Apply `change` to the outermost descendants that pass a test; None removes one."""
+    if not element.children:
+        return element
     inner = [change(each) if is_target(each) else _rewritten(each, is_target, change) for each in element.children]
     if all(map(is_, inner, element.children)):
         return element

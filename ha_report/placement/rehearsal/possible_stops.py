@@ -23,9 +23,10 @@ def possible_stops(before: SettledCluster, after: SettledCluster) -> list[Operat
     """
     if after is before:
         return []
-    unmanaged = {each.id for each in primitives_of(*before.cluster.resources) if not each.managed}
-    taken_back = (each for each in primitives_of(*after.cluster.resources) if each.managed and each.id in unmanaged)
-    outdated = [each for each in taken_back if _may_be_outdated(after.cluster, each)]
+    unmanaged = {each.id for each in primitives_of(*before.resources) if not each.managed}
+    candidates = primitives_of(*after.resources) if unmanaged else []
+    taken_back = (each for each in candidates if each.managed and each.id in unmanaged)
+    outdated = [each for each in taken_back if _may_be_outdated(after.result_for([each.id]).cluster, each)]
     due_anyway = set(_next_stops(before))
     return [each for each in _next_stops(after, outdated) if each not in due_anyway]
 

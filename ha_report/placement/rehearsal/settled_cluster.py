@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
-from functools import partial
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property, partial
 from itertools import pairwise
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
@@ -18,13 +19,18 @@ from ha_report.placement.cib_at_time import scheduled
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Order, Resource, ResourceKind, Role
 from ha_report.placement.reasons.reason import SchedulerResult, configured_id
-from ha_report.placement.rehearsal.edits import affects_placement, edited
+from ha_report.placement.rehearsal.edits import affects_placement, edited, needs_whole_cluster, recorded_failures
 from ha_report.placement.settings import resource_named
 from ha_report.placement.what_if import map_node_state, with_results, without_idle_probes
+
+if TYPE_CHECKING:
+    from ha_report.placement.rehearsal.parts import Parts
 
 _MAX_TRANSITIONS = 6  # a guest node, a promotion and its dependents each take another
 _MAX_SINGLE_ACTIONS = 4  # of a step; the rest are rehearsed together
 _MAX_KEPT_SCORES = 200_000  # of all remembered states: each has one for every resource on every node
+_PLACES_PER_SCORE = 5  # that take as much memory
+_MANY_RESOURCES = 20  # outermost ones: from here, a part is scheduled more quickly than the whole
 _LARGE_CLUSTER = 1000  # resources times nodes: from here, the scheduler takes most of the time of a report
 
 Places = dict[str, dict[str, bool]]  # for each primitive its nodes, and whether it is promoted there
@@ -38,55 +44,174 @@ class Operation(NamedTuple):
     node: str
 
 
-class SettledCluster(NamedTuple):
-    """The state after a rehearsal."""
+@dataclass(eq=False)
+class SettledCluster:
+    """The state after a rehearsal.
 
-    result: SchedulerResult
+    In a cluster with many resources, only the part that the last actions affect was scheduled.  `result` and `cluster`
+    then schedule the whole, so prefer the other methods in code that runs for each step.
+    """
+
+    root: Element  # the whole CIB
+    last_run: SchedulerResult
     places: Places
     operations: tuple[Operation, ...]  # all since the state in the files
     is_certain: bool  # false while a node is lost or joining, or if the cluster does not come to rest
-    # By a CIB and the actions on it.  Later states share it: the plans of all incidents try the same ways.
-    rehearsed: dict[Hashable, SettledCluster]
+    # By a state and what was asked of it.  Later states share it: the plans of all incidents try the same ways.
+    rehearsed: dict[Hashable, SettledCluster] = field(default_factory=dict)
+    known_parts: Parts | None = None  # None if the last run was of the whole cluster
+    identity: object = field(default_factory=object, init=False)  # a key that does not keep the state in memory
+
+    @property
+    def result(self) -> SchedulerResult:
+        """The scheduler's decisions on the whole cluster."""
+        if self.known_parts is None:
+            return self.last_run
+        return self._scheduled_for("all", lambda: scheduled(self.root, self.last_run.cluster.now))
 
     @property
     def cluster(self) -> ClusterModel:
-        """Its nodes, resources and constraints."""
+        """All nodes, resources and constraints."""
         return self.result.cluster
+
+    def result_for(self, resources: Iterable[str]) -> SchedulerResult:
+        """Return the scheduler's decisions on at least the nodes, `resources`, and all that is connected to these."""
+        if (parts := self._parts) is None:
+            return self.last_run
+        names = parts.around(resources)
+        if self.known_parts and all(map(self.last_run.cluster.resource, names)):
+            return self.last_run
+        return self._scheduled_for(names, lambda: parts.scheduled(parts.reduced(self._lean_root, names)))
+
+    def _scheduled_for(self, question: Hashable, schedule: Callable[[], SchedulerResult]) -> SchedulerResult:
+        state = self._recalled(question) or self._remembered(question, replace(self, last_run=schedule()))
+        return state.last_run
+
+    @cached_property
+    def _parts(self) -> Parts | None:
+        if self.known_parts or not self.is_certain or len(self.last_run.cluster.resources) < _MANY_RESOURCES:
+            return self.known_parts
+        from ha_report.placement.rehearsal.parts import parts_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
+
+        return parts_of(self.last_run)
+
+    @cached_property
+    def _lean_root(self) -> Element:
+        """The whole CIB, from which a cluster that is not small has dropped the probes that decide nothing."""
+        if self.known_parts is None and (self._parts or _size_of(self.cluster) >= _LARGE_CLUSTER):
+            return without_idle_probes(self.root, self.nodes, self.resources)
+        return self.root
+
+    @property
+    def nodes(self) -> list[Node]:
+        """All nodes."""
+        return self.last_run.cluster.nodes
+
+    @property
+    def resources(self) -> list[Resource]:
+        """The outermost resources.  Each refers to the nodes of the run in which it was last scheduled."""
+        if self.known_parts is None:
+            return self.last_run.cluster.resources
+        return [turn.resource for turn in self.known_parts.turns.values()]
+
+    def resource(self, name: str) -> Resource | None:
+        """Return the resource `name`; of one in a clone, the first instance."""
+        cluster = self.known_parts.cluster_with(name) if self.known_parts else self.last_run.cluster
+        return resource_named(cluster, name) if cluster else None
+
+    @cached_property
+    def failures(self) -> tuple[tuple[str, str], ...]:
+        """The resource and the node of each failure that a clean-up would clear."""
+        cluster = self.known_parts.with_all_histories(self.last_run, self.root) if self.known_parts else self.cluster
+        return tuple(dict.fromkeys(recorded_failures(cluster)))
 
     def serves(self, name: str) -> bool:
         """Say whether a primitive runs, with a promoted instance if it is promotable."""
-        resource, nodes = resource_named(self.cluster, name), self.places.get(name, {})
+        resource, nodes = self.resource(name), self.places.get(name, {})
         return any(nodes.values()) if resource and resource.top.promotable else bool(nodes)
 
     def next_operations(self, restarting: Collection[Resource]) -> list[Operation]:
         """Return what the cluster would do if it waited for no node, and had to restart some resources."""
-        tasks = _tasks(self.result, restarting)
+        result = self.result
+        tasks = _tasks(result, [result.cluster.by_id[each.id] for each in restarting])
         return [Operation(task, base_name(resource.id), node.name) for task, resource, node in tasks]
 
     def after(self, actions: Iterable[Action]) -> SettledCluster | None:
         """Return the state after actions: this one if they change nothing, and None if that cannot be told."""
         placing = tuple(filter(affects_placement, actions))
-        key = self.cluster.document, placing
-        state = self.rehearsed.pop(key, None) or self._rehearsal_of(placing)
-        if state is None or state is self:
-            return state
-        if len(self.rehearsed) * _size_of(self.cluster) > _MAX_KEPT_SCORES:
-            del self.rehearsed[next(iter(self.rehearsed))]  # the least recently used
-        self.rehearsed[key] = state
+        if not placing:
+            return self
+        if known := self._recalled(placing):
+            return known
+        state = self._rehearsal_of(placing)
+        return state if state is None or state is self else self._remembered(placing, state)
+
+    def _recalled(self, question: Hashable) -> SettledCluster | None:
+        key = self.identity, question
+        if state := self.rehearsed.pop(key, None):
+            self.rehearsed[key] = state
         return state
 
-    def _rehearsal_of(self, actions: Iterable[Action]) -> SettledCluster | None:
-        root = self.cluster.document.root
+    def _remembered(self, question: Hashable, state: SettledCluster) -> SettledCluster:
+        kept = sum(each.weight for each in self.rehearsed.values())
+        while kept > _MAX_KEPT_SCORES:
+            kept -= self.rehearsed.pop(next(iter(self.rehearsed))).weight  # the least recently used
+        self.rehearsed[self.identity, question] = state
+        return state
+
+    @cached_property
+    def weight(self) -> int:
+        """The memory that this state takes, in scores."""
+        return _size_of(self.last_run.cluster) + len(self.places) // _PLACES_PER_SCORE
+
+    def _rehearsal_of(self, actions: Sequence[Action]) -> SettledCluster | None:
+        root, cluster = self._lean_root, self._cluster_to_edit(actions)
         for action in actions:
-            if (changed := edited(root, self.cluster, action)) is None:
+            if (changed := edited(root, cluster, action)) is None:
                 return None
             root = changed
-        if root is self.cluster.document.root:
+        if root is self._lean_root:
             return self
-        result, done = _rescheduled(self.cluster, root), self.operations
-        if _size_of(self.cluster) >= _LARGE_CLUSTER:
+        parts = self._parts
+        names = parts and parts.affected_by(actions, self._lean_root, root)
+        if parts and names and (state := self._settled_part(parts, names, root)):
+            return state
+        return self._settled_whole(root)
+
+    def _cluster_to_edit(self, actions: Sequence[Action]) -> ClusterModel:
+        if self.known_parts is None or any(map(needs_whole_cluster, actions)):
+            return self.cluster
+        return self.result_for(action.resource for action in actions if action.resource).cluster
+
+    def _settled_whole(self, root: Element) -> SettledCluster:
+        result, done = scheduled(root, self.last_run.cluster.now), self.operations
+        if _size_of(result.cluster) >= _LARGE_CLUSTER:
             done += _start_in_place(result)
-        return settled(result, done)._replace(rehearsed=self.rehearsed)
+        return replace(settled(result, done), rehearsed=self.rehearsed)
+
+    def _settled_part(self, parts: Parts, names: frozenset[str], root: Element) -> SettledCluster | None:
+        """Return the state in which the CIB `root` settles if only `names` move; None if others may be affected."""
+        done, reduced = self.operations, parts.reduced(root, names)
+        for _ in range(_MAX_TRANSITIONS):
+            result = parts.scheduled(reduced)
+            if parts.has_wider_effects(result):
+                return None
+            tasks = list(_tasks(result))
+            if not tasks:
+                outdated = {base_name(each.id) for each in primitives_of(*parts.resources(names))}
+                places = {name: nodes for name, nodes in self.places.items() if name not in outdated}
+                places |= places_in(result.cluster)
+                return replace(
+                    self,
+                    root=root,
+                    last_run=result,
+                    places=places,
+                    operations=done,
+                    known_parts=parts.updated(names, result),
+                )
+            done += tuple(Operation(task, base_name(resource.id), node.name) for task, resource, node in tasks)
+            root, reduced = _with_tasks_done(root, tasks), _with_tasks_done(reduced, tasks)
+        return None
 
     def after_each(self, actions: Sequence[Action]) -> SettledCluster | None:
         """Return the state after the commands of a step.  The cluster does not wait for the last of them."""
@@ -103,10 +228,12 @@ def settled(result: SchedulerResult, done: tuple[Operation, ...] = ()) -> Settle
             break
         tasks = list(_tasks(result))
         if not tasks:
-            return SettledCluster(result, places_in(result.cluster), done, is_certain=True, rehearsed={})
+            return SettledCluster(
+                result.cluster.document.root, result, places_in(result.cluster), done, is_certain=True
+            )
         done += tuple(Operation(task, base_name(resource.id), node.name) for task, resource, node in tasks)
-        result = _rescheduled(result.cluster, _with_tasks_done(result.cluster, tasks))
-    return SettledCluster(result, places_in(result.cluster), done, is_certain=False, rehearsed={})
+        result = _rescheduled(result.cluster, _with_tasks_done(result.cluster.document.root, tasks))
+    return SettledCluster(result.cluster.document.root, result, places_in(result.cluster), done, is_certain=False)
 
 
 def _size_of(cluster: ClusterModel) -> int:
@@ -119,7 +246,7 @@ def _start_in_place(result: SchedulerResult) -> tuple[Operation, ...]:
     are_plain = all(task == "start" and _is_plain(resource) for task, resource, _ in tasks)
     if not are_plain or _waits_for_node(cluster):
         return ()
-    cluster.document = cluster.document.with_root(_with_tasks_done(cluster, tasks))
+    cluster.document = cluster.document.with_root(_with_tasks_done(cluster.document.root, tasks))
     for _, resource, node in tasks:
         resource.role = Role.STARTED
         add_active(cluster, resource, node)
@@ -136,7 +263,7 @@ def _is_plain(resource: Resource) -> bool:
 def _rescheduled(cluster: ClusterModel, root: Element) -> SchedulerResult:
     """Run the scheduler on a changed copy of a cluster's CIB."""
     if _size_of(cluster) >= _LARGE_CLUSTER:
-        root = without_idle_probes(root, cluster)
+        root = without_idle_probes(root, cluster.nodes, cluster.resources)
     return scheduled(root, cluster.now)
 
 
@@ -216,8 +343,7 @@ def _restarting_pairs(order: Order) -> Iterator[tuple[Resource, Resource]]:
                 yield first, then
 
 
-def _with_tasks_done(cluster: ClusterModel, tasks: Iterable[tuple[str, Resource, Node]]) -> Element:
-    root = cluster.document.root
+def _with_tasks_done(root: Element, tasks: Iterable[tuple[str, Resource, Node]]) -> Element:
     for task, resource, node in tasks:
         name = resource.history_id or configured_id(resource)
         root = map_node_state(root, node, partial(with_results, name=name, results=[(task, 0, 0)]))
