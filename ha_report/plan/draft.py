@@ -8,7 +8,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.diagnosis import advice
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.model import IncidentAccount
-from ha_report.incidents.client_services import ClientService, service_of, services_of
+from ha_report.incidents.client_services import ClientService, service_of, services_of, top_of
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.actions import Action
@@ -27,6 +27,7 @@ from ha_report.plan.procedures import (
     divided,
     follow_up_of,
     joined,
+    procedure_for,
     repairs_of,
     started_nodes,
 )
@@ -45,6 +46,7 @@ from ha_report.plan.spares import (
 )
 from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler
 from ha_report.plan.steps_from_account import undoing_steps, with_undoing
+from ha_report.plan.way_back import step_to_lift_own_ban
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps, commands_in
@@ -193,7 +195,7 @@ class _Planner:
     def spares(self, services: Sequence[ClientService]) -> Steps:
         """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`."""
         bans = self._remaining_bans(services)
-        steps: list[Step] = []
+        steps = list(self._after_own_bans())
         for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
             causes = findings_behind(self._data, local, self._findings)
             is_leading = bool(self._own) and any(each.number == self._own[0].number for each in causes)
@@ -215,6 +217,15 @@ class _Planner:
         if steps and len(bans) > _MAX_FINDINGS_TO_REPAIR:
             steps.append(step_for_other_bans(bans[_MAX_FINDINGS_TO_REPAIR:]))
         return tuple(steps)
+
+    def _after_own_bans(self) -> Iterator[Step]:
+        """Yield the repair of each node from which a way back has banned a service, and the end of that ban."""
+        for holder, node in self._ways.own_bans:
+            failed = [FailureBan(name, node) for name in self._ways.restored if top_of(self._data, name) == holder]
+            causes = findings_behind(self._data, failed, self._findings)
+            self._reopened |= {each.number: each for each in causes}
+            repairs = (step for step in procedure_for(causes, self._findings).preparing if not step.is_clean_up)
+            yield from for_spares([*repairs, step_to_lift_own_ban(self._data, holder, node)], Purpose.REPAIR, [node])
 
     def repairs(self) -> Steps:
         """Return the steps that repair what is still broken, with lasting faults and known causes first."""

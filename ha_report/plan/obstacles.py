@@ -86,7 +86,7 @@ class Removals:
 
     def __init__(self, data: ClusterData, findings: Sequence[Finding], undoing: Steps) -> None:
         """Index `findings` by cause.  The `undoing` steps reverse the changes that set the incident off."""
-        self._data, self._findings, self._undoing = data, findings, undoing
+        self._data, self.findings, self._undoing = data, findings, undoing
         self._by_cause = grouped((each for each in findings if each.claim.outages), cause_key)
         steps = (*undoing, *(step for finding in findings for step in finding.steps))
         self._advised = {action for step in steps for action in step.actions}
@@ -94,7 +94,7 @@ class Removals:
     @cached_property
     def _by_failure(self) -> dict[tuple[str | None, str | None], Finding]:
         """The finding on the latest failure of each resource on each node."""
-        failures = [(fact_with_id(self._data, fact), each) for each in self._findings for fact in each.claim.failures]
+        failures = [(fact_with_id(self._data, fact), each) for each in self.findings for fact in each.claim.failures]
         # The last entry of each key wins: an error before any other finding, and then the latest.
         failures.sort(key=lambda pair: (pair[1].severity == "error", pair[0].time_us or 0))
         return {(fact.resource, fact.node): finding for fact, finding in failures}
@@ -134,7 +134,7 @@ class Removals:
     def of_causes(self, causes: Sequence[Finding]) -> Removal:
         """Return one removal that repairs all the findings in `causes`."""
         faults = [each for each in causes if each.claim.topic is not Topic.HELD_BACK]
-        repair = procedure_for(with_shared_causes(self._data, causes), self._findings)
+        repair = procedure_for(with_shared_causes(self._data, causes), self.findings)
         preparing = with_undoing(self._undoing if faults else (), causes, repair.preparing)
         doubt = _doubt_of(preparing) if all(each.basis.names_cause for each in causes) else Doubt.UNKNOWN_CAUSE
         return Removal(Procedure(preparing, repair.resuming), doubt, tuple(causes))
@@ -176,13 +176,13 @@ class Removals:
         The cluster does not know of these faults yet.
         """
         known = []
-        for finding in self._findings:
+        for finding in self.findings:
             is_lasting = finding.resource == resource and finding.claim.over_us is None
             if is_lasting and node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node):
                 known.append(finding)
         for finding in known:
             if all(finding.number != other.number for other in repaired):
-                procedure = Procedure(procedure_for([finding], self._findings).preparing)
+                procedure = Procedure(procedure_for([finding], self.findings).preparing)
                 doubt = _doubt_of(procedure.preparing) if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE
                 yield Removal(procedure, doubt, (finding,))
         has_known_repair = not all(needs_no_repair(self._data, finding) for finding in known)
@@ -231,7 +231,7 @@ class Removals:
         cleared = [failure for failure in recorded if failure in own or failure in explained]
         clean_up = advice.clean_up_step(*(advice.cleanup(self._data, *each) for each in cleared))
 
-        repair = procedure_for(findings, self._findings)
+        repair = procedure_for(findings, self.findings)
         fixes = with_undoing(self._undoing_for(explaining), explaining, repair.preparing)
         preparing = tuple(step for step in fixes if not step.is_clean_up)
         restarts_node = any(action.verb is Verb.STOP_NODE for step in preparing for action in step.actions)
@@ -256,7 +256,7 @@ class Removals:
 
     def _awaiting_clean_up(self, failures: Sequence[tuple[str, str]]) -> Iterator[Finding]:
         """Yield the lasting troubles, such as an unregistered replica, to repair before `failures` are cleaned up."""
-        for finding in self._findings:
+        for finding in self.findings:
             claim = finding.claim
             is_further_fault = claim.over_us is None and not claim.failures and claim.topic is not Topic.HELD_BACK
             if is_further_fault and any((each.resource, each.node) in failures for each in clean_ups_of(finding)):
@@ -267,7 +267,7 @@ class Removals:
 
     def _of_absence(self, reason: Reason) -> Removal:
         """Return the removal that brings back the offline node of `reason`, using any finding on that node."""
-        lasting = [each for each in self._findings if each.claim.over_us is None and each.node == reason.node]
+        lasting = [each for each in self.findings if each.claim.over_us is None and each.node == reason.node]
         starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
         unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]
         if not (starting or unfenced):
@@ -275,7 +275,7 @@ class Removals:
         finding = (starting or unfenced)[0]
         can_skip_searches = finding.claim.failures or not starting  # what they look for does not keep the node out
         needed = without_searches(finding) if can_skip_searches else finding
-        procedure = joined([procedure_for([needed], self._findings), divided(self._remedies(reason))])
+        procedure = joined([procedure_for([needed], self.findings), divided(self._remedies(reason))])
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))
 
 

@@ -8,6 +8,7 @@ from ha_report.plan.before_starts import with_faults_repaired, with_settings_cor
 from ha_report.plan.draft import Draft, for_purpose
 from ha_report.plan.effects import effective_steps
 from ha_report.plan.final_check import with_check
+from ha_report.plan.futile_clean_ups import with_repairs_demanded
 from ha_report.plan.leftover_moves import with_preferences_removed
 from ha_report.plan.lock_files import (
     steps_to_end_locked_standbys,
@@ -91,6 +92,10 @@ def _join_nodes(_request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[
     return once_for_all_nodes(steps)
 
 
+def _demand_repairs(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return with_repairs_demanded(request.data, steps, request.findings)
+
+
 def _rehearse(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
     """Add to `steps` what the cluster does after each, allowing for lock files, which the scheduler cannot see."""
     rehearsed = tuple(with_outcomes(request.data, steps))
@@ -115,6 +120,7 @@ PASSES: dict[str, Callable[[PlanRequest, Draft, Steps], Iterable[Step]]] = {
     "adapt the commands to the cluster": _adapt_to_cluster,
     "try each step on the settings": _try_on_settings,
     "join the same step for several nodes": _join_nodes,
+    "demand a repair before a clean-up": _demand_repairs,
     "rehearse": _rehearse,
     "add a check": _add_check,
 }

@@ -11,14 +11,15 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
 from ha_report.incidents.client_services import ClientService, service_of
-from ha_report.knowledge.actions import Action
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.lasting_causes import is_given_up, is_obstacle, resources_held_by, with_same_clean_ups
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.outcomes import interrupted_resources
 from ha_report.plan.procedures import cause_key
+from ha_report.plan.ranking import Way
 from ha_report.plan.starting_state import certain_state
-from ha_report.plan.ways import Way, WayFinder
+from ha_report.plan.ways import WayFinder
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
@@ -46,6 +47,7 @@ class Restoration:
         self.steps: list[Step] = []
         self.restored: set[str] = set()  # resources
         self.repaired: dict[int | None, Finding] = {}
+        self.own_bans: list[tuple[str, str]] = []  # each resource and node that a way back bans until the repair
 
     def restore(self, services: Sequence[ClientService]) -> None:
         """Add the steps that restore `services`: by ways that a rehearsal proves, or else by the best unproven ways."""
@@ -63,6 +65,14 @@ class Restoration:
             general_obstacles = []
         if waiting and not self.steps and self._state is None:
             self._take_way_around_losses(waiting)
+        if self._state is None:
+            self._lift_requested_bans(waiting)
+
+    def _lift_requested_bans(self, services: Sequence[ClientService]) -> None:
+        """Lift the bans that logged commands have set, for those of `services` that still have no way."""
+        for service in services[:_MAX_SEARCHES]:
+            if self.restored.isdisjoint(service.resources) and (way := self._finder([service]).by_requested_ban()):
+                self._take(way, [service])
 
     def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:
         """Open another node, such as one in standby, to the `services` that went down with an unfenced node."""
@@ -105,6 +115,9 @@ class Restoration:
         self.restored.update(resources)
         self.repaired |= {each.number: each for each in way.findings}
         self._state = way.end
+        if way.leads_back:
+            bans = (action for step in way.steps for action in step.actions if action.verb is Verb.BAN)
+            self.own_bans += [(str(ban.resource), str(ban.node)) for ban in bans]
 
     def _displaced(self, before: SettledCluster, after: SettledCluster) -> Iterator[ClientService]:
         """Return the services that serve in `before` but not in `after`, with only the resources that had served."""

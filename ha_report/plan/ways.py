@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property, reduce
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import properties_of
@@ -14,13 +13,13 @@ from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.incidents.claim_subjects import explained_failures
-from ha_report.incidents.client_services import family_of, services_of
+from ha_report.incidents.client_services import family_of
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.reasons.reason import Reason, roots_of_reason
 from ha_report.placement.reasons.without_cib import obstacles_without_cib
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
+from ha_report.plan.closings import reasons_of_requested_bans, requested_bans
 from ha_report.plan.lasting_causes import (
     damaged_data_warnings,
     is_fault_of_other_nodes,
@@ -32,41 +31,17 @@ from ha_report.plan.lasting_causes import (
 )
 from ha_report.plan.merging import each_once
 from ha_report.plan.obstacles import Doubt, Removal, Removals, obstacles_on
-from ha_report.plan.outcomes import interrupted_resources, operations_between
-from ha_report.plan.procedures import joined
+from ha_report.plan.outcomes import operations_between
+from ha_report.plan.procedures import Procedure, joined
+from ha_report.plan.ranking import Ranking, Way, actions_of
+from ha_report.plan.way_back import ClosedNodes, fatal_starts, steps_around_fatal_start
 from ha_report.results.claim import Topic
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
-from ha_report.results.step import Step, Steps, commands_in
+from ha_report.results.step import Step
 
 _MAX_OBSTACLES = 16  # on one way
 _MAX_NODES = 6  # whose ways are rehearsed: those with the fewest obstacles
-
-
-class Way(NamedTuple):
-    """The steps against what keeps a service off one node."""
-
-    steps: Steps
-    end: SettledCluster | None  # None if it cannot be rehearsed
-    removals: tuple[Removal, ...]
-    left: tuple[Reason, ...] = ()  # the obstacles that a rehearsal still shows at its end
-
-    @property
-    def doubt(self) -> Doubt:
-        """The highest doubt among this way's removals."""
-        return max(removal.doubt for removal in self.removals)
-
-    @property
-    def findings(self) -> tuple[Finding, ...]:
-        """The findings that this way repairs."""
-        return tuple(finding for removal in self.removals for finding in removal.findings)
-
-
-class _SideEffects(NamedTuple):
-    """What a way does to the resources that run."""
-
-    leaves_other_down: bool
-    interrupted_count: int
 
 
 class WayFinder:
@@ -87,8 +62,12 @@ class WayFinder:
             nodes = [node.name for node in start.cluster.nodes if not node.is_in_bundle]
             self._obstacles = {node: obstacles_on(start, resources, node) for node in nodes}
         else:
-            self._obstacles = obstacles_without_cib(data, resources)
+            self._obstacles = {
+                node: reasons or list(reasons_of_requested_bans(data, resources, node))
+                for node, reasons in obstacles_without_cib(data, resources).items()
+            }
         self._nearest = sorted(self._obstacles, key=lambda node: len(self._obstacles[node]))[:_MAX_NODES]
+        self._closed = ClosedNodes(data, resources, causes, removals.findings)
 
     def best_proven(self) -> Way | None:
         """Return the best of the ways after which, in the rehearsal, the service runs."""
@@ -129,54 +108,46 @@ class WayFinder:
             return [intact]
         return [node for node in nodes if node == intact or self._openings[node]]
 
+    def by_requested_ban(self) -> Way | None:
+        """Return the way that lifts a ban which only a logged command shows, for a service that no finding explains."""
+        bans = requested_bans(self._data, self._resources)
+        openings = (self._openings.get(ban.node) for ban in bans)
+        return self._best(self._way_of(removals) for removals in openings if removals)
+
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
-        """Return the best of `ways`: safe for the data, then surest, then least disruptive, then shortest."""
-        safe = [way for way in ways if way and self._uses_current_data(way)]
-        if any(map(self._only_lifts_ban, safe)):  # somebody may still be at work on a node in standby
-            safe = [way for way in safe if all(action.name != "standby" for action in _actions_of(way.removals))]
-        way = min(safe, key=self._rank, default=None)
-        return way and self._with_data_warnings(way)
+        """Return the best of `ways` and the ways back, of those that are safe for replicated data."""
+        candidates = (*map(self._way_back, self._closed.ways_back()), *ways)
+        safe = [way for way in candidates if way and self._uses_current_data(way)]
+        way = Ranking(self._data, self._removals, self._start, self._resources, self._closed).best(safe)
+        if way is None:
+            return None
+        way = self._with_data_warnings(way)
+        return way._replace(steps=tuple(map(self._closed.attributed, way.steps)))
 
-    def _only_lifts_ban(self, way: Way) -> bool:
-        """Say whether `way` only lifts the ban left by a move, is sufficient, and leaves no other resource down."""
-        verbs = {action.verb for action in _actions_of(way.removals)}
-        is_enough = way.doubt is Doubt.NONE and not way.left
-        return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way).leaves_other_down
+    def _way_back(self, node: str) -> Way | None:
+        """Return the way that only reopens `node`, where the service ran well; None if that would not be enough."""
+        openings = self._removals_from(self._start, node, Doubt.NONE) if self._start else self._openings.get(node)
+        if not openings or node not in self._obstacles:
+            return None
+        fatal = [(name, place) for name, place in fatal_starts(self._data, self._causes) if place != node]
+        detours = [steps_around_fatal_start(self._data, *each) for each in fatal]
+        if not all(detours):
+            return None
+        way = self._way_of([*openings, *(Removal(Procedure(resuming=steps), Doubt.NONE) for steps in detours)])
+        if self._start:
+            is_enough, starts = self._restores(way), list(self._starts(way))
+        else:
+            has_failed = any(map(is_after_failure, self._obstacles[node]))
+            is_enough = not has_failed and all(self._is_left_behind(cause, node) for cause in self._causes)
+            starts = [(name, node) for name in self._resources]
+        return way._replace(leads_back=True) if is_enough and not self._hidden_faults(way, starts) else None
 
-    def _rank(self, way: Way) -> tuple[int, ...]:
-        """Return a sort key, the best way first.  The doubt counts three times, each time in finer grades."""
-        destroys = any(command.effect == "destroys" for command in commands_in(way.steps))
-        is_guess = way.doubt >= Doubt.UNKNOWN_CAUSE and not any(map(self._removals.is_advised, way.steps))
-        side_effects = self._side_effects(way)
-        return (
-            destroys,
-            len(way.left),
-            max(way.doubt, Doubt.UNKNOWN_CAUSE),  # only whether it overrides what somebody has configured
-            is_guess,
-            side_effects.leaves_other_down,
-            max(way.doubt, Doubt.COMMANDS),  # a known fix is sure enough to spare a running resource
-            side_effects.interrupted_count,
-            way.doubt,
-            len(way.steps),
-        )
-
-    def _side_effects(self, way: Way) -> _SideEffects:
-        """Return whether `way` leaves another resource down, and how many resources are interrupted.
-
-        Without a rehearsal, the worst is assumed: lifting a ban moves what runs of the service, and opening a node
-        moves all that runs.
-        """
-        if self._start and way.end:
-            interrupted = interrupted_resources(self._data, self._start, way.end)
-            leaves_other_down = not all(map(way.end.serves, interrupted))
-            return _SideEffects(leaves_other_down, len(interrupted))
-        verbs = {action.verb for action in _actions_of(each for each in way.removals if each.doubt is Doubt.NONE)}
-        services = services_of(self._data) if verbs else []
-        if verbs == {Verb.CLEAR_BANS}:
-            services = [each for each in services if not set(each.resources).isdisjoint(self._resources)]
-        present = present_state(self._data)
-        running = [name for each in services for name in each.resources if present.location(name).running]
-        return _SideEffects(leaves_other_down=False, interrupted_count=len(running))
+    def _is_left_behind(self, cause: Finding, node: str) -> bool:
+        """Say whether `cause` is no obstacle on the way back to `node`."""
+        fatal = fatal_starts(self._data, [cause])
+        if fatal:
+            return all(place != node for _, place in fatal)
+        return self._is_avoided(cause, node) or self._needs_no_lost_node(cause)
 
     def _way_of(self, removals: Sequence[Removal]) -> Way:
         """Return the way made of `removals`, ordered and rehearsed one command at a time."""
@@ -325,8 +296,8 @@ class WayFinder:
             return not has_failures and spares_node(self._data, cause, node)
         if not properties_of(self._data):  # without the configuration, any one node may be closed to the service
             return False
-        known = _actions_of(removal for openings in self._openings.values() for removal in openings or ())
-        local = _actions_of(self._openings[node] or ())
+        known = actions_of(removal for openings in self._openings.values() for removal in openings or ())
+        local = actions_of(self._openings[node] or ())
         concerns_node = any(local.intersection(step.actions) for step in cause.steps)
         return concerns_node and all(step.actions and known.issuperset(step.actions) for step in cause.steps)
 
@@ -405,7 +376,10 @@ class WayFinder:
         """Return `way` with a warning about damaged data on the steps that take a failed resource to another node."""
         repaired = {finding.resource for finding in way.findings}
         openings = {step for each in way.removals if each.doubt is Doubt.NONE for step in each.procedure.steps}
-        warnings = damaged_data_warnings(self._data, [each for each in self._causes if each.resource not in repaired])
+        bypassed = [each for each in self._causes if each.resource not in repaired]
+        if way.leads_back:  # what has not started elsewhere has the data that it was stopped with
+            bypassed = [each for each in bypassed if not _has_only_failed_starts(self._data, each)]
+        warnings = damaged_data_warnings(self._data, bypassed)
 
         def warned(command: Command) -> Command:
             return reduce(Command.with_warning, warnings, command)
@@ -424,11 +398,11 @@ class WayFinder:
             yield Step.caution(Phrase("These steps alone do not bring {service} back. {reason}.", **words))
 
 
-def _actions_of(removals: Iterable[Removal]) -> set[Action]:
-    return {action for removal in removals for step in removal.procedure.steps for action in step.actions}
+def _has_only_failed_starts(data: ClusterData, finding: Finding) -> bool:
+    return all(failure.operation == "start" for failure in explained_failures(data, finding))
 
 
 def _is_part_of(removal: Removal, others: Sequence[Removal]) -> bool:
     """Say whether `others` already do all that `removal` does, on the same node or on all nodes."""
-    done = _actions_of(others)
-    return all(action in done or action._replace(node=None) in done for action in _actions_of([removal]))
+    done = actions_of(others)
+    return all(action in done or action._replace(node=None) in done for action in actions_of([removal]))

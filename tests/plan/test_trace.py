@@ -15,5 +15,5 @@ def test_the_trace_has_the_draft_and_what_each_pass_changes():
     stages = dict(stage.split(":", 1) for stage in text.split("plan, ")[1:])
     assert list(stages) == ["draft", *PASSES]
     assert "+   $ crm_resource --cleanup --resource shop --node node02" in stages["draft"]
-    assert "+   The cluster then starts shop on node02" in stages["rehearse"]
+    assert "+   The cluster then starts shop on node01" in stages["rehearse"]
     assert stages["rejoin replicas"].strip() == "no change"

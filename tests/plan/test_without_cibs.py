@@ -78,11 +78,11 @@ def test_without_its_cibs_a_plan_gains_no_command_that_interrupts_or_destroys(ca
 
 
 @each_case([FIX_OR_STANDBY])
-def test_a_finding_offers_no_workaround_that_the_plan_has_rejected(case):
+def test_a_finding_offers_the_way_that_the_plan_has_chosen(case):
     finding = case.report.answer.main_finding
     steps = PlanReferences(case.report.answer).steps_for(finding).steps
     resuming = [command.text for command in commands_in(steps) if command.action.resumes]
-    assert resuming == ["crm_resource --cleanup --resource db --node node02"]
+    assert resuming == ["crm node online node01", "crm_resource --cleanup --resource db --node node02"]
 
 
 @pytest.fixture

@@ -31,6 +31,7 @@ from ha_report.diagnosis.causes.preceding_events import failures_caused_by_disco
 from ha_report.diagnosis.findings.from_failures import findings_on, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.agent_setup_steps import (
+    address_correction_steps,
     correction_steps,
     install_steps,
     step_to_check_programs,
@@ -388,8 +389,9 @@ def _misconfigured_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     source = resource.source if resource else None
     if resource and name:
         source = resource.parameter_sources.get(name, source)
+    corrections = correction_steps(data, first.resource, name, reason or "")
     if is_unexplained_address:
-        confidence = POSSIBLE
+        confidence, corrections = POSSIBLE, address_correction_steps(data, first)
     elif parameter:
         confidence = CERTAIN
     else:
@@ -404,10 +406,7 @@ def _misconfigured_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         clause=fault,
         details=cause,
         evidence=quotes(data, [source]),
-        fix=(
-            *correction_steps(data, first.resource, name, reason or ""),
-            clean_up_step(cleanup(data, first.resource, None)),
-        ),
+        fix=(*corrections, clean_up_step(cleanup(data, first.resource, None))),
         verify=(validation_check(data, first.resource),),
         references=(_FATAL_REFERENCE,),
     )

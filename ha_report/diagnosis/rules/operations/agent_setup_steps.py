@@ -10,6 +10,8 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     CLONE_ATTRIBUTES,
+    delete_parameter,
+    networking,
     set_clone_meta,
     set_parameter,
     show_resource,
@@ -89,6 +91,22 @@ def install_steps(first: Failure, nodes: str, missing: str | None) -> Iterator[S
                 resource=first.resource,
             )
         )
+
+
+def address_correction_steps(data: ClusterData, failure: Failure) -> Iterator[Step]:
+    """Yield the steps for an address whose agent rejects a parameter in `failure`, without saying which."""
+    resource, words = failure.resource, {"resource": failure.resource, "nodes": failure.node}
+    yield Step.search(
+        Phrase("Compare the parameters of {resource} with the networks and links of {nodes|the node}:", **words),
+        show_resource(data, resource),
+        networking.LINKS_AND_ADDRESSES.on(failure.node),
+    )
+    sentence = Phrase(
+        "If nic names an interface that {nodes|the node} lacks, remove nic. The agent then finds the interface by its network:",
+        **words,
+    )
+    by_hand = Step(Phrase("If ip, cidr_netmask or broadcast of {resource} is not valid, correct it.", **words))
+    yield Step.run(sentence, *delete_parameter(data, resource, "nic")).or_else(by_hand)
 
 
 def correction_steps(data: ClusterData, resource: str, name: str | None, reason: str) -> Iterator[Step]:

@@ -1,0 +1,204 @@
+"""Finds the way back: the node on which a service ran well until somebody closed that node with a standby or a ban."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.whole_groups import collapse_groups
+from ha_report.cluster.model.changes import COMMAND, NODE_KINDS, SETTING, Change
+from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.nodes.shared_volumes import shared_volume_of
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLOCK_SKEW
+from ha_report.common.phrases import listed
+from ha_report.common.times import microseconds
+from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
+from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.resources import ban
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.history.run_intervals import next_start
+from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.client_services import family_of, service_of, top_of
+from ha_report.knowledge.actions import CLUSTER_TOOLS
+from ha_report.plan.closings import Closing, closings_of
+from ha_report.plan.procedures import repairs_of, resumes
+from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
+from ha_report.results.step import Step, StepKind, Steps, commands_in
+from ha_report.wording.times import is_vague, time_formatter, when_phrase
+
+
+class ClosedNodes:
+    """What the files tell of the nodes that people have closed to one service."""
+
+    def __init__(
+        self, data: ClusterData, resources: Sequence[str], causes: Sequence[Finding], findings: Sequence[Finding]
+    ) -> None:
+        """`causes` keep `resources` down.  Any of the `findings` may show that a node is broken."""
+        self._data, self._resources, self._causes, self._findings = data, resources, causes, findings
+        self._closings = closings_of(data, resources)
+        self._after_good_runs = [each for each in self._closings if self._ended_good_run(each)]
+
+    def ways_back(self) -> list[str]:
+        """Return the nodes on which the service ran well, and would still; the last to run the service first.
+
+        With replicated data there is none, as a copy grows stale while its node is closed.
+        """
+        families = {family_of(self._data, name) for name in self._resources}
+        if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
+            return []
+        if any(map(self._follows_service, self._causes)):
+            return []
+        closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
+        closings.sort(key=lambda closing: closing.time.latest_us or 0, reverse=True)
+        return list(dict.fromkeys(closing.node for closing in closings))
+
+    def reopens_broken_node(self, steps: Steps) -> bool:
+        """Say whether `steps` end a standby or ban that followed a fault of the node."""
+        ended = (each for each in self._closings for step in steps if any(map(each.is_ended_by, step.actions)))
+        return any(map(self._follows_fault, ended))
+
+    def attributed(self, step: Step) -> Step:
+        """Return `step`, saying who set the standby or ban that the step ends, and whether the service ran until then."""
+        closing = next((each for each in self._closings if any(map(each.is_ended_by, step.actions))), None)
+        if closing is None or not resumes(step) or len(step.actions) > 1 or is_vague(closing.time):
+            return step
+        words = {
+            "node": closing.node,
+            "resource": closing.banned,
+            "user": closing.user,
+            "when": when_phrase(closing.time, time_formatter(self._data)),
+        }
+        if closing.banned:
+            request = Phrase("Unless {resource} must still stay off {node}, lift that ban.", **words)
+            origin = Phrase("{user|Someone} set the ban {when}", **words)
+        else:
+            request = Phrase("Take {node} out of standby when it is ready.", **words)
+            origin = Phrase("{user|Someone} set the standby {when}", **words)
+        if closing in self._after_good_runs:
+            service = listed(collapse_groups(self._data, self._resources))
+            origin = Phrase("{origin}; until then, {service} ran there", origin=origin, service=service)
+        return replace(step, sentence=Phrase("{request} {origin}:", request=request, origin=origin))
+
+    def _ended_good_run(self, closing: Closing) -> bool:
+        """Say whether all of the service ran on the node until `closing`, with no recent failure on record."""
+        if closing.time.earliest_us is None or self._follows_fault(closing):
+            return False
+        for name in self._resources:
+            run = self._last_run(name, closing.node)
+            if run is None or not _lasted_until(run, closing):
+                return False
+        return not self._recent_failure_times(closing)
+
+    def _last_run(self, resource: str, node: str) -> Fact | None:
+        runs = [run for run in facts_of_resource(self._data, resource, FactKind.RAN) if run.node == node]
+        return runs[-1] if runs else None
+
+    def _recent_failure_times(self, closing: Closing) -> list[tuple[str, int]]:
+        """Return the service's failures on the node that are on record, from shortly before `closing` on."""
+        since_us = (closing.time.earliest_us or closing.time.latest_us or 0) - CAUSE_TO_EFFECT
+        services = filter(None, (service_of(self._data, name) for name in self._resources))
+        times = []
+        for name in {name for service in services for name in service.resources}:
+            for failure in failures_at(self._data, name, closing.node):
+                if not is_cleaned_up(self._data, failure):
+                    times += [(name, microseconds(each.time)) for each in failure.operations if each.time]
+        return [(name, time_us) for name, time_us in times if time_us >= since_us]
+
+    def _follows_fault(self, closing: Closing) -> bool:
+        """Say whether, just before `closing`, the service failed there for good or repeatedly, or the machine did."""
+        closed_us = closing.time.latest_us
+        if closed_us is None or is_vague(closing.time):
+            return False
+        failures = [(name, time_us) for name, time_us in self._recent_failure_times(closing) if time_us <= closed_us]
+        if len(failures) > 1 or any(next_start(self._data, name, closing.node, us) is None for name, us in failures):
+            return True
+        faults = (each for each in self._findings if each.node == closing.node and _is_lasting_fault_of_machine(each))
+        times_us = (microseconds(fault.time) for fault in faults if fault.time)
+        return any(closed_us - CAUSE_TO_EFFECT <= time_us <= closed_us for time_us in times_us)
+
+    def _follows_service(self, cause: Finding) -> bool:
+        """Say whether `cause` is no fault of a node, as it lies in the CIB or on a file system that moves along."""
+        if not (cause.claim.failures and cause.basis.names_cause):
+            return False
+        path = cause.claim.reasoning.faulty_object or ""
+        volume = shared_volume_of(self._data, path)
+        if volume and volume != path.rstrip("/"):
+            return True
+        tasks = [step for step in repairs_of(cause) if step.kind is StepKind.TASK and not resumes(step)]
+        is_complete = all(step.actions and not step.alternatives for step in tasks)
+        is_in_cib = all(command.tool in CLUSTER_TOOLS and not command.blanks for command in commands_in(tasks))
+        return bool(tasks) and is_complete and is_in_cib
+
+    def _has_changed_since_start(self, closing: Closing) -> bool:
+        """Say whether a parameter has changed since `closing`, or the node has got the change that broke another."""
+        runs = filter(None, (self._last_run(name, closing.node) for name in self._resources))
+        started_us = min((run.span[0] for run in runs), default=0)
+        harmful = {_work_of(change) for change in self._triggers() if change.kind in NODE_KINDS}
+        for change in changes_of(self._data):
+            is_parameter = change.kind == SETTING and change.name_text.startswith("params ")
+            if is_parameter and change.subject in self._resources and change.time_us > (closing.time.latest_us or 0):
+                return True
+            if change.node == closing.node and change.time_us > started_us and _work_of(change) in harmful:
+                return True
+        return False
+
+    def _triggers(self) -> Iterator[Change]:
+        for cause in self._causes:
+            facts = (fact_with_id(self._data, fact_id) for fact_id in cause.claim.reasoning.triggers)
+            yield from (change_of(self._data, fact) for fact in facts if fact.kind is FactKind.CHANGED)
+
+
+def _lasted_until(run: Fact, closing: Closing) -> bool:
+    """Say whether `run` had begun, and had not ended, at the time of `closing`."""
+    ended_us = run.end and (run.end.earliest_us or run.end.latest_us)
+    earliest_us, latest_us = closing.time
+    if ended_us is None or earliest_us is None or latest_us is None:
+        return False
+    return run.span[0] <= latest_us and ended_us >= earliest_us - CLOCK_SKEW
+
+
+def _is_lasting_fault_of_machine(finding: Finding) -> bool:
+    claim = finding.claim
+    is_fault = claim.topic in (Topic.FAULT, Topic.NETWORK, Topic.MESSAGE) and not claim.failures
+    return is_fault and claim.over_us is None and finding.severity == "error" and finding.basis.names_cause
+
+
+def _work_of(change: Change) -> tuple[str, str]:
+    """Return what `change` has in common with the same change on another node."""
+    return change.kind, change.command_text if change.kind == COMMAND else change.subject
+
+
+def fatal_starts(data: ClusterData, causes: Sequence[Finding]) -> list[tuple[str, str]]:
+    """Return each resource and node of `causes` whose failed start has banned the resource from all nodes."""
+    failures = (failure for cause in causes for failure in explained_failures(data, cause))
+    fatal = (each for each in failures if each.rc == OcfRc.NOT_CONFIGURED and each.operation == "start")
+    return list(
+        dict.fromkeys((each.resource, each.node) for each in fatal if each.node and not is_cleaned_up(data, each))
+    )
+
+
+def steps_around_fatal_start(data: ClusterData, resource: str, node: str) -> Steps:
+    """Return the steps that let `resource` start on another node than `node`; none if Pacemaker has no bans.
+
+    After a clean-up alone, the cluster may try `node` again, and the same error would close all nodes again.
+    """
+    holder = top_of(data, resource)
+    commands = ban(data, holder, node)
+    if not commands:
+        return ()
+    sentence = Phrase(
+        "Keep {holder} off {node}, where {resource} would fail again:", holder=holder, node=node, resource=resource
+    )
+    return Step.run(sentence, *commands), advice.clean_up_step(advice.cleanup(data, resource, node))
+
+
+def step_to_lift_own_ban(data: ClusterData, holder: str, node: str) -> Step:
+    """Return the step that lifts the ban of `holder` from `node`, which `steps_around_fatal_start` has set."""
+    sentence = Phrase("Once {node} is repaired, allow {resource} there again:", node=node, resource=holder)
+    return Step.run(sentence, advice.clear_bans(data, holder, node))
