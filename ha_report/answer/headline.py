@@ -17,6 +17,7 @@ from ha_report.incidents.account.fault import fault_finding, is_about_fault, roo
 from ha_report.incidents.account.later_troubles import lasting_troubles
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
@@ -33,11 +34,19 @@ def finding_on_fault(data: ClusterData, subject: Subject) -> Finding | None:
 
 def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
     """Return the headline of a subject; None if there is no subject."""
-    if finding := finding_on_fault(data, subject):
-        return headline_on(finding)
-    if subject.incident is None:
-        return None
-    account = account_of(data, subject.incident, (), course_of(data, subject.incident))
+    finding, incident = finding_on_fault(data, subject), subject.incident
+    headline = headline_on(finding) if finding else None
+    if incident is None:
+        return headline
+    headline = headline or _headline_without_finding(data, incident)
+    if incident.lasts or not incident.outages:
+        return headline
+    account = account_of(data, incident, subject.findings, course_of(data, incident))
+    return headline._replace(circumstances=account.circumstances.for_screen)
+
+
+def _headline_without_finding(data: ClusterData, incident: Incident) -> Headline:
+    account = account_of(data, incident, (), course_of(data, incident))
     opening = opening_statement(account, orderly_stop_text(data, account))
     # The source of a bare outage is a whole status, so there is no line to quote.
     is_bare_outage = account.fault.link.is_outage and not account.course.obstacles

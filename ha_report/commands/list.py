@@ -30,6 +30,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.before_the_logs import is_bygone
+from ha_report.incidents.service_labels import service_labels
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
@@ -38,6 +39,7 @@ from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.entries import incident_entries
 from ha_report.views.incident_list.overview import overview_of
+from ha_report.views.incident_list.period_causes import period_causes
 from ha_report.views.replication import gap_entries
 from reports.incident_list import as_csv, as_json, as_markdown, as_text
 from reports.incident_list.model import IncidentList
@@ -159,6 +161,8 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
         repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
         has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),
         misses_files=misses_files(data),
+        causes=period_causes(data, incidents, findings),
+        labels=tuple(service_labels(data).items()),
         notes=(*data.caveats, *double_promotion_warnings(data), *final_loss_warnings(data), *notes),
     )
 

@@ -1,4 +1,6 @@
-"""Lets a clause stand at the beginning of a sentence."""
+"""Lets a clause stand at the beginning of a sentence, and a sentence stand inside another."""
+
+from collections.abc import Callable
 
 from ha_report.common.translation import SUBJECT_FORMS, Phrase, with_template
 
@@ -12,15 +14,25 @@ _PRONOUNS = ("it", "its")
 
 def capitalised(clause: str) -> str:
     """Return a clause with a capital letter, unless it begins with a name."""
-    if not isinstance(clause, Phrase) or _first_word(clause) not in _ORDINARY_WORDS:
-        return clause
-    if clause.template is None:
-        return Phrase.joined([capitalised(clause.parts[0]), *clause.parts[1:]], clause.gap)
-    if clause.template.startswith("{"):
-        name = clause.template[1:].partition("}")[0]
-        words = {key: capitalised(word) if key == name else word for key, word in clause.words.items()}
-        return with_template(clause, str, words)
-    return with_template(clause, lambda template: template[0].upper() + template[1:], clause.words)
+    return _with_initial(clause, str.upper) if _first_word(clause) in _ORDINARY_WORDS else clause
+
+
+def as_clause(sentence: str) -> str:
+    """Return `sentence` with a small letter, unless it begins with a name."""
+    word = _first_word(sentence)
+    return _with_initial(sentence, str.lower) if word.istitle() and word.lower() in _ORDINARY_WORDS else sentence
+
+
+def _with_initial(text: str, change: Callable[[str], str]) -> str:
+    if not isinstance(text, Phrase):
+        return text
+    if text.template is None:
+        return Phrase.joined([_with_initial(text.parts[0], change), *text.parts[1:]], text.gap)
+    if text.template.startswith("{"):
+        name = text.template[1:].partition("}")[0]
+        words = {key: _with_initial(word, change) if key == name else word for key, word in text.words.items()}
+        return with_template(text, str, words)
+    return with_template(text, lambda template: change(template[0]) + template[1:], text.words)
 
 
 def with_subject(clause: str, name: str) -> str | None:

@@ -109,6 +109,11 @@ def _serves_clients(data: ClusterData, name: str) -> bool:
     return is_user_service(data, name) and not _SENSOR_AGENTS.fullmatch(_agent_name(data, name))
 
 
+def is_supporting(data: ClusterData, name: str) -> bool:
+    """Say whether the primitive `name` is an address or storage, rather than an application."""
+    return _SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) is not None
+
+
 def _agent_name(data: ClusterData, name: str) -> str:
     return agent_type(agent_of(data, name)) or ""
 
@@ -181,9 +186,8 @@ def _service_name(data: ClusterData, members: Sequence[str]) -> str:
     tops = grouped(members, lambda name: top_of(data, name))
 
     def prominence(top: str) -> _Prominence:
-        is_supporting = all(_SUPPORTING_AGENTS.fullmatch(_agent_name(data, name)) for name in tops[top])
         return _Prominence(
-            is_application=not is_supporting,
+            is_application=not all(is_supporting(data, name) for name in tops[top]),
             primitives=len(tops[top]),
             is_promotable=is_promotable(data, top),
             is_not_plain_clone=not _is_plain_clone(data, top),

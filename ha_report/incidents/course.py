@@ -11,7 +11,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.time_bounds import Bounds, at
@@ -78,17 +78,20 @@ def _course_of_outage(
         weights_us[PhaseKind.DETECTION] = since_trigger_us
     longest = max(phases, key=lambda phase: weights_us[phase.kind])
     obstacles: tuple[Statement, ...] = ()
+    states: list[Fact] = []
     stranded = next((phase for phase in phases if phase.kind is PhaseKind.NOWHERE_TO_RUN), None)
     # In a lasting outage, a wait before the present one does not count.
     is_last_wait = stranded and (outage.end or stranded.last.end_us == data.window_us[1])
     if stranded and is_last_wait:
         obstacles = tuple(why_nowhere(data, outage, _span_to_explain(stranded, outage)))
+        states = obstacles_during(data, outage, _span_to_explain(stranded, outage))
     return RecoveryCourse(
         service=outage.service,
         begin=outage.begin,
         phases=tuple((phase.kind, phase.length) for phase in phases),
         longest=None if _is_close_call(phases, weights_us, since_trigger_us) else longest.kind,
         obstacles=obstacles,
+        obstacle_facts=ids_of(*states),
         stranded=at(stranded.longest.begin_us if stranded else None),
         ended_by=_ending(data, incident, outage, phases) if outage.end else None,
     )

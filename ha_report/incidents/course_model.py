@@ -27,6 +27,7 @@ class RecoveryCourse(NamedTuple):
     phases: tuple[tuple[PhaseKind, Bounds], ...] = ()  # each with its length
     longest: PhaseKind | None = None
     obstacles: tuple[Statement, ...] = ()  # why the service had nowhere to run
+    obstacle_facts: tuple[str, ...] = ()  # ids of the bans, standbys and absences among these
     stranded: Bounds = Bounds()  # when its longest time with nowhere to run began
     delays: tuple[Statement, ...] = ()  # the recorded waits that made it last; its account adds them
     race: tuple[Statement, ...] = ()

@@ -8,7 +8,7 @@ from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.cluster.grouping import in_runs
-from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, RULE
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, SLOW_COMMAND, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
@@ -25,7 +25,7 @@ from ha_report.incidents.logged_dependencies import names_in_logged_constraints
 from ha_report.incidents.model import ServiceOutage, of_kind
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.trouble_pieces import onset_us
-from ha_report.knowledge.typed_commands import meaning_of
+from ha_report.incidents.typed_requests import actions_of, moves_off
 
 
 @per_cluster
@@ -105,7 +105,26 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         if _concerns(data, request, stop):
             return request
     recorded = change or _edit_before_transition(data, requests, stop)
-    return recorded or _disabling_command(data, stop, since_us)
+    return recorded or _disabling_command(data, stop, since_us) or _moving_command(data, stop, since_us)
+
+
+def _moving_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
+    """Return the standby, ban or move after `since_us` that made the scheduler plan `stop`, from sudo's log alone."""
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or stop.follows:
+        return None
+    span = max(since_us, decision.time_us - SLOW_COMMAND), decision.time_us
+    for command in reversed(facts_during(data, span, FactKind.CHANGED)):
+        if moves_off(data, command, stop.node) and _may_concern(data, command, stop):
+            return command
+    return None
+
+
+def _may_concern(data: ClusterData, command: Fact, stop: Fact) -> bool:
+    """Say whether `command` is for a node, for the family of the resource of `stop`, or for what may be its group."""
+    named = [action.resource for action in actions_of(data, command) if action.resource]
+    family = family_of(data, str(stop.resource))
+    return not named or any(family_of(data, name) == family or may_be_parent(data, name) for name in named)
 
 
 def _disabling_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
@@ -126,9 +145,7 @@ def _disabling_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | N
 
 def _disabled_by_command(data: ClusterData, fact: Fact) -> list[str]:
     """Return the resources that the command in `fact` disables; none for any other kind of fact."""
-    meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
-    actions = meaning.actions if meaning else ()
-    return [action.resource for action in actions if action.disables and action.resource]
+    return [action.resource for action in actions_of(data, fact) if action.disables and action.resource]
 
 
 def _concerns(data: ClusterData, request: Fact, stop: Fact) -> bool:

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from typing import NewType
 
-from ha_report.common.phrases import abbreviated_list
-from ha_report.common.translation import Phrase
+from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.translation import Phrase, with_template
 from ha_report.facts.model import Fact, FactKind
 
 ResponseSummary = NewType("ResponseSummary", Phrase)  # made only here, so each rests on a fact
@@ -22,3 +23,12 @@ def response_summary(arrival: Fact, names: Sequence[str]) -> ResponseSummary | N
     if arrival.kind is FactKind.RESTARTED:
         return ResponseSummary(Phrase("restarted {resource} on {node}", **words))
     return ResponseSummary(Phrase("started {resource} on {node}", **words))
+
+
+def merged_summaries(summaries: Sequence[Phrase]) -> str:
+    """Return `summaries` as one clause, in which the resources that went the same way are named together."""
+    clauses = []
+    for alike in grouped(summaries, lambda summary: (summary.template, summary.words["node"])).values():
+        names = listed(summary.words["resource"] for summary in alike)
+        clauses.append(with_template(alike[0], str, {**alike[0].words, "resource": names}))
+    return listed(clauses)

@@ -77,6 +77,7 @@ class ResourceDraft:
         self.id, self.kind, self.source = name, kind, source
         self.agent: str | None = None
         self.template: str | None = None
+        self.description: str | None = None
         self.parameters, self.meta = Settings(), Settings()
         self.operations: list[ConfiguredOperation] = []
         self.children: list[str] = []
@@ -104,6 +105,7 @@ class ResourceDraft:
             source=self.source,
             parameter_sources=self.parameters.sources,
             by_rule=self.parameters.by_rule,
+            description=self.description,
         )
 
 

@@ -71,6 +71,7 @@ def _read_resource(element: XmlElement, document: CibDocument) -> None:
         return
     draft = document.builder.add(ResourceDraft(name, _KINDS[element.tag], document.source(element)))
     draft.agent, draft.template = _agent(element), element.get("template")
+    draft.description = element.get("description")
     draft.parameters = _settings(element, "instance_attributes", document)
     draft.meta = _settings(element, "meta_attributes", document)
     draft.children = [child.attrib["id"] for child in element.children if child.tag in _KINDS and child.get("id")]

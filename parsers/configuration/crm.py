@@ -136,6 +136,7 @@ def _read_resource(statement: CrmStatement, document: _CrmDocument) -> bool:
         _set_agent(draft, agent)
     else:
         draft.children = [word.text for word in head[1:]]
+    draft.description = dict(word.pair for word in parts[0].words if word.pair).get("description")
     _add_pairs(draft.parameters, [word for word in parts[0].words if word.pair], document)
     for part in parts[1:]:
         _add_section(part, draft, document)

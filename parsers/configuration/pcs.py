@@ -184,6 +184,9 @@ def _read_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
     draft = reader.open_resources[-1][1]
     if reader.block == "Operations":
         return not rest or _read_operation(line._replace(text=rest), reader)
+    if reader.block == "Description":
+        draft.description = rest
+        return True
     if reader.block in ("Attributes", "Docker", "Podman", "Rkt", "Network"):
         reader.open_set = OpenSet(draft.parameters, line.indent)
     elif reader.block in ("Meta Attrs", "Meta Attributes"):

@@ -1,9 +1,9 @@
-"""The list as a report for a wiki or a ticket."""
+"""The list as the review of a period, for a wiki or a ticket."""
 
 from collections.abc import Iterator
 
 from reports.incident_list.model import IncidentList
-from reports.incident_list.sections import sections_of
+from reports.incident_list.review import review_sections
 from reports.markdown.escaping import escaped, header, row
 from reports.text.language import Language
 from reports.text.local_times import in_zone
@@ -18,7 +18,7 @@ def _blocks(listing: IncidentList, say: Language) -> Iterator[str]:
     def literal(text: str) -> str:
         return escaped(say.text(text))
 
-    for section in sections_of(listing):
+    for section in review_sections(listing):
         yield "## " + (literal(section.title) or say("Incidents"))
         if section.rows:
             heads = header([literal(head) for head in section.heads])

@@ -42,6 +42,11 @@ def services_text(entry: IncidentEntry, most: int = 1) -> str:
     return f"{names[0]} +{len(names) - 1}" if len(names) > most else ", ".join(names)
 
 
+def labelled_service(name: str, label: str | None) -> str:
+    """Return the service `name` as readers know it: "Customer portal (g_web)" if it has the description `label`."""
+    return Phrase("{what} ({why})", what=label, why=name) if label else name
+
+
 def recovery_text(entry: IncidentEntry) -> str:
     """Return who brought the main service back, and how; empty if no record tells."""
     recovery = entry.recovery

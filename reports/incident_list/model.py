@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink, Recovery
 from ha_report.incidents.course_model import RecoveryCourse
 from reports.findings.labelled_parts import short_title
@@ -47,8 +48,10 @@ class IncidentEntry(NamedTuple):
     is_maintenance: bool = False  # the cluster would not have seen an outage
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
     recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
-    cause: str = ""  # of an incident: the headline of its first fault, which is shorter than the title
+    cause: str = ""  # of an incident: what somebody would have to do differently, shorter than the title
     failed_services: tuple[str, ...] = ()  # if the files show no outage: those of the resources that failed
+    circumstances: Circumstances = Circumstances()  # `cause` and `title` include these
+    is_uncorrected: bool = False  # nothing that could remove the cause was changed afterwards
     has_logs: bool = True  # without any, an outage that is over leaves no trace
 
     @property
@@ -69,6 +72,7 @@ class IncidentEntry(NamedTuple):
     @property
     def _faults_title(self) -> str:
         title = short_title(self.full_title) if self.proof else self.full_title
+        title = self.circumstances.without_second_failures.around(title)
         if self.setback and self.setback[0].isupper():
             return Phrase.joined([Phrase("{sentence}.", sentence=title), short_title(self.setback)])
         if self.setback:
@@ -163,6 +167,16 @@ class Overview(NamedTuple):
         return [row for row in self.services if row.incidents or not is_idle_whenever_seen(row)]
 
 
+class PeriodCause(NamedTuple):
+    """A cause of one or more incidents."""
+
+    text: str
+    incidents: tuple[int, ...]
+    stands: bool | None  # at the end of the files; None: they do not tell
+    state: str  # the record behind `stands`
+    proof: tuple[Evidence, ...] = ()  # masking needs the lines that the text quotes
+
+
 class IncidentList(NamedTuple):
     """All that `list` shows."""
 
@@ -174,3 +188,5 @@ class IncidentList(NamedTuple):
     repairs_us: tuple[int | None, ...] = ()  # for each gap, by when its replica was no longer behind
     has_other_trouble: bool = False  # a note tells of one that belongs to no incident
     misses_files: bool = False  # the period lies before or after all that they cover
+    causes: tuple[PeriodCause, ...] = ()
+    labels: tuple[tuple[str, str], ...] = ()  # the services that have a description, each with that

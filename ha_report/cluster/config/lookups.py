@@ -106,6 +106,7 @@ def resource_of(data: ClusterData, name: str) -> ConfiguredResource | None:
         merged = replace(
             merged,
             agent=merged.agent or other.agent,
+            description=merged.description or other.description,
             parameters={**other.parameters, **merged.parameters},
             parameter_sources={**other.parameter_sources, **merged.parameter_sources},
             meta={**other.meta, **merged.meta},

@@ -119,6 +119,7 @@ class ConfiguredResource:
     source: Source
     parameter_sources: dict[str, Source]
     by_rule: dict[str, tuple[str, ...]] = field(default_factory=dict)  # parameter -> values that a rule chooses from
+    description: str | None = None
 
     def has_agent_of(self, *standards: str) -> bool:
         """Say whether the agent is of one of some standards, such as "ocf" or "stonith"."""

@@ -12,9 +12,12 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
+from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.delays import recorded_delays
+from ha_report.incidents.account.faulty_changes import faulty_change
+from ha_report.incidents.account.hindrances import hindrances_of, planned_stop_of
 from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
 from ha_report.incidents.account.later_troubles import with_setback_marked
 from ha_report.incidents.account.model import (
@@ -66,7 +69,15 @@ def account_of(
     chain = _with_restated_marked([*map(ExplainedLink, triggers), fault, *later])
     account = with_setback_marked(IncidentAccount(tuple(chain), course, is_uncorrected(data, incident)))
     account = account._replace(response=response_of(data, account))
-    return account._replace(recovery=recovery_of(data, incident, account))
+    account = account._replace(recovery=recovery_of(data, incident, account))
+    return account._replace(circumstances=_circumstances(data, incident, account))
+
+
+def _circumstances(data: ClusterData, incident: Incident, account: IncidentAccount) -> Circumstances:
+    change = faulty_change(data, incident, account)
+    hindrances = hindrances_of(data, incident, account, follows_change=change is not None)
+    lacked_spare = any(not each.followed_fault for each in hindrances)
+    return Circumstances(change, hindrances, planned_stop_of(data, incident, account) if lacked_spare else None)
 
 
 def _consequence_links(

@@ -37,6 +37,11 @@ def is_clean_up_command(data: ClusterData, change: Fact) -> bool:
     return _CLEAN_UP.search(command_of(data, change)) is not None
 
 
+def starts_cluster(data: ClusterData, change: Fact) -> bool:
+    """Say whether `change` is the run of a command that starts the cluster software."""
+    return _START.search(command_of(data, change)) is not None
+
+
 def constraint_of(data: ClusterData, fact: Fact) -> str:
     """Return the id of the constraint that a ban or a change is about; empty for any other fact."""
     if fact.change_kind == CONSTRAINT:

@@ -7,8 +7,8 @@ from operator import attrgetter
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_about
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import QUICK_RECOVERY
-from ha_report.common.phrases import abbreviated_list, duration_text
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY
+from ha_report.common.phrases import abbreviated_list, alternatives, duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -33,7 +33,7 @@ def recorded_delays(data: ClusterData, incident: Incident) -> Iterator[Statement
         if phase.kind is PhaseKind.FENCING:
             yield from _fencing_delays(data, incident, outage)
         elif phase.kind is PhaseKind.NOWHERE_TO_RUN:
-            yield from _wait_for_a_node(data, outage, phase.longest)
+            yield from _wait_for_a_node(data, incident, outage, phase.longest)
 
 
 def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
@@ -72,7 +72,9 @@ def _configured_waits(data: ClusterData, outage: ServiceOutage, fencing: Fact) -
         yield watchdog_statement(waits[-1], fencing)
 
 
-def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Iterator[Statement]:
+def _wait_for_a_node(
+    data: ClusterData, incident: Incident, outage: ServiceOutage, wait: PhaseStretch
+) -> Iterator[Statement]:
     """Yield a statement on the bans and standbys that left no node during `wait`, and for how long."""
     obstacles = obstacles_during(data, outage, (wait.begin_us, wait.end_us))
     kinds = {fact.kind for fact in obstacles}
@@ -86,10 +88,20 @@ def _wait_for_a_node(data: ClusterData, outage: ServiceOutage, wait: PhaseStretc
         text = Phrase(
             "For {length}, no node could take {service}: {why}",
             length=duration_text(wait_us / SECOND, math.floor),
-            service=outage.service,
+            service=alternatives([outage.service, *_also_waiting(data, incident, obstacles, (begin_us, end_us))]),
             why=Phrase.joined(map(_obstacle_clause, alike), "; "),
         )
         yield statement_of(text, obstacles)
+
+
+def _also_waiting(data: ClusterData, incident: Incident, obstacles: list[Fact], span: tuple[int, int]) -> Iterator[str]:
+    """Yield the services of `incident` that were down throughout `span` because of the same `obstacles` of nodes."""
+    if any(fact.resource for fact in obstacles):
+        return
+    for outage in incident.outages:
+        covers_span = outage.span[0] <= span[0] + CLOCK_SKEW and span[1] <= outage.span[1]
+        if covers_span and obstacles_during(data, outage, span) == obstacles:
+            yield outage.service
 
 
 def _obstacle_clause(alike: Sequence[Fact]) -> str:

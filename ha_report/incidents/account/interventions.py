@@ -31,6 +31,7 @@ from ha_report.incidents.account.commands import (
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.account.repairing_changes import repairing_changes, with_commands_before
+from ha_report.incidents.account.typed_releases import typed_release
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident, first_of_kind, of_kind
 from ha_report.incidents.nowhere_to_run import change_at
@@ -164,6 +165,8 @@ def repair_links(
     main = incident.main_outage
     if ending:
         yield from _ending_links(data, ending)
+    elif release := typed_release(data, incident):
+        yield _action_link(data, LinkRole.REPAIR, [release.command])._replace(is_decisive=True)
     recovered_us = main.end.latest_us if main and main.end else None
     if course.obstacles and recovered_us:
         changes = repairing_changes(data, incident, findings, recovered_us)

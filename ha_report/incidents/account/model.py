@@ -14,6 +14,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.finding import Finding
 from ha_report.wording.response_summaries import ResponseSummary
@@ -75,6 +76,7 @@ class AccountLink(NamedTuple):
     is_decisive: bool = False  # it let the service start again
     weight: int = 0  # its rank in a shortened account; the lowest is dropped last
     brief: ResponseSummary | None = None  # its words in a row of `list`
+    other_brief: ResponseSummary | None = None  # the same, if it is the return of a service besides the main one
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
     claim: int | None = None  # the number of that finding's claim
@@ -123,6 +125,7 @@ class IncidentAccount(NamedTuple):
     is_uncorrected: bool = False  # nothing that could remove the cause was changed after the last trouble
     response: str = ""  # what the cluster did, in a few words
     recovery: Recovery | None = None  # None if the main service is still down, or no record tells
+    circumstances: Circumstances = Circumstances()
 
     @property
     def links(self) -> tuple[AccountLink, ...]:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import START_OF_TIME, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LASTING_STATE
@@ -57,11 +58,12 @@ def _arrival_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
         for outage in ended:
             if outage not in (ended[0], recovery, ended[-1]):
                 continue  # the failures in between are counted in their own link
-            link = _arrival_link(data, outage, transfers)
+            link = _arrival_link(data, outage, transfers, outages[0])
             if link is None:
                 continue
             is_outcome = service == main_service and outage is recovery
-            yield link if is_outcome else link._replace(brief=None)
+            other_brief = link.brief if outage is recovery else None
+            yield link if is_outcome else link._replace(brief=None, other_brief=other_brief)
 
 
 def _recovery_among(outages: Sequence[ServiceOutage]) -> ServiceOutage:
@@ -133,8 +135,13 @@ def _end_us(fact: Fact) -> int:
     return fact.span[1]
 
 
-def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact]) -> AccountLink | None:
-    """Return the link for the end of an outage: the promotion, or the start of the part that came up last."""
+def _arrival_link(
+    data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact], first: ServiceOutage
+) -> AccountLink | None:
+    """Return the link for the end of `outage`: the promotion, or the start of the part that came up last.
+
+    `first` is the service's first outage in the incident.
+    """
     last = max(of_kind(outage.facts, FactKind.NOT_PROMOTED) or outage.facts, key=_end_us)
     arrival = transfers.get(last.id) or run_after(data, last)
     if arrival is None:
@@ -154,11 +161,21 @@ def _arrival_link(data: ClusterData, outage: ServiceOutage, transfers: dict[str 
         link = link._replace(downtime=with_planned_stop(data, outage).length)
     if outage.seen_until_us:  # the service may have been back, on any node, long before
         return link._replace(tie=Tie.TIME)
+    if _has_changed_node(data, arrival, first):
+        arrival = arrival._replace(kind=FactKind.MOVED)
     is_whole_group = arrivals[0].resource not in {fact.resource for fact in outage.facts}
     if is_whole_group:
         return link._replace(brief=response_summary(arrival, [outage.service]))
     names = [str(fact.resource) for fact in arrivals]
     return link._replace(brief=response_summary(arrival, list(dict.fromkeys(names))))
+
+
+def _has_changed_node(data: ClusterData, arrival: Fact, first: ServiceOutage) -> bool:
+    """Say whether `arrival` is a start on another node than the one which the resource left in the outage `first`."""
+    if arrival.kind is FactKind.PROMOTED or arrival.resource in multi_node_resources(data):
+        return False
+    origin = next((fact.node for fact in first.facts if fact.resource == arrival.resource), None)
+    return origin not in (None, arrival.node)
 
 
 def _moves_like(arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:

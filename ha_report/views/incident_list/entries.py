@@ -22,9 +22,12 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
+from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
+from reports.findings.block_parts import full_headline
+from reports.findings.labelled_parts import LONGEST_TITLE
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
@@ -118,7 +121,9 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         if finding:
             proof += finding.evidence
     return entry._replace(
-        cause=fault.headline if fault else title,
+        cause=account.circumstances.briefly(_telling_headline(fault) if fault else title),
+        circumstances=account.circumstances,
+        is_uncorrected=account.is_uncorrected,
         recovery=account.recovery,
         proof=tuple(proof),
         setback=setback.title if setback else None,
@@ -126,6 +131,14 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         failed_services=tuple(failed_services(data, incident)),
         has_logs=collected_since_us(data) is not None,
     )
+
+
+def _telling_headline(fault: Finding) -> str:
+    """Return the headline of `fault`; unless that is a known cause, with what failed and any quoted words."""
+    is_quoted = fault.basis is Basis.QUOTED and len(fault.title) <= LONGEST_TITLE
+    if is_quoted:
+        return fault.title
+    return fault.headline if fault.is_explained or fault.claim.topic is not Topic.FAULT else full_headline(fault)
 
 
 def _other_failures(incident: Incident, account: IncidentAccount, setback: Finding | None) -> tuple[str, ...]:

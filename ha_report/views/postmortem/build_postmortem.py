@@ -1,31 +1,39 @@
 """Puts the draft of a postmortem together: without commands to run and people's names, and with gaps to fill in."""
 
-from collections.abc import Iterator
+import math
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.answer.headline import headline_on
 from ha_report.answer.incident_events import MAX_EVENTS
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.times import TimeWord
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY
+from ha_report.common.phrases import duration_text, listed
+from ha_report.common.times import SECOND, TimeWord
 from ha_report.common.translation import Phrase
+from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
-from ha_report.views.postmortem.form import form_of, labelled, paragraph
+from ha_report.views.postmortem.downtimes import Downtime, shared_length
+from ha_report.views.postmortem.form import form_of
 from ha_report.views.postmortem.internal_details import without_user_names
-from ha_report.views.postmortem.proposals import proposals_for
+from ha_report.views.postmortem.paragraphs import labelled, paragraph
+from ha_report.views.postmortem.proposals import proposals_for, safeguards_against
 from ha_report.views.postmortem.review import Review, review_of
 from ha_report.views.postmortem.terms import explanations_for
 from ha_report.views.postmortem.timeline import timeline_of
-from ha_report.wording.times import for_how_long
+from ha_report.wording.times import for_how_long, length_text
 from reports.content.report_data import Postmortem, Report
 from reports.findings.block_parts import quote_of
 from reports.findings.labelled_parts import speaker_label
 from reports.text.formatting import ZoneWord
 
 _MAX_FINDINGS = 3  # that get a quotation and proposals
+_MAX_SERVICES = 3  # that a title names
 
 
 def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
@@ -69,7 +77,8 @@ def _on_quiet_period(review: Review) -> Postmortem:
 
 def _on_trouble(review: Review) -> Postmortem:
     findings = [each for each in (review.fault, *review.setbacks) if each][:_MAX_FINDINGS]
-    proposals = dict.fromkeys(text for finding in findings for text in proposals_for(finding))
+    proposals = dict.fromkeys(safeguards_against(review.circumstances.hindrances))
+    proposals |= dict.fromkeys(text for finding in findings for text in proposals_for(finding))
     timeline, remark = timeline_of(review)
     return Postmortem(
         title=_title(review),
@@ -90,11 +99,37 @@ def _title(review: Review) -> str:
         return labelled(Phrase("Planned work"), review.cause)
     if main is None or not main.is_certain:
         return labelled(Phrase("Incident report"), review.cause)
-    length = for_how_long(main.length) if main.end else ""
-    outage = Phrase("{service} down {length|}", service=main.service, length=length)
+    outage = _outage_text(review.certain_downtimes)
     if review.fault and review.fault.claim.topic is Topic.HELD_BACK:  # its headline begins with what is down
-        return Phrase("{title} ({outcome})", title=review.cause, outcome=outage) if length else review.cause
+        says_more = main.end or main.label
+        return Phrase("{title} ({outcome})", title=review.cause, outcome=outage) if says_more else review.cause
     return labelled(outage, review.cause)
+
+
+def _outage_text(downtimes: Sequence[Downtime]) -> str:
+    """Return the services of `downtimes` by their names for readers, with one figure.  The first was hit hardest."""
+    main = downtimes[0]
+    if main.end is None:
+        downtimes = [each for each in downtimes if each.end is None]
+    else:  # a service that merely moved is no news beside an outage
+        downtimes = [main, *(each for each in downtimes[1:] if (each.length.earliest_us or 0) >= QUICK_RECOVERY)]
+    names = listed((each.label or each.service for each in downtimes), _MAX_SERVICES)
+    if main.end is None:
+        length = ""
+    elif len(downtimes) == 1:
+        length = for_how_long(main.length)
+    else:
+        length = shared_length(downtimes) or _longest_length(downtimes)
+    return Phrase("{service} down {length|}", service=names, length=length)
+
+
+def _longest_length(downtimes: Sequence[Downtime]) -> str:
+    least_us, most_us = max((each.length for each in downtimes), key=lambda length: length.latest_us or END_OF_TIME)
+    if most_us is None:
+        return ""
+    is_exact = most_us - (least_us or 0) <= SECOND
+    length = length_text(Bounds(least_us, most_us)) if is_exact else duration_text(most_us / SECOND, math.ceil)
+    return Phrase("for up to {length}", length=length)
 
 
 def _opening(review: Review) -> Iterator[str]:
@@ -120,7 +155,7 @@ def _questions(review: Review) -> Iterator[str]:
         yield Phrase("What was the change meant to do?")
         return
     yield Phrase("What did users notice, and how many were affected?")
-    if review.entry and review.links(LinkRole.TRIGGER):
+    if review.entry and review.links(LinkRole.TRIGGER) and not review.circumstances.planned_stop:
         yield Phrase("What was the change meant to do?")
     yield Phrase("Why was this possible, and who will do what by when to prevent it?")
 

@@ -1,15 +1,21 @@
 """The downtime of a service in one shape, whether or not the cluster noticed it.  All figures are those of the list."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import duration_text
+from ha_report.common.times import MINUTE, SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import Incident
-from ha_report.wording.times import for_how_long
+from ha_report.wording.times import enclosing_bounds, for_how_long
+from reports.incident_list.entry_texts import labelled_service
 from reports.incident_list.model import IncidentEntry, UnnoticedEntry
+
+_WIDEST_SHARED_RANGE = 1.25  # of the upper bound to the lower one, for which one rounded figure is still true
+_WHOLE_MINUTES_FROM = 150 * SECOND
 
 
 class Downtime(NamedTuple):
@@ -22,6 +28,12 @@ class Downtime(NamedTuple):
     is_certain: bool
     facts: tuple[str, ...]
     interruptions: int = 1
+    label: str | None = None  # the description of the service
+
+    @property
+    def name(self) -> str:
+        """The service for readers, with its id."""
+        return labelled_service(self.service, self.label)
 
     @property
     def clause(self) -> str:
@@ -30,10 +42,10 @@ class Downtime(NamedTuple):
         if length and self.end is None:
             length = Phrase("{length} so far", length=length)
         if not self.is_certain:
-            return Phrase("{service} may have been down {length|}", service=self.service, length=length)
+            return Phrase("{service} may have been down {length|}", service=self.name, length=length)
         if self.end is None:
-            return Phrase("{service} has been down {length|for an unknown time}", service=self.service, length=length)
-        return Phrase("{service} was down {length|}", service=self.service, length=length)
+            return Phrase("{service} has been down {length|for an unknown time}", service=self.name, length=length)
+        return Phrase("{service} was down {length|}", service=self.name, length=length)
 
 
 def downtimes_of(incident: Incident, entry: IncidentEntry) -> Iterator[Downtime]:
@@ -58,3 +70,17 @@ def downtimes_of(incident: Incident, entry: IncidentEntry) -> Iterator[Downtime]
 def unnoticed_downtime(row: UnnoticedEntry) -> Downtime:
     """Return the row of an outage that the cluster did not notice."""
     return Downtime(row.service, row.elapsed, row.begin, row.end, row.is_certain, row.account[-1].statement.facts)
+
+
+def shared_length(downtimes: Sequence[Downtime]) -> str | None:
+    """Return "for about 3 min" if there are several `downtimes`, all over, and all of nearly the same length."""
+    if len(downtimes) <= 1 or not all(each.end and each.is_certain and each.interruptions == 1 for each in downtimes):
+        return None
+    least_us, most_us = enclosing_bounds([each.length for each in downtimes])
+    if not (least_us and most_us and most_us <= least_us * _WIDEST_SHARED_RANGE):
+        return None
+    middle_us = (least_us + most_us) / 2
+    length = duration_text(middle_us / SECOND)
+    if middle_us >= _WHOLE_MINUTES_FROM:
+        length = duration_text(round(middle_us / MINUTE) * MINUTE / SECOND)
+    return Phrase("for about {length}", length=length)

@@ -1,54 +1,40 @@
 """Fills in the six rows of the form.  Each copies from the answer or the list, and none depends on another."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from ha_report.answer.healthy_headline import has_logs
-from ha_report.common.phrases import abbreviated_list
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
+from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.history.periods import history_of
 from ha_report.incidents.account.commands import is_clean_up_command
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.service_downtime import with_planned_stop
-from ha_report.results.claim import Basis, Topic
-from ha_report.results.finding import Finding
+from ha_report.results.claim import Topic
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
+from ha_report.views.postmortem.cause_row import cause_row, explanation
+from ha_report.views.postmortem.downtimes import shared_length
+from ha_report.views.postmortem.paragraphs import labelled, paragraph
 from ha_report.views.postmortem.proposals import recommendations_in
+from ha_report.views.postmortem.rejoining import late_rejoin_texts
 from ha_report.views.postmortem.review import Review
-from ha_report.wording.times import when_phrase
+from ha_report.wording.response_summaries import merged_summaries
+from ha_report.wording.times import enclosing_bounds, when_phrase
 from reports.content.report_data import FormRow
-from reports.findings.block_parts import full_headline, text_with_certainty
+from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry
 
-_MAX_SENTENCES = 12  # of a row
-_MAX_DETAILS = 2  # sentences of a finding's explanation
+_MAX_CHANGES = 2  # that only the finding on the fault mentions
 # The states and events of nodes, which are not decisions of the cluster.
 _OF_NODES = (FactKind.BOOTED, FactKind.ABSENT, FactKind.STANDBY, FactKind.NO_QUORUM)
 
 
 def form_of(review: Review) -> tuple[FormRow, ...]:
     """Return all rows."""
-    return tuple(row(review) for row in (_impact, _just_before, _cause, _response, _repair, _still_open))
-
-
-def paragraph(texts: Iterable[str]) -> str:
-    """Return each text once, with a full stop."""
-    sentences = list(dict.fromkeys(map(_as_sentence, filter(None, texts))))
-    if len(sentences) > _MAX_SENTENCES:
-        more = Phrase("{count} more entries are omitted", count=f"{len(sentences) - _MAX_SENTENCES + 1:,}")
-        sentences[_MAX_SENTENCES - 1 :] = [_as_sentence(more)]
-    return Phrase.joined(sentences)
-
-
-def labelled(label: str, text: str) -> str:
-    """Return a text after its label."""
-    return Phrase("{label}: {text}", label=label, text=text)
-
-
-def _as_sentence(text: str) -> str:
-    return text if text.endswith((".", "!", "?")) else Phrase("{sentence}.", sentence=text)
+    return tuple(row(review) for row in (_impact, _just_before, cause_row, _response, _repair, _still_open))
 
 
 def _impact(review: Review) -> FormRow:
@@ -64,14 +50,7 @@ def _impact(review: Review) -> FormRow:
 
 
 def _downtime_texts(review: Review) -> Iterator[str]:
-    for downtime in review.downtimes:
-        text = downtime.clause
-        if downtime.interruptions > 1:
-            text = Phrase("{what}, in {count} interruptions", what=text, count=f"{downtime.interruptions:,}")
-        is_dated = downtime.begin.earliest_us or (review.entry is None and downtime.begin.latest_us)
-        if downtime is review.main and is_dated:
-            text = Phrase("{what}, beginning {when}", what=text, when=when_phrase(downtime.begin, review.clock))
-        yield text
+    yield from _shared_downtime_texts(review) or _own_downtime_texts(review)
     if review.entry:
         yield from (labelled(Phrase("Unnoticed by the cluster"), row.cause) for row in review.unnoticed)
     if review.incident and review.incident.main_outage:
@@ -82,6 +61,29 @@ def _downtime_texts(review: Review) -> Iterator[str]:
                 service=whole.service,
                 when=when,
             )
+
+
+def _shared_downtime_texts(review: Review) -> list[str]:
+    """Return one sentence for all services, if they were down for about equally long."""
+    length = None if review.unnoticed else shared_length(review.downtimes)
+    if length is None:
+        return []
+    text = Phrase(
+        "{services} were down {length}", services=listed(each.name for each in review.downtimes), length=length
+    )
+    when = when_phrase(enclosing_bounds([each.begin for each in review.downtimes]), review.clock)
+    return [Phrase("{what}, beginning {when}", what=text, when=when) if when else text]
+
+
+def _own_downtime_texts(review: Review) -> Iterator[str]:
+    for downtime in review.downtimes:
+        text = downtime.clause
+        if downtime.interruptions > 1:
+            text = Phrase("{what}, in {count} interruptions", what=text, count=f"{downtime.interruptions:,}")
+        is_dated = downtime.begin.earliest_us or (review.entry is None and downtime.begin.latest_us)
+        if downtime is review.main and is_dated:
+            text = Phrase("{what}, beginning {when}", what=text, when=when_phrase(downtime.begin, review.clock))
+        yield text
 
 
 def _other_outage_texts(review: Review) -> Iterator[str]:
@@ -104,69 +106,22 @@ def _just_before(review: Review) -> FormRow:
     else:  # planned work, and what the cluster made of it
         work = review.links(LinkRole.TRIGGER, LinkRole.RESPONSE)
         links = [link for link in work if (link.time.time_us or 0) <= (review.onset_us or 0)]
-    texts = [_dated(review, link) for link in links]
+    facts = {fact for link in links for fact in link.statement.facts}
+    origins = [each for each in review.circumstances.origins if facts.isdisjoint(each.statement.facts)]
+    links = [*(AccountLink(LinkRole.TRIGGER, each.time, each.statement) for each in origins), *links]
+    texts = [_dated(review, link) for link in sorted(links, key=position_of)]
     if fault := review.fault:
-        told = {source for link in review.account for source in link.statement.sources}
+        told = {source for link in (*review.account, *links) for source in link.statement.sources}
         changes = (part for part in fault.wording.parts if part.aspect is Aspect.CHANGED and part.proof)
         related = (part for part in changes if part.is_trigger or fault.is_explained)
         untold = [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told]
-        texts += untold[:_MAX_DETAILS]
+        texts += untold[:_MAX_CHANGES]
     return FormRow(Phrase("Just before"), paragraph(texts or [Phrase("Unknown")]))
 
 
 def _dated(review: Review, link: AccountLink) -> str:
     when = "" if link.states_time or link.was_in_vain else when_phrase(link.time, review.clock)
     return Phrase("{what} {when|}", what=link.statement.text, when=when)
-
-
-def _cause(review: Review) -> FormRow:
-    fault = review.fault
-    texts = [review.cause, *_explanation(fault, Aspect.CAUSE)]
-    effect = fault.wording.gist.failure if fault and fault.is_explained else None
-    if effect:
-        texts.append(labelled(Phrase("Effect"), effect))
-    block = review.report.answer.blocks[0]
-    on_nodes = {finding.number for finding in block.causes_on_nodes}
-    for later in review.setbacks:
-        if later.headline not in (review.cause, effect) and later.number not in on_nodes:
-            label = Phrase("Also blocking") if later.claim.outages else Phrase("Then")
-            text = full_headline(later)
-            texts.append(labelled(label, _with_confidence(text, later) if later.basis.names_cause else text))
-    if block.node_lines:
-        lines = [text_with_certainty(line) for line in block.node_lines.lines]
-        texts.append(labelled(block.node_lines.heading, Phrase.joined(lines, "; ")))
-    question = ""
-    if fault is None or not fault.is_explained or fault.wording.open_question:
-        question = Phrase("What was the underlying cause?")
-    return FormRow(_with_confidence(Phrase("Cause"), fault), paragraph(texts), question)
-
-
-def _with_confidence(text: str, finding: Finding | None) -> str:
-    if finding is None:
-        return text
-    if finding.is_explained:
-        confidence = Phrase("certain") if finding.is_cause_certain else Phrase("likely")
-    else:
-        confidence = Phrase("not known") if finding.basis is Basis.NONE else Phrase("unconfirmed")
-    return Phrase("{title} ({outcome})", title=text, outcome=confidence)
-
-
-def _explanation(finding: Finding | None, aspect: Aspect) -> list[str]:
-    """Return the first sentences below a headline that can be read without the screen."""
-    if finding is None or not (finding.is_explained or finding.claim.topic is Topic.LOST_NODE):
-        return []
-    parts = (
-        part
-        for part in finding.wording.parts
-        if part.aspect is aspect and part.claim is None and not part.needs_context
-    )
-    sentences = []
-    for part in parts:
-        if part.addition is None:
-            sentences.append(part.sentence)
-        elif part.addition:  # if it is empty, the part adds nothing to the headline
-            sentences.append(part.addition)
-    return sentences[:_MAX_DETAILS]
 
 
 def _response(review: Review) -> FormRow:
@@ -189,12 +144,13 @@ def _response_texts(review: Review, entry: IncidentEntry) -> Iterator[str]:
     if not actions:
         yield from (link.statement.text for link in review.links(LinkRole.RESPONSE) if link.kind not in _OF_NODES)
     if entry.lasts:
-        yield from _explanation(review.fault, Aspect.MEANING)
+        yield from explanation(review.fault, Aspect.MEANING)
     obstacles = (link for link in review.links(LinkRole.OBSTACLE) if link.claim is None and not link.is_restated)
     waits = entry.course.delays or [each.statement for each in obstacles if not _is_in_another_row(each)]
     yield from (each.text for each in (*entry.course.race, *waits))
     is_by_hand = entry.recovery is not None and entry.recovery.is_by_hand
-    for action in (each for each in actions if each in arrivals):
+    others = [link.other_brief for link in entry.account if link.other_brief]
+    if action := merged_summaries([*(each for each in arrivals if each in actions), *others]):
         if is_by_hand:
             yield Phrase("After people had stepped in, the cluster {action}", action=action)
         else:
@@ -209,14 +165,16 @@ def _is_in_another_row(obstacle: AccountLink) -> bool:
 def _repair(review: Review) -> FormRow:
     """Tell what people did.  The order of events is all that it claims."""
     label, ending = Phrase("Repair"), _ending(review)
-    repairs = review.links(LinkRole.REPAIR)
+    repairs = review.repairs
     if ending is None:
         texts = *(_dated(review, link) for link in repairs), _recommendation(review)
         return FormRow(label, paragraph(texts), Phrase("When and how was this put right?"))
     text, end_us = ending
     before = [link for link in repairs if link.is_decisive or (link.time.time_us or 0) <= end_us]
     texts = *(_dated(review, link) for link in before), text
-    texts += tuple(_dated(review, link) for link in repairs if link not in before)
+    texts += tuple(late_rejoin_texts(review))
+    soon_after = (link for link in repairs if (link.time.time_us or 0) <= end_us + CAUSE_TO_EFFECT)
+    texts += tuple(_dated(review, link) for link in soon_after if link not in before)
     has_change = not all(_is_clean_up(review, link) for link in repairs)
     return FormRow(label, paragraph(texts), "" if has_change else Phrase("What was done about the cause?"))
 
@@ -259,12 +217,17 @@ def _still_open(review: Review) -> FormRow:
     texts = _state_texts(review)
     if review.is_about_present and (standby := review.report.state.members.standby):
         texts.append(labelled(Phrase("In standby"), abbreviated_list(standby)))
-    texts += (full_headline(each) for each in review.lasting_troubles if not each.claim.outages)
+    rejoined = {link.node for link in review.links(LinkRole.RESPONSE) if link.kind is FactKind.ABSENT}
+    over = {link.claim for link in review.account if link.kind is FactKind.FENCING_NOTIFIED and link.node in rejoined}
+    texts += (
+        full_headline(each) for each in review.lasting_troubles if not (each.claim.outages or each.number in over)
+    )
     news = review.report.answer.news if review.is_about_present else ()
     told = {fact for line in news for fact in line.facts}
     for link in review.links(LinkRole.AFTERMATH):
         is_left_over = link.holds and link.claim is None and link.kind is not FactKind.STANDBY
-        if is_left_over and told.isdisjoint(link.statement.facts):
+        has_rejoined = link.kind is FactKind.FENCING_NOTIFIED and link.node in rejoined
+        if is_left_over and not has_rejoined and told.isdisjoint(link.statement.facts):
             texts.append(link.statement.text)
     if _ending(review) is None:
         texts = texts or [Phrase("The records do not show that the fault has been corrected")]

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase, without_colon, without_lead_in
+from ha_report.incidents.account.circumstances import Hindrance, HindranceKind
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.results.finding import Finding
@@ -23,6 +24,17 @@ SAFEGUARDS = {
     Error.SYNTAX: _TEST_SETTINGS,
     Error.UNSET: _TEST_SETTINGS,
 }
+_SPARE_SAFEGUARDS = {
+    HindranceKind.BAN: Phrase("Clear the ban after every manual move, and check for bans before planned work"),
+    HindranceKind.STANDBY: Phrase("End planned work with no node in standby, and raise an alert if a standby lasts"),
+    HindranceKind.ABSENCE: Phrase("End planned work with all nodes online, and raise an alert if one stays offline"),
+    HindranceKind.OLD_FAILURE: Phrase("Clean up each failure once it is repaired, so that its node is a spare again"),
+}
+
+
+def safeguards_against(hindrances: Sequence[Hindrance]) -> list[str]:
+    """Return what would keep a spare available, for those `hindrances` that people had left behind."""
+    return [_SPARE_SAFEGUARDS[each.kind] for each in hindrances if each.kind in _SPARE_SAFEGUARDS]
 
 
 def proposals_for(finding: Finding) -> Iterator[str]:

@@ -2,18 +2,22 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.circumstances import Circumstances
+from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.service_labels import service_labels
 from ha_report.results.finding import Finding
 from ha_report.views.postmortem.downtimes import Downtime, downtimes_of, unnoticed_downtime
 from ha_report.wording.times import time_formatter
@@ -64,7 +68,7 @@ class Review:
 
     @property
     def cause(self) -> str:
-        """The headline of the first fault."""
+        """What somebody would have to do differently."""
         return self.entry.cause if self.entry else self.report.headline.text
 
     @cached_property
@@ -84,7 +88,29 @@ class Review:
     def downtimes(self) -> list[Downtime]:
         """The services in the list's rows, the one that was hit hardest first."""
         own = downtimes_of(self.incident, self.entry) if self.incident and self.entry else ()
-        return [*own, *map(unnoticed_downtime, self.unnoticed)]
+        labels = service_labels(self.data)
+        downtimes = (*own, *map(unnoticed_downtime, self.unnoticed))
+        return [each._replace(label=labels.get(each.service)) for each in downtimes]
+
+    @property
+    def certain_downtimes(self) -> list[Downtime]:
+        """The first downtime of each service that certainly was down."""
+        certain = (each for each in self.downtimes if each.is_certain)
+        return [same[0] for same in grouped(certain, attrgetter("service")).values()]
+
+    @property
+    def repairs(self) -> list[AccountLink]:
+        """What people did about the outage, including the correction of a faulty change."""
+        links, change = self.links(LinkRole.REPAIR), self.circumstances.change
+        correction = change.correction if change else None
+        if correction is None or any(link.statement.facts == correction.statement.facts for link in links):
+            return links
+        return sorted([*links, AccountLink(LinkRole.REPAIR, correction.time, correction.statement)], key=position_of)
+
+    @property
+    def circumstances(self) -> Circumstances:
+        """The change behind the fault, and what prevented a failover."""
+        return self.entry.circumstances if self.entry else Circumstances()
 
     @cached_property
     def other_downtimes(self) -> list[tuple[int, Downtime]]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
+from ha_report.incidents.account.circumstances import HindranceKind
 from ha_report.incidents.account.model import AccountLink, LinkRole, main_links
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.statements import Statement
@@ -19,13 +20,30 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
     links = [link for link in review.account if link.time.time_us and link.statement.facts]
     shown = main_links(links, MAX_LINKS)
     remark = Phrase("The timeline has the main {count} of {all} events.", count=len(shown), all=f"{len(links):,}")
-    events = [_with_untold_cause(review, link) for link in shown]
-    for link in (*_origins_of_obstacles(review), *_ends_of_outage(review, shown)):
+    origins = list(_earlier_links(review))
+    told = {fact for link in origins for fact in link.statement.facts}
+    for hindrance in review.circumstances.hindrances:
+        if hindrance.origin and hindrance.kind is not HindranceKind.MAINTENANCE:  # that link tells when it ended
+            told.update(hindrance.facts)
+    untold = (link for link in shown if link.role is not LinkRole.OBSTACLE or link.statement.facts[0] not in told)
+    events = [_with_untold_cause(review, link) for link in untold]
+    told = {fact for link in events for fact in link.statement.facts}
+    origins = [link for link in origins if told.isdisjoint(link.statement.facts)]
+    for link in (*origins, *_origins_of_obstacles(review), *_ends_of_outage(review, shown)):
         events.insert(_place_of(link, events), link)
     rows = tuple(PostmortemEvent(*account_row(link, review.clock), link.statement.facts) for link in events)
     if len(shown) < len(links):
         return rows, remark
     return rows, ""
+
+
+def _earlier_links(review: Review) -> Iterator[AccountLink]:
+    """Yield the faulty change, its correction and the origins of the hindrances, each at its own time."""
+    for each in review.circumstances.origins:
+        yield AccountLink(LinkRole.TRIGGER, each.time, each.statement)
+    change = review.circumstances.change
+    if change and change.correction:
+        yield AccountLink(LinkRole.REPAIR, change.correction.time, change.correction.statement)
 
 
 def _origins_of_obstacles(review: Review) -> list[AccountLink]:

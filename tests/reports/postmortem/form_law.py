@@ -46,11 +46,14 @@ def differences_from_row(draft, entry):
         headline = headline.replace(re.escape(login), ".+")
     if not (re.match(headline, cause) and re.search(headline, draft.title)):
         yield f"the list has {entry.cause!r}, the postmortem {cause!r}"
+    if re.match(r"[^.]+ were down for about ", impact):  # one rounded figure stands for nearly equal ones
+        yield from (f"the postmortem lacks {name}" for name in entry.services if name not in impact)
+        return
     for service, length in entry.downtimes[:1]:
         figure = for_how_long(length)
         if entry.so_far:
             figure = for_how_long(entry.so_far) if any(entry.so_far) else ""
-        if not re.match(rf"{re.escape(service)} [a-z ]+ down ?{re.escape(figure)}", impact):
+        if not re.match(rf"(?:.+? \()?{re.escape(service)}\)? [a-z ]+ down ?{re.escape(figure)}", impact):
             yield f"the list has {service} {figure}, the postmortem {impact!r}"
 
 

@@ -1,0 +1,124 @@
+"""What somebody would have to do differently, besides the fault itself: a change, and what prevented a failover."""
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.common.phrases import listed
+from ha_report.common.sentence_case import as_clause, capitalised
+from ha_report.common.translation import Phrase, values_in
+from ha_report.facts.model import Fact
+from ha_report.history.time_bounds import Bounds
+from ha_report.wording.statements import Statement, describe_start
+
+
+class DatedStatement(NamedTuple):
+    """Something that a person did, and when."""
+
+    statement: Statement  # without the time
+    time: Bounds
+
+
+def dated(fact: Fact) -> DatedStatement:
+    """Return how and when `fact` began."""
+    return DatedStatement(describe_start([fact], None), fact.begin)
+
+
+class HindranceKind(Enum):
+    """Why the cluster did not get over a trigger by itself."""
+
+    BAN = "ban"  # from a manual move or ban
+    CONSTRAINT = "constraint"
+    STANDBY = "standby"
+    ABSENCE = "absence"
+    OLD_FAILURE = "old failure"
+    MAINTENANCE = "maintenance"
+    FAILED_FENCING = "failed fencing"
+    BROKEN_SPARE = "broken spare"
+
+
+class Hindrance(NamedTuple):
+    """Something that turned a planned stop or a single fault into a lasting outage."""
+
+    kind: HindranceKind
+    clause: str  # "node02 was still in standby"
+    facts: tuple[str, ...]  # its ids, which are the same in every incident that it prolonged
+    origin: DatedStatement | None = None
+    lasts: bool = False  # it holds when the files end
+    end_us: int | None = None
+    claim: int | None = None  # the number of the finding on a failed fencing or a broken spare
+
+    @property
+    def followed_fault(self) -> bool:
+        """Whether it is a second failure, rather than a state that was already there."""
+        return self.kind in (HindranceKind.FAILED_FENCING, HindranceKind.BROKEN_SPARE)
+
+
+class FaultyChange(NamedTuple):
+    """The change that brought a fault about."""
+
+    made: DatedStatement
+    clause: str  # who changed what
+    subject: str  # the path, package, setting or resource
+    user: str | None
+    correction: DatedStatement | None = None  # the next change of the same object, after which the service was back
+    is_confirmed: bool = False  # the correction of this setting is what ended the outage
+    is_in_place: bool = False  # it is a setting, and has not been changed since
+
+    def is_named_in(self, text: str) -> bool:
+        """Say whether `text`, the title or headline of the fault, already tells this change."""
+        return (self.user or self.subject) in values_in(text)
+
+
+class Circumstances(NamedTuple):
+    """What belongs in the cause of an incident besides its first fault."""
+
+    change: FaultyChange | None = None
+    hindrances: tuple[Hindrance, ...] = ()
+    planned_stop: str | None = None  # "node01 was put in standby", if nothing failed and a hindrance is to blame
+
+    def around(self, fault: str) -> str:
+        """Return the title or headline `fault` with the change before it and the hindrances after it."""
+        if self.change and not self.change.is_named_in(fault):
+            fault = Phrase("{what}, and {effect}", what=self.change.clause, effect=as_clause(fault))
+        return self._with_hindrances(fault)
+
+    def briefly(self, fault: str) -> str:
+        """Return the shortest cause for the headline `fault`."""
+        if self.change and self.replaces(fault):
+            return self._with_hindrances(self.change.clause)
+        return self.around(fault)
+
+    def replaces(self, fault: str) -> bool:
+        """Say whether the change stands for the headline `fault`: it is confirmed, or was made during a maintenance."""
+        if self.change is None or self.change.is_named_in(fault):
+            return False
+        return self.change.is_confirmed or any(each.kind is HindranceKind.MAINTENANCE for each in self.hindrances)
+
+    def _with_hindrances(self, fault: str) -> str:
+        states = listed([each.clause for each in self.hindrances if not each.followed_fault])
+        if states and self.planned_stop:
+            return Phrase("{state} when {stop}", state=capitalised(states), stop=self.planned_stop)
+        if states:
+            fault = Phrase("{fault}, while {state}", fault=fault, state=states)
+        for hindrance in self.hindrances:
+            if hindrance.followed_fault:
+                fault = Phrase("{what}, and {effect}", what=fault, effect=as_clause(hindrance.clause))
+        return fault
+
+    @property
+    def origins(self) -> list[DatedStatement]:
+        """The change, and how each hindrance came about, in order of time."""
+        origins = [each.origin for each in self.hindrances] + [self.change.made if self.change else None]
+        known = (each for each in origins if each and each.time.time_us)
+        return sorted(known, key=lambda each: each.time.time_us or 0)
+
+    @property
+    def without_second_failures(self) -> "Circumstances":
+        """The same, for an output that tells the later troubles by themselves."""
+        return self._replace(hindrances=tuple(each for each in self.hindrances if not each.followed_fault))
+
+    @property
+    def for_screen(self) -> "Circumstances":
+        """The same without what a screen has in its rows: a second failure, and a change that nothing confirms."""
+        change = self.change if self.change and self.change.correction else None
+        return self.without_second_failures._replace(change=change)

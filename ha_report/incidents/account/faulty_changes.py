@@ -1,0 +1,136 @@
+"""Finds the change that brought a fault about: one that was corrected to end the outage, or one that the fault names."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.model.changes import COMMAND, FILE, PACKAGE, RESOURCE, SETTING, Change
+from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.incidents.account.circumstances import FaultyChange, dated
+from ha_report.incidents.account.commands import is_cluster_command
+from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
+from ha_report.incidents.action_targets import targets_of
+from ha_report.incidents.model import Incident
+from ha_report.incidents.typed_requests import actions_of
+from ha_report.knowledge.actions import Verb
+
+# These only say where and whether a resource runs.  They uncover a fault, and cause none.
+_REQUESTS = ("target-role", "is-managed", "maintenance", "standby", "maintenance-mode")
+
+
+class _Object(NamedTuple):
+    """What a change was made to."""
+
+    kind: str  # SETTING, FILE or PACKAGE
+    name: str  # of the setting, the path or the package
+    resource: str | None = None  # whose setting it is
+
+
+def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccount) -> FaultyChange | None:
+    """Return the change behind the failed operation that began `incident`, if `account` or a correction shows one."""
+    if not incident.troubles or incident.troubles[0].kind is not FactKind.FAILED:
+        return None
+    if corrected := _corrected_change(data, incident, account):
+        return corrected
+    for link in reversed(account.links):
+        if (link.role, link.kind, link.tie) != (LinkRole.TRIGGER, FactKind.CHANGED, Tie.OBJECT):
+            continue
+        fact = fact_with_id(data, link.statement.facts[0])
+        if can_alter(data, fact):
+            settings = [each for each in _objects_of(data, fact) if each.kind == SETTING]
+            is_in_place = any(_changes_by_object(data)[each][-1] == fact for each in settings)
+            return _described(data, fact)._replace(is_in_place=is_in_place)
+    return None
+
+
+def can_alter(data: ClusterData, fact: Fact) -> bool:
+    """Say whether the change `fact` alters a resource or a node, rather than asks for a start, a stop or a move."""
+    if fact.change_kind == COMMAND and not is_cluster_command(data, fact):
+        return True
+    return fact.change_kind == RESOURCE or bool(_objects_of(data, fact))
+
+
+def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAccount) -> FaultyChange | None:
+    """Return the change of an object before the fault, if the service was back after the next change of that object."""
+    outage, fault = incident.main_outage, incident.troubles[0]
+    is_by_cluster = account.recovery is not None and not account.recovery.is_by_hand
+    if outage is None or not outage.has_logged_end or is_by_cluster or fault.time_us is None:
+        return None
+    back_us = outage.span[1]
+    failures = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and order_of(fact) < back_us]
+    if not failures:
+        return None
+    changes = facts_during(data, (order_of(failures[-1]) + 1, back_us), FactKind.CHANGED)
+    corrections = [(fact, each) for fact in changes for each in _objects_of(data, fact)]
+    touched = {each for _, each in corrections}
+    repairs = {link.statement.facts[0] for link in account.links if link.role is LinkRole.REPAIR}
+    for correction, changed in reversed(corrections):
+        if changed.kind == SETTING:
+            concerns_fault = changed.resource in name_and_parent_names(data, str(fault.resource))
+        else:
+            concerns_fault = correction.id in repairs or len(touched) == 1
+        if concerns_fault and (cause := _untried_change(data, changed, fault)):
+            # After a repair of anything else, the files do not tell which of them helped.
+            is_confirmed = changed.kind == SETTING and all(each.resource == changed.resource for each in touched)
+            described = _described(data, cause, changed)
+            return described._replace(correction=dated(correction), is_confirmed=is_confirmed)
+    return None
+
+
+def _untried_change(data: ClusterData, changed: _Object, fault: Fact) -> Fact | None:
+    """Return the last change of `changed` before `fault`, unless the resource has started on that node since."""
+    earlier = [fact for fact in _changes_by_object(data)[changed] if order_of(fact) <= order_of(fault) + ROUNDING]
+    if not earlier:
+        return None
+    starts = facts_during(data, (order_of(earlier[-1]), order_of(fault)), FactKind.RAN)
+    for run in starts:
+        is_same_instance = (run.resource, run.node) == (fault.resource, fault.node)
+        if is_same_instance and run.was_started and order_of(earlier[-1]) < order_of(run) < order_of(fault):
+            return None
+    return earlier[-1]
+
+
+@per_cluster
+def _changes_by_object(data: ClusterData) -> dict[_Object, list[Fact]]:
+    by_object: dict[_Object, list[Fact]] = {}
+    for fact in facts_of(data, FactKind.CHANGED):
+        for changed in _objects_of(data, fact):
+            by_object.setdefault(changed, []).append(fact)
+    return by_object
+
+
+def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
+    """Return the settings, files or package that the change `fact` was made to."""
+    change = change_of(data, fact)
+    if change.kind in (FILE, PACKAGE):
+        return [_Object(change.kind, change.subject)]
+    if change.kind == SETTING:
+        name = change.name_text.partition(" ")[2]
+        return [_Object(SETTING, name, change.subject)] if name not in _REQUESTS else []
+    if change.kind != COMMAND:
+        return []
+    words = [word.strip("'\";>") for word in change.command_text.split()[1:]]
+    if not is_cluster_command(data, fact):
+        return [_Object(FILE, word) for word in words if word.startswith("/") and not word.startswith("/dev/")]
+    names = [word.partition("=")[0] for word in words if "=" in word and not word.startswith("-")]
+    settings = [action.name for action in actions_of(data, fact) if action.verb is Verb.SET_PARAMETER]
+    resources = sorted(targets_of(data, fact))
+    changed = dict.fromkeys(name for name in (*names, *settings) if name and name not in _REQUESTS)
+    return [_Object(SETTING, name, resource) for name in changed for resource in resources]
+
+
+def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) -> FaultyChange:
+    change, made = change_of(data, fact), dated(fact)
+    clause = made.statement.text
+    if changed and changed.kind == FILE and change.kind == COMMAND:
+        clause = _path_clause(change, changed.name)
+    return FaultyChange(made, clause, changed.name if changed else change.subject, change.user)
+
+
+def _path_clause(command: Change, path: str) -> str:
+    what = Phrase("{user|Someone} changed {thing}", user=command.user, thing=path)
+    return Phrase("{change} on {node}", change=what, node=command.node) if command.node else what

@@ -1,0 +1,185 @@
+"""Finds why the cluster did not get over a planned stop or a single fault: a ban, a standby, or a broken spare."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.common.translation import Phrase, values_in
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import OUTAGES
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
+from ha_report.history.model import BanCause
+from ha_report.history.nodes.absences import Onset
+from ha_report.incidents.account.circumstances import DatedStatement, Hindrance, HindranceKind, dated
+from ha_report.incidents.account.commands import leaving_command
+from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.account.responses import run_after
+from ha_report.incidents.account.typed_releases import TypedRelease, typed_release
+from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.incidents.typed_requests import bans_resource, node_put_in_standby
+from ha_report.results.claim import Topic
+
+_MAX_STATES = 2  # that a title has room for
+
+
+def hindrances_of(
+    data: ClusterData, incident: Incident, account: IncidentAccount, *, follows_change: bool
+) -> tuple[Hindrance, ...]:
+    """Return what kept the main service of `incident` from recovering by itself, as `account` records it.
+
+    If the fault `follows_change`, a start that failed would probably have failed on a spare, too.
+    """
+    outage, fault = incident.main_outage, account.fault.finding
+    if outage is None or (account.recovery and not account.recovery.is_by_hand):
+        return ()
+    if fault and fault.claim.topic is Topic.HELD_BACK:  # its own headline says what holds the service back
+        return ()
+    if follows_change and incident.troubles[0].operation is Operation.START:
+        return ()
+    states = [_state_hindrance(data, fact, outage) for fact in _earlier_states(data, incident, outage, account)]
+    if not states and (release := typed_release(data, incident)):
+        states = list(_typed_hindrances(release, outage))
+    states = states or list(_scheduler_hindrances(data, incident, outage, account))
+    return *states[:_MAX_STATES], *_maintenance_hindrances(data, account), *_second_failures(account)
+
+
+def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> str | None:
+    """Return a clause on the request that took the main service of `incident` off its node, if nothing failed."""
+    outage = incident.main_outage
+    if incident.troubles or outage is None or (node := outage.facts[0].node) is None:
+        return None
+    obstacles = [fact_with_id(data, fact_id) for fact_id in account.course.obstacle_facts]
+    for fact in (*obstacles, *filter(None, [incident.request])):
+        is_there = fact.node == node
+        if is_there and fact.onset is Onset.REQUEST:
+            return Phrase("the cluster was stopped on {node}", node=node)
+        if (is_there and fact.kind is FactKind.STANDBY) or node_put_in_standby(data, fact) == node:
+            return Phrase("{node} was put in standby", node=node)
+        if (is_there and fact.ban_cause is BanCause.CONSTRAINT) or bans_resource(data, fact):
+            return Phrase("{service} was moved off {node}", service=outage.service, node=node)
+    return None
+
+
+def _earlier_states(
+    data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount
+) -> list[Fact]:
+    """Return the bans, standbys and absences that had already taken away the spares when `outage` began."""
+    begin_us = outage.begin.time_us or END_OF_TIME
+    spares = []
+    for fact_id in account.course.obstacle_facts:
+        fact = fact_with_id(data, fact_id)
+        is_of_spare = fact.node not in (None, outage.facts[0].node)
+        is_state = fact.kind in (FactKind.BANNED, FactKind.STANDBY, FactKind.ABSENT)
+        is_older = fact.begin.earliest_us is None or order_of(fact) < begin_us - SLOW_COMMAND
+        if is_of_spare and is_state and is_older and not _is_effect(fact, incident):
+            spares.append(fact)
+    arrival = run_after(data, outage.facts[-1])
+    released = [fact for fact in spares if arrival and fact.node == arrival.node]
+    if incident.troubles and incident.troubles[0].operation is Operation.START:
+        return released  # nothing else shows that the service could have started there
+    return released or spares
+
+
+def _is_effect(state: Fact, incident: Incident) -> bool:
+    """Say whether `state` is one of the troubles of `incident`, or came of one."""
+    return any(trouble.id in (state.id, state.follows) for trouble in incident.troubles)
+
+
+def _state_hindrance(data: ClusterData, state: Fact, outage: ServiceOutage) -> Hindrance:
+    if state.kind is FactKind.STANDBY:
+        kind = HindranceKind.STANDBY
+    elif state.kind is FactKind.ABSENT:
+        kind = HindranceKind.ABSENCE
+    elif state.ban_cause is not BanCause.CONSTRAINT:
+        kind = HindranceKind.OLD_FAILURE
+    elif (state.constraint or "").startswith("cli-ban-"):
+        kind = HindranceKind.BAN
+    else:
+        kind = HindranceKind.CONSTRAINT
+    clause = _state_clause(kind, outage.service, state.node, state.constraint)
+    end_us = state.end.latest_us if state.end else None
+    return Hindrance(kind, clause, (state.id,), _origin_of(data, state), state.lasts, end_us)
+
+
+def _state_clause(kind: HindranceKind, service: str, node: str | None, constraint: str | None) -> str:
+    if kind is HindranceKind.STANDBY:
+        return Phrase("{node} was still in standby", node=node)
+    if kind is HindranceKind.ABSENCE:
+        return Phrase("{node} was still out of the cluster", node=node)
+    words = {"service": service, "node": node}
+    if kind is HindranceKind.OLD_FAILURE:
+        return Phrase("an earlier failure that had not been cleaned up kept {service} off {node}", **words)
+    if kind is HindranceKind.BAN:
+        return Phrase("a leftover ban kept {service} off {node}", **words)
+    return Phrase("the constraint {constraint|} kept {service} off {node}", constraint=constraint, **words)
+
+
+def _origin_of(data: ClusterData, state: Fact) -> DatedStatement | None:
+    """Return the change, command or failure with which `state` began; None if that is older than the files."""
+    if state.begin.earliest_us is None:
+        return None
+    if state.follows:
+        origin = fact_with_id(data, state.follows)
+    else:
+        origin = leaving_command(data, state) or change_at(data, state.time_us, state.constraint) or state
+    return dated(origin)
+
+
+def _typed_hindrances(release: TypedRelease, outage: ServiceOutage) -> Iterator[Hindrance]:
+    """Yield the standby or ban that `release` ended, unless that is what had taken the service off its node."""
+    if release.node == outage.facts[0].node:
+        return
+    if release.origin and order_of(release.origin) >= (outage.begin.time_us or 0) - SLOW_COMMAND:
+        return
+    clause = _state_clause(release.kind, outage.service, release.node, release.constraint)
+    origin = dated(release.origin) if release.origin else None
+    yield Hindrance(release.kind, clause, (release.command.id,), origin, end_us=release.command.time_us)
+
+
+def _scheduler_hindrances(
+    data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount
+) -> Iterator[Hindrance]:
+    """Yield the scheduler's reason against the spares, such as a rule, after the node of `outage` had left."""
+    node = outage.facts[0].node
+    has_left = any(fact.kind is FactKind.ABSENT and fact.node == node for fact in (*incident.facts, *incident.troubles))
+    if account.course.obstacle_facts or not has_left:
+        return
+    for reason in account.course.obstacles:
+        if fact_with_id(data, reason.facts[0]).kind in OUTAGES and node not in values_in(reason.text):
+            clause = Phrase("no other node could take {service} ({why})", service=outage.service, why=reason.text)
+            yield Hindrance(HindranceKind.CONSTRAINT, clause, reason.facts, lasts=outage.end is None)
+            return
+
+
+def _maintenance_hindrances(data: ClusterData, account: IncidentAccount) -> Iterator[Hindrance]:
+    """Yield the maintenance mode in which the service stopped, and that kept the cluster from restarting it."""
+    for link in account.links:
+        if (link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.MAINTENANCE):
+            mode = fact_with_id(data, link.statement.facts[0])
+            if mode.kind is FactKind.MAINTENANCE:
+                clause = Phrase("{what} was in maintenance mode", what=mode.node or Phrase("the cluster"))
+                end_us = mode.end.latest_us if mode.end else None
+                origin = _origin_of(data, mode)
+                yield Hindrance(HindranceKind.MAINTENANCE, clause, (mode.id,), origin, mode.lasts, end_us)
+                return
+
+
+def _second_failures(account: IncidentAccount) -> Sequence[Hindrance]:
+    """Return the fencing that failed, or else the start that failed on a spare."""
+    fault = account.fault.link
+    later = [each for each in account.explained_links if each.link is not fault]
+    for link, finding in later:
+        if link.kind is FactKind.FENCING_FAILED and link.role is LinkRole.OBSTACLE:
+            clause = Phrase("the cluster could not fence {node}", node=link.node)
+            if finding and finding.is_explained:
+                clause = Phrase("{what} ({why})", what=clause, why=finding.headline)
+            return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, claim=link.claim)]
+    for link, finding in later:
+        is_on_spare = link.kind is FactKind.FAILED and link.node != fault.node
+        if finding and link.is_setback and is_on_spare:
+            clause = finding.wording.gist.with_failure or finding.headline
+            return [Hindrance(HindranceKind.BROKEN_SPARE, clause, link.statement.facts, claim=link.claim)]
+    return []

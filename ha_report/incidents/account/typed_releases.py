@@ -1,0 +1,91 @@
+"""Finds the command that ended an outage by lifting a standby or a ban, in logs that record neither."""
+
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import START_OF_TIME
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
+from ha_report.facts.all_facts import facts_during
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.incidents.account.circumstances import HindranceKind
+from ha_report.incidents.account.responses import run_after
+from ha_report.incidents.action_targets import can_have_repaired
+from ha_report.incidents.model import Incident
+from ha_report.incidents.typed_requests import (
+    BANNING_VERBS,
+    actions_of,
+    node_put_in_standby,
+    node_taken_out_of_standby,
+)
+from ha_report.knowledge.actions import Action, Verb
+
+_MAX_EARLIER_CHANGES = 200  # that are searched for the command which set a standby or a ban
+
+
+class TypedRelease(NamedTuple):
+    """A command after which a service that had been waiting started on a node."""
+
+    command: Fact
+    kind: HindranceKind  # of what it lifted
+    node: str
+    origin: Fact | None  # the command that had set that
+    constraint: str | None = None
+
+
+def typed_release(data: ClusterData, incident: Incident) -> TypedRelease | None:
+    """Return the command that let the main service of `incident` start, if nothing else happened at that time."""
+    outage = incident.main_outage
+    if outage is None or not outage.has_logged_end:
+        return None
+    runs = [run for fact in outage.facts if (run := run_after(data, fact)) and run.was_started]
+    first = min(runs, key=order_of, default=None)
+    if first is None or first.node is None:
+        return None
+    started_us = order_of(first)
+    stuck_us = max(order_of(fact) for fact in (outage.facts[0], *incident.troubles) if order_of(fact) <= started_us)
+    span = max(started_us - SETTLED, stuck_us + QUICK_RECOVERY), started_us
+    has_joined = any(fact.node == first.node and fact.span[1] <= started_us for fact in _absences(data, span))
+    if span[0] > span[1] or has_joined:
+        return None
+    for command in reversed(facts_during(data, span, FactKind.CHANGED)):
+        release = _release_by(data, incident, command, first.node)
+        if release and can_have_repaired(data, command, incident, outage.service):
+            return release
+    return None
+
+
+def _absences(data: ClusterData, span: tuple[int, int]) -> list[Fact]:
+    return facts_during(data, span, FactKind.ABSENT) if span[0] <= span[1] else []
+
+
+def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str) -> TypedRelease | None:
+    """Return what `command` lifted on `node`.  A ban is not to blame where the service had failed on that node."""
+    if node_taken_out_of_standby(data, command) == node:
+        origins = (fact for fact in _changes_before(data, command) if node_put_in_standby(data, fact) == node)
+        return TypedRelease(command, HindranceKind.STANDBY, node, next(origins, None))
+    if any(fact.kind is FactKind.FAILED and fact.node == node for fact in incident.troubles):
+        return None
+    for action in actions_of(data, command):
+        if action.verb is Verb.CLEAR_BANS and action.node in (None, node):
+            return TypedRelease(command, HindranceKind.BAN, node, _banning_command(data, command, action))
+        if action.verb is Verb.REMOVE_CONSTRAINT:
+            kind = HindranceKind.BAN if str(action.name).startswith("cli-ban-") else HindranceKind.CONSTRAINT
+            return TypedRelease(command, kind, node, _banning_command(data, command, action), action.name)
+    return None
+
+
+def _banning_command(data: ClusterData, command: Fact, release: Action) -> Fact | None:
+    """Return the last command before `command` that made the ban which `release` lifts."""
+    for fact in _changes_before(data, command):
+        for action in actions_of(data, fact):
+            names_constraint = release.name in (action.name, f"cli-ban-{action.resource}-on-{action.node}")
+            is_same = action.resource == release.resource if release.resource else names_constraint
+            if action.verb in BANNING_VERBS and is_same:
+                return fact
+    return None
+
+
+def _changes_before(data: ClusterData, command: Fact) -> list[Fact]:
+    """Return the changes before `command`, the latest first."""
+    changes = facts_during(data, (START_OF_TIME, order_of(command) - 1), FactKind.CHANGED)
+    return changes[-_MAX_EARLIER_CHANGES:][::-1]

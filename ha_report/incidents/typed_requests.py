@@ -1,0 +1,51 @@
+"""Reads standbys, moves and bans from the commands in sudo's log.  A system log lacks the edits that these make."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import COMMAND
+from ha_report.cluster.model.core import TRUE
+from ha_report.facts.model import Fact
+from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.typed_commands import meaning_of
+
+_NODE_VERBS = (Verb.SET_NODE_ATTRIBUTE, Verb.SET_TRANSIENT_ATTRIBUTE, Verb.DELETE_TRANSIENT_ATTRIBUTE)
+BANNING_VERBS = (Verb.BAN, Verb.ADD_BAN_CONSTRAINT)
+
+
+def actions_of(data: ClusterData, fact: Fact) -> list[Action]:
+    """Return what the command in `fact` asks of the cluster; nothing for any other kind of fact."""
+    meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
+    return list(meaning.actions) if meaning else []
+
+
+def node_put_in_standby(data: ClusterData, fact: Fact) -> str | None:
+    """Return the node that the command in `fact` puts in standby."""
+    return _node_of_standby(data, fact, is_on=True)
+
+
+def node_taken_out_of_standby(data: ClusterData, fact: Fact) -> str | None:
+    """Return the node whose standby the command in `fact` ends."""
+    return _node_of_standby(data, fact, is_on=False)
+
+
+def _node_of_standby(data: ClusterData, fact: Fact, *, is_on: bool) -> str | None:
+    for action in actions_of(data, fact):
+        is_standby = action.verb in _NODE_VERBS and action.name == "standby"
+        if is_standby and ((action.value or "").lower() in TRUE) == is_on:
+            return action.node or fact.node
+    return None
+
+
+def bans_resource(data: ClusterData, fact: Fact) -> bool:
+    """Say whether the command in `fact` bans a resource from a node, as a move without a destination does."""
+    return any(action.verb in BANNING_VERBS for action in actions_of(data, fact))
+
+
+def moves_off(data: ClusterData, fact: Fact, node: str | None) -> bool:
+    """Say whether the command in `fact` asks for something to leave `node`: a standby, a ban, or a move elsewhere."""
+    for action in actions_of(data, fact):
+        if action.verb in BANNING_VERBS and action.node in (None, node):
+            return True
+        if action.verb is Verb.PREFER and action.node != node:
+            return True
+    return node is not None and node_put_in_standby(data, fact) == node

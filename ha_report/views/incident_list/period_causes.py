@@ -1,0 +1,149 @@
+"""Groups the incidents of a period by their causes, and says of each cause whether it is still there."""
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from operator import attrgetter
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import abbreviated_list, listed
+from ha_report.common.sentence_case import capitalised
+from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.facts.specifics import Operation
+from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.account.circumstances import FaultyChange, Hindrance
+from ha_report.incidents.account.commands import starts_cluster
+from ha_report.incidents.account.faulty_changes import can_alter
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.model import of_kind
+from ha_report.logs.lines.message_form import without_varying_numbers
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
+from ha_report.wording.times import time_formatter, when_phrase
+from reports.findings.block_parts import full_headline
+from reports.incident_list.model import IncidentEntry, PeriodCause
+
+
+class _Occurrence(NamedTuple):
+    """One cause of one incident."""
+
+    key: Hashable  # equal for the same cause
+    cause: PeriodCause
+
+
+class _State(NamedTuple):
+    """Whether a cause is still there, and the record that says so."""
+
+    stands: bool | None
+    text: str
+
+
+def period_causes(
+    data: ClusterData, entries: Sequence[IncidentEntry], findings: Sequence[Finding]
+) -> tuple[PeriodCause, ...]:
+    """Return the causes of the incidents `entries`, those that still stand first.  The latest incident tells the state."""
+    by_number = {each.number: each for finding in findings for each in (finding, *finding.links.repeats)}
+    occurrences = (each for entry in entries for each in _occurrences(data, entry, by_number))
+    causes = []
+    for same in grouped(occurrences, attrgetter("key")).values():
+        numbers = dict.fromkeys(number for each in same for number in each.cause.incidents)
+        causes.append(same[-1].cause._replace(incidents=tuple(numbers)))
+    return tuple(sorted(causes, key=lambda cause: (True, None, False).index(cause.stands)))
+
+
+def _occurrences(
+    data: ClusterData, entry: IncidentEntry, findings: Mapping[int | None, Finding]
+) -> Iterator[_Occurrence]:
+    """Yield the fault of `entry`, unless that was only a planned stop, and whatever prevented a failover."""
+    circumstances, numbers = entry.circumstances, (entry.number or 0,)
+    faults = [link for link in entry.account if link.role is LinkRole.FAULT][:1]
+    if circumstances.planned_stop:
+        faults = []
+    second_failures = {each.claim for each in circumstances.hindrances if each.followed_fault}
+    later = [link for link in entry.account if link.claim is not None and link.claim in second_failures]
+    for link in (*faults, *later):
+        finding = None if link.claim is None else findings.get(link.claim)
+        change = circumstances.change if link in faults else None
+        text = _fault_text(finding) if finding else link.statement.text
+        text = circumstances._replace(change=change, hindrances=()).around(text)
+        state = _state_of_change(data, change) or _state_of_fault(data, entry, link, finding)
+        key = change.made.statement.facts if change else _key_of(finding) or (entry.number, link.statement.facts)
+        yield _Occurrence(key, PeriodCause(text, numbers, *state, proof=link.proof))
+    for hindrance in circumstances.without_second_failures.hindrances:
+        cause = PeriodCause(capitalised(hindrance.clause), numbers, *_state_of_hindrance(data, hindrance))
+        yield _Occurrence(hindrance.facts, cause)
+
+
+def _fault_text(finding: Finding) -> str:
+    return finding.title if finding.basis is Basis.QUOTED else full_headline(finding)
+
+
+def _key_of(finding: Finding | None) -> Hashable | None:
+    """Return what the findings on one cause share; None if `finding` says too little to be compared."""
+    if finding is None:
+        return None
+    faulty = finding.claim.reasoning.faulty_object
+    if finding.basis is Basis.QUOTED:
+        words = next((part.words for part in finding.wording.parts if part.words), None)
+        return (finding.resource, without_varying_numbers(words)) if words else None
+    if finding.is_explained and faulty:
+        return finding.resource or finding.node, faulty
+    if finding.symptom:
+        return finding.resource or finding.node, finding.symptom
+    return (finding.resource or finding.node, finding.headline) if finding.is_explained else None
+
+
+def _state_of_hindrance(data: ClusterData, hindrance: Hindrance) -> _State:
+    if hindrance.lasts:
+        return _State(stands=True, text=Phrase("it is still in place"))
+    if hindrance.end_us is None:
+        return _State(stands=None, text="")
+    return _State(stands=False, text=Phrase("it ended at {time}", time=time_formatter(data)(hindrance.end_us)))
+
+
+def _state_of_change(data: ClusterData, change: FaultyChange | None) -> _State | None:
+    if change and change.correction:
+        return _State(stands=False, text=_dated_text(data, change.correction.statement.text, change.correction.time))
+    if change and change.is_in_place:
+        return _State(stands=True, text=Phrase("the setting has not been changed since"))
+    return None
+
+
+def _state_of_fault(data: ClusterData, entry: IncidentEntry, fault: AccountLink, finding: Finding | None) -> _State:
+    """Judge by the end of the files, by a later start that worked, and by what people changed."""
+    if finding and finding.claim.outages:
+        return _State(stands=True, text=Phrase("{names} cannot run", names=abbreviated_list(finding.claim.outages)))
+    repairs = [link for link in entry.account if _is_correction(data, link)]
+    repair = _dated_text(data, repairs[-1].statement.text, repairs[-1].time) if repairs else ""
+    failures = of_kind((fact_with_id(data, each) for each in fault.statement.facts), FactKind.FAILED)
+    if failures and failures[0].operation is Operation.START:
+        if start := _later_start(data, failures):
+            return _State(stands=False, text=Phrase.joined([repair, start], "; "))
+        if not repair and entry.is_uncorrected:
+            words = {"resource": failures[0].resource, "node": listed(str(fact.node) for fact in failures)}
+            return _State(stands=True, text=Phrase("{resource} has not started on {node} since", **words))
+    return _State(stands=None, text=repair or Phrase("the files show no repair"))
+
+
+def _later_start(data: ClusterData, failures: Sequence[Fact]) -> str | None:
+    """Return a clause on the first good start after `failures`, on one of their nodes."""
+    failed_us = {fact.node: fact.span[1] for fact in failures}
+    for run in facts_of_resource(data, str(failures[0].resource), FactKind.RAN):
+        if run.node in failed_us and run.was_started and order_of(run) > failed_us[run.node]:
+            started = Phrase("{resource} started on {node}", resource=run.resource, node=run.node)
+            return _dated_text(data, started, run.begin)
+    return None
+
+
+def _is_correction(data: ClusterData, link: AccountLink) -> bool:
+    """Say whether `link` is a repair that alters a resource or a node, unlike a clean-up or the end of a standby."""
+    if (link.role, link.kind) != (LinkRole.REPAIR, FactKind.CHANGED) or link.was_in_vain:
+        return False
+    fact = fact_with_id(data, link.statement.facts[0])
+    return can_alter(data, fact) and not starts_cluster(data, fact)
+
+
+def _dated_text(data: ClusterData, text: str, time: Bounds) -> str:
+    return Phrase("{what} {when|}", what=text, when=when_phrase(time, time_formatter(data)))
