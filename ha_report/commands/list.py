@@ -1,7 +1,7 @@
 """The command `list`: one line for each incident, and the availability of each service."""
 
 import builtins
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
 
@@ -12,6 +12,7 @@ from ha_report.answer.data_at_risk import final_loss_warnings
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import bears_on
 from ha_report.cluster.cluster_data import ClusterData, Window
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.requested_window import AskedWindow, misses_files
 from ha_report.commands import options, screen
@@ -21,9 +22,10 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.common.times import instant
+from ha_report.common.times import instant, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
+from ha_report.copies.model import ReplicationGap
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NotANode
 from ha_report.facts.all_facts import fact_with_id
@@ -150,7 +152,8 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
     findings = findings_of(data)
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
     incidents = incident_entries(data, findings)
-    notes = [finding.title for finding in others if not finding.claim.scope.has_own_row]
+    gaps = gaps_in_window(data)
+    notes = [finding.title for finding in others if not _has_row(finding, gaps)]
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     return IncidentList(
@@ -158,13 +161,22 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
         incidents=incidents,
         overview=overview_of(data, asked),
         replication_gaps=tuple(gap_entries(data, findings)),
-        repairs_us=tuple(repaired_us(data, gap) for gap in gaps_in_window(data)),
+        repairs_us=tuple(repaired_us(data, gap) for gap in gaps),
         has_other_trouble=any(finding.claim.topic is not Topic.MISSING_DATA for finding in others),
         misses_files=misses_files(data),
         causes=period_causes(data, incidents, findings),
         labels=tuple(service_labels(data).items()),
         notes=(*data.caveats, *double_promotion_warnings(data), *final_loss_warnings(data), *notes),
     )
+
+
+def _has_row(finding: Finding, gaps: Sequence[ReplicationGap]) -> bool:
+    """Say whether a table tells `finding`: as an unnoticed outage, or as one of the `gaps` of a replica."""
+    claim = finding.claim
+    is_on_replica = claim.scope.is_about_replicas or claim.at_end.is_live_warning
+    time_us = microseconds(finding.time) if finding.time else END_OF_TIME
+    own = (gap for gap in gaps if (gap.resource, gap.copy.node) == (finding.resource, finding.node))
+    return claim.scope.has_own_row or (is_on_replica and any(time_us <= (gap.end_us or END_OF_TIME) for gap in own))
 
 
 def _deserves_note(data: ClusterData, finding: Finding) -> bool:

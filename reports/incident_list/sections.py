@@ -135,9 +135,19 @@ def _quiet_work_text(entries: Sequence[IncidentEntry], zone: tzinfo) -> str:
 
 def _gap_section(listing: IncidentList) -> ListSection:
     gaps = zip(listing.replication_gaps, listing.repairs_us, strict=True)
-    rows = [_gap_cells(gap, repaired_us, listing.zone) for gap, repaired_us in gaps]
+    rows = []
+    # A restart of the replica or a new primary begins another gap, though the replica has not caught up.
+    for parts in grouped(gaps, lambda part: (part[0].resource, part[0].node, part[1])).values():
+        rows.append(_gap_cells(_joined_gap([gap for gap, _ in parts]), parts[-1][1], listing.zone))
     heads = _when_title(listing), Phrase("Duration"), Phrase("Other spares"), Phrase("Cause")
     return ListSection(Phrase("Replicas out of sync"), heads, rows, sentences=heads[-1:])
+
+
+def _joined_gap(gaps: Sequence[GapEntry]) -> GapEntry:
+    """Return one gap from the beginning of the first of `gaps` to the end of the last."""
+    spares = tuple(node for node in gaps[0].spares if all(node in gap.spares for gap in gaps))
+    title = next((gap.title for gap in reversed(gaps) if gap.proof), gaps[-1].title)
+    return gaps[-1]._replace(begin_us=gaps[0].begin_us, spares=spares, title=title)
 
 
 def _total_section(listing: IncidentList) -> ListSection:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
@@ -23,6 +24,7 @@ from ha_report.incidents.typed_requests import bans_resource, node_put_in_standb
 from ha_report.results.claim import Topic
 
 _MAX_STATES = 2  # that a title has room for
+_LONGEST_REASON = 100  # characters, likewise
 
 
 def hindrances_of(
@@ -149,7 +151,9 @@ def _scheduler_hindrances(
         return
     for reason in account.course.obstacles:
         if fact_with_id(data, reason.facts[0]).kind in OUTAGES and node not in values_in(reason.text):
-            clause = Phrase("no other node could take {service} ({why})", service=outage.service, why=reason.text)
+            clause = Phrase("no other node could take {service}", service=outage.service)
+            if len(reason.text) <= _LONGEST_REASON:
+                clause = Phrase("{what} ({why})", what=clause, why=as_clause(reason.text))
             yield Hindrance(HindranceKind.CONSTRAINT, clause, reason.facts, lasts=outage.end is None)
             return
 

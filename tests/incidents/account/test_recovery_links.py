@@ -45,7 +45,7 @@ def test_a_service_that_only_a_status_shows_running_came_back_if_it_had_stopped_
         [restart] = [fact for fact in incident.facts if fact.kind is FactKind.RESTARTED]
         specifics = Relocation(is_fully_logged=False) if arrival_kind is FactKind.MOVED else Run(was_started=False)
         arrival = restart._replace(kind=arrival_kind, begin=Bounds(None, at(900)), specifics=specifics)
-        link = _arrival_link(data, outage._replace(facts=(gap,)), {gap.id: arrival})
+        link = _arrival_link(data, outage._replace(facts=(gap,)), {gap.id: arrival}, outage)
     assert bool(link) is has_link
 
 

@@ -113,7 +113,7 @@ def test_events_have_no_roles():
     report = report_of(demo.path("morning"))
     text = section(render(report), "Timeline")
     assert not [role for role in ("Trigger", "Fault", "Response", "Obstacle", "Repair", "Aftermath") if role in text]
-    assert text.count("an administrator banned g_shop from node02") == 1
+    assert text.count("An administrator banned g_shop from node02") == 1
 
 
 def test_a_warning_on_data_is_part_of_the_impact():
