@@ -21,7 +21,7 @@ from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.actions import Verb
 from ha_report.placement.reasons.reason import Reason, without_dependencies
 from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS
-from ha_report.placement.rehearsal.edits import affects_placement, recorded_failures
+from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.lasting_causes import is_lasting_loss, needs_no_repair, with_shared_causes
 from ha_report.plan.procedures import (
@@ -63,19 +63,20 @@ class Removal(NamedTuple):
     findings: tuple[Finding, ...] = ()  # whose repairs it includes
 
 
-def obstacles_on(state: SettledCluster, resources: Iterable[str], node: str) -> list[Reason]:
+def obstacles_on(state: SettledCluster, resources: Sequence[str], node: str) -> list[Reason]:
     """Return the scheduler's reasons why `resources` do not serve on `node` in `state`.
 
     The reasons that keep a dependency off another node come last.
     """
     from ha_report.placement.reasons.explain import Explainer, units_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    explainer, host = Explainer(state.result), state.cluster.node(node)
+    result = state.result_for(resources)
+    explainer, host = Explainer(result), result.cluster.node(node)
     if host is None:
         return []
     reasons: list[Reason] = []
     for name in resources:
-        if not state.serves(name) and (units := units_of(state.cluster.resources, name)):
+        if not state.serves(name) and (units := units_of(result.cluster.resources, name)):
             reasons += explainer.answer(name, units, host).reasons
     roots = dict.fromkeys(root for reason in reasons for root in without_dependencies(reason))
     return sorted(roots, key=lambda root: root.node not in (None, node))
@@ -220,7 +221,7 @@ class Removals:
 
     def _of_failures(self, state: SettledCluster, reason: Reason) -> Removal:
         """Return the removal that repairs and clears the failures behind `reason`, and all with the same cause."""
-        recorded = dict.fromkeys(recorded_failures(state.cluster))
+        recorded = state.failures
         resource = reason.resource and reason.resource.partition(":")[0]
         own = [(name, node) for name, node in recorded if resource in (None, name) and reason.node in (None, node)]
         explaining = [self._by_failure[failure] for failure in own if failure in self._by_failure]

@@ -59,7 +59,7 @@ class WayFinder:
         self._data, self._removals, self._start = data, removals, start
         self._resources, self._causes = resources, causes
         if start:
-            nodes = [node.name for node in start.cluster.nodes if not node.is_in_bundle]
+            nodes = [node.name for node in start.nodes if not node.is_in_bundle]
             self._obstacles = {node: obstacles_on(start, resources, node) for node in nodes}
         else:
             self._obstacles = {
