@@ -270,7 +270,11 @@ class _Comparison:
         proof = tuple(map(self.data.quotes.evidence, sources))
         if changed_us is None:
             return Clue(sentence, proof)
-        sentence = Phrase("{text} (changed at {time})", text=sentence, time=self._time_word(changed_us))
+        words = {"text": sentence, "node": self.node, "time": self._time_word(changed_us)}
+        if len(sources) > 1:  # the sentence ends with the other node's value
+            sentence = Phrase("{text} (changed on {node} at {time})", **words)
+        else:
+            sentence = Phrase("{text} (changed at {time})", **words)
         return Clue(sentence, proof, instant(changed_us))
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import has_name
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
@@ -11,6 +12,7 @@ from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.evidence.activities import activities_before
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.nodes.boots import boots_by_node
+from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.named_things import Message
 from ha_report.results.finding_wording import Aspect, Part
@@ -43,13 +45,16 @@ def services_naming(data: ClusterData, trouble: Trouble, directory: str) -> Iter
         yield Part(Aspect.CAUSE, sentence, quotes(data, [activity.texts[0].source]))
 
 
-def steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> Steps:
-    """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
+def steps_after_reboot(inquiry: Inquiry, symptom: Symptom, steps: Steps) -> Steps:
+    """Return `steps`, unless something was in use on a node that has booted since: nothing is then left to stop.
+
+    A step that sets a parameter which the message names is still needed.
+    """
     failed_us = inquiry.trouble.time_us
     if not (symptom.in_use and failed_us and inquiry.trouble.operation == "stop"):
-        return ()
+        return steps
     if not any(boot.time_us > failed_us for boot in boots_by_node(inquiry.data).get(inquiry.node, ())):
-        return ()
+        return steps
     words = {"node": inquiry.node, "resource": inquiry.resource}
     return (
         Step(
@@ -59,4 +64,10 @@ def steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> Steps:
             ),
             purpose=Purpose.PREVENT,
         ),
+        *(step for step in steps if _sets_named_parameter(inquiry, step)),
     )
+
+
+def _sets_named_parameter(inquiry: Inquiry, step: Step) -> bool:
+    names = (action.name for action in step.actions if action.verb is Verb.SET_PARAMETER and action.name)
+    return any(has_name(message.words, name) for name in names for message in inquiry.messages)

@@ -138,6 +138,7 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
         return best_faults(chain(of_agent, address_setup_faults(inquiry)))
     if not (inquiry.has_valid_facts and inquiry.data.facts):
         return best_faults(chain(logged_faults(inquiry), carriage_return_faults(inquiry)))
+    from ha_report.diagnosis.probes.differing_values import differing_value_faults
     from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
     from ha_report.diagnosis.probes.httpd_modules import httpd_module_faults
     from ha_report.diagnosis.probes.path_faults import path_faults, shared_volume_faults
@@ -163,8 +164,9 @@ def _find_faults(inquiry: Inquiry) -> list[Fault]:
         unmet_need_faults,
         setting_faults,
     )  # the deepest cause first
-    gathered = (fault for find in finders for fault in find(inquiry) if fault and inquiry.held_then(fault))
-    return best_faults(chain(logged_faults(inquiry), gathered))
+    gathered = [fault for find in finders for fault in find(inquiry) if fault and inquiry.held_then(fault)]
+    behind_them = filter(inquiry.held_then, differing_value_faults(inquiry, gathered))
+    return best_faults(chain(behind_them, logged_faults(inquiry), gathered))
 
 
 @per_cluster

@@ -1,50 +1,75 @@
-"""Makes a parameter that somebody has just entered the first suspect when its resource then cannot start."""
+"""The steps that undo or correct a setting which somebody entered just before an operation failed."""
 
-from collections.abc import Iterable, Iterator
+import math
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parameters_of
-from ha_report.cluster.model.changes import ADDED, RESOURCE, SETTING, Change
-from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.changes import ADDED, RESOURCE, Change
 from ha_report.cluster.nodes.connected_routes import nearest_address
 from ha_report.cluster.nodes.node_network import last_networks
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import delete_parameter, set_parameter
+from ha_report.diagnosis.advice import delete_parameter, repairs, set_parameter, set_timeout
 from ha_report.diagnosis.cause import Decision
-from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER
-from ha_report.diagnosis.probes.can_start import start_faults
+from ha_report.diagnosis.causes.changed_settings import (
+    SuspectedChanges,
+    is_faulty_everywhere,
+    still_holds,
+    suspected_changes,
+    timeout_ms_of,
+)
+from ha_report.evidence.entered_settings import parameter_of
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.files.masked_values import MASKED
-from ha_report.history.last_state import cluster_nodes
 from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Verb
-from ha_report.knowledge.confidence import CERTAIN
-from ha_report.results.command import Blank, Guess
+from ha_report.knowledge.actions import Place, Verb
+from ha_report.results.command import Blank, Command, Guess
 from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
 
 _BLANKS = {"ip": "ADDRESS", "gateway": "ADDRESS", "nic": "INTERFACE"}
+_USUAL_TIMEOUT_S = 60
 
 
 def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> Steps:
     """Begin with the correction of the suspected values.  The repair of the nodes is only for values that are right."""
-    corrections = without_void(_corrections(data, decision))
-    if not corrections or _parameters_set_by(corrections) & _parameters_set_by(filter(_is_runnable, steps)):
+    suspects = suspected_changes(data, decision)
+    corrections = without_void(_corrections(data, decision, suspects))
+    if not corrections or _is_settled_by(steps, corrections):
         return steps
+    if suspects and suspects.is_tied:  # other changes, such as a shorter timeout, are then beside the point
+        steps = tuple(step for step in steps if not _edits_operation(step))
+    if decision.trouble.operation == "stop":  # what blocks it has to go first
+        return *filter(None, (_without_choices_on(step, corrections) for step in steps)), *corrections
     steps = tuple(filter(None, (_without_choices_on(step, corrections) for step in steps)))
     causes = filter(None, (decision.cause, decision.row, decision.fact))
     fixes = {_without_choices_on(step, corrections) for cause in causes for step in cause.fix}
-    repairs = [step for step in steps if step in fixes and _is_repair(step)]
+    cures = [step for step in steps if step in fixes and _is_repair(step)]
     others = [step for step in steps if step.kind is not StepKind.SEARCH]
     resource = decision.trouble.resource
     parameters = parameters_of(data, resource) or {}
-    suspects = {parameters.get(name) for _, name in _parameters_set_by(corrections) if name}
-    conditional = {step: _if_values_stay(step, suspects) for step in repairs}
-    if len(corrections) == len(repairs) == 1:
-        return tuple(corrections[0].or_else(conditional[step]) if step in repairs else step for step in others)
+    values = {parameters.get(name, "") for _, name in _parameters_set_by(corrections) if name}
+    conditional = {step: _if_values_stay(step, values) for step in cures}
+    if len(corrections) == len(cures) == 1:
+        return tuple(corrections[0].or_else(conditional[step]) if step in cures else step for step in others)
     return *corrections, *(conditional.get(step, step) for step in others)
+
+
+def _is_settled_by(steps: Steps, corrections: Steps) -> bool:
+    """Say whether `steps` already have a choice that can be pasted, and that sets what `corrections` would."""
+    if any(map(_edits_operation, corrections)):
+        return any(map(_edits_operation, steps))
+    wanted = {action for step in corrections for action in step.actions}
+    if any(wanted <= {*choice.actions} for step in steps for choice in step.alternatives if _is_runnable(choice)):
+        return True
+    return bool(_parameters_set_by(corrections) & _parameters_set_by(filter(_is_runnable, steps)))
+
+
+def _edits_operation(step: Step) -> bool:
+    return any(action.verb is Verb.EDIT_OPERATION for action in step.actions)
 
 
 def _without_choices_on(step: Step, corrections: Steps) -> Step | None:
@@ -54,7 +79,7 @@ def _without_choices_on(step: Step, corrections: Steps) -> Step | None:
     return kept[0].in_place_of(step).or_else(*kept[1:]) if kept else None
 
 
-def _if_values_stay(step: Step, values: set[str | None]) -> Step:
+def _if_values_stay(step: Step, values: set[str]) -> Step:
     """Put the condition before a step and before each of its alternatives, unless they have their own."""
     has_condition = step.doubted_value is not None and values == {step.doubted_value}
     sentence = step.sentence if has_condition else Phrase("If the new values are right: {step}", step=step.sentence)
@@ -75,71 +100,70 @@ def _parameters_set_by(steps: Iterable[Step]) -> set[tuple[str | None, str | Non
     return {(action.resource, action.name) for action in actions if action.verb is Verb.SET_PARAMETER}
 
 
-def _corrections(data: ClusterData, decision: Decision) -> Iterator[Step]:
-    """Yield a step for each suspected value.  One that works on another node is no suspect."""
+def _corrections(data: ClusterData, decision: Decision, suspects: SuspectedChanges | None) -> Iterator[Step]:
+    """Yield the step that undoes `suspects`, or one for each doubtful value of a resource that was just added."""
     trouble = decision.trouble
+    if suspects:
+        yield from _steps_to_undo(data, trouble, [each for each in suspects.changes if still_holds(data, each)])
+        return
     parameters = parameters_of(data, trouble.resource) if trouble.failure and trouble.operation == "start" else None
     if parameters is None or trouble.lasts is False or present_state(data).location(trouble.resource).runs:
         return
-    changes = _last_changes(data, trouble)
-    if any((change.kind, change.effect) == (RESOURCE, ADDED) for change in changes):
+    if _was_just_added(data, trouble):
         for name, value in parameters.items():
-            if _is_faulty_everywhere(data, decision, name, value):
+            if is_faulty_everywhere(data, decision, name, value):
                 yield _step_to_correct(data, trouble.resource, name, value)
-        return
-    edits = {
-        change.name_text.removeprefix("params "): change
-        for change in changes
-        if change.kind == SETTING and change.name_text.startswith("params ")
-    }
-    is_cause_proved = decision.cause.basis.names_cause and decision.confidence == CERTAIN
-    for name, change in edits.items():
-        is_suspect = (len(edits) == 1 and not is_cause_proved) or _is_named(data, decision, name, change.after)
-        if is_suspect and parameters.get(name) == change.after:
-            yield from _steps_to_undo(data, name, change)
 
 
-def _last_changes(data: ClusterData, trouble: Trouble) -> list[Change]:
-    """Return the changes to a resource that came after its last good start, and just before its failure."""
+def _was_just_added(data: ClusterData, trouble: Trouble) -> bool:
     changes, end_us = evidence_on(data, trouble).recent_changes
-    return [each for each in changes if each.subject == trouble.resource and end_us - each.time_us <= CAUSE_TO_EFFECT]
+    recent = (change for change in changes if end_us - change.time_us <= CAUSE_TO_EFFECT)
+    return any((each.kind, each.effect, each.subject) == (RESOURCE, ADDED, trouble.resource) for each in recent)
 
 
-def _is_named(data: ClusterData, decision: Decision, name: str, value: str | None) -> bool:
-    """Say whether the failure's message or fault points to a parameter; to a deleted one, by its name."""
-    messages = filter(None, (decision.cause.message, decision.reason))
-    if any(has_name(message.words, value or name) for message in messages):
-        return True
-    if ACCOUNT_PARAMETER.search(name) and (decision.cause.culprit or "").startswith("/"):
-        return True  # the files are as the earlier account needs them
-    return value is not None and _is_faulty_everywhere(data, decision, name, value)
-
-
-def _is_faulty_everywhere(data: ClusterData, decision: Decision, name: str, value: str) -> bool:
-    """Say whether no node has in working order what a parameter names."""
-    cause, trouble = decision.cause, decision.trouble
-    known = (cause.node, *cause.also_on) if cause.culprit == value else ()
-    return all(
-        node in known
-        or any(
-            fault.parameter == name and fault.rc
-            for fault in start_faults(data, trouble.resource, node, trouble.time_us)
-        )
-        for node in cluster_nodes(data) or [trouble.node or ""]
-    )
-
-
-def _steps_to_undo(data: ClusterData, name: str, change: Change) -> Iterator[Step]:
-    resource = change.subject
+def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change]) -> Iterator[Step]:
+    """Yield one step for all `changes`.  If an earlier value is not known, its first command looks that up."""
+    if not changes:
+        return
+    resource, names = changes[0].subject, [*filter(None, map(parameter_of, changes))]
+    if changes[0].name and not names:
+        yield from _steps_for_timeout(data, trouble, changes[0])
+        return
+    if not names and (trouble.lasts is False or present_state(data).location(resource).runs):
+        return
+    commands = [command for change in changes for command in _commands_to_undo(data, change)]
+    words = {"names": listed(names) or None, "subject": resource, "resource": trouble.resource}
+    sentence = Phrase("Undo the change to {names|the parameters} of {subject}", **words)
+    if any(change.before is None and change.effect != ADDED for change in changes):
+        sentence = Phrase("{undo}. The first command lists the earlier values, the oldest first", undo=sentence)
+        commands.insert(0, repairs.EARLIER_VALUES.fill(pattern=f"nvpair.*{resource}-instance").on(Place.ANY_NODE))
+    if trouble.operation != "stop":
+        yield Step.run(Phrase("{undo}:", undo=sentence), *commands)
+        return
     sentence = Phrase(
-        "Undo the change to {name}, after which {resource} failed to start:", name=name, resource=resource
+        "{undo}. That restarts {resource}, so first remove whatever could block its stop again:", undo=sentence, **words
     )
+    yield Step.run(sentence, *commands).with_purpose(Purpose.PREVENT)
+
+
+def _commands_to_undo(data: ClusterData, change: Change) -> tuple[Command, ...]:
+    resource, name = change.subject, parameter_of(change) or Blank("NAME")
     if change.before is not None and not MASKED.search(change.before):
-        yield Step.run(sentence, *set_parameter(data, resource, name, change.before))
-    elif change.before is None and change.effect == ADDED:
-        yield Step.run(sentence, *delete_parameter(data, resource, name))
-    else:
-        yield Step.run(sentence, *set_parameter(data, resource, name, Blank("VALUE")))
+        return set_parameter(data, resource, name, change.before)
+    if change.before is None and change.effect == ADDED:
+        return delete_parameter(data, resource, name)
+    return set_parameter(data, resource, name, Blank("VALUE"))
+
+
+def _steps_for_timeout(data: ClusterData, trouble: Trouble, change: Change) -> Iterator[Step]:
+    """Yield the steps that give an operation the timeout that it had before `change`, or else a usual one."""
+    before_ms = timeout_ms_of(change.before)
+    seconds = math.ceil(before_ms / 1000) if before_ms else _USUAL_TIMEOUT_S
+    interval_ms = trouble.failure.first.interval_ms if trouble.failure else None
+    interval_s = 0 if trouble.operation != "monitor" else interval_ms and interval_ms // 1000
+    yield from set_timeout(
+        data, trouble.resource, trouble.operation or "", interval_s, seconds, is_former=bool(before_ms)
+    )
 
 
 def _step_to_correct(data: ClusterData, resource: str, name: str, value: str) -> Step:

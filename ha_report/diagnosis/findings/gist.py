@@ -24,6 +24,9 @@ from ha_report.wording.times import is_vague
 def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decision, trigger: Trigger | None) -> Gist:
     """Return the cause of failed operations alone; if none is known, how they ended."""
     cause, clause = decision.cause, failure_clause(decision)
+    setting = trigger.activity.clause if trigger and trigger.is_setting else None
+    if setting and cause.basis.names_cause and (cause.headline or clause):
+        return _gist_of_setting(data, failures, setting, cause.headline or clause)
     if cause.headline:
         return Gist(with_fencing(data, failures, cause.headline))
     if cause.basis.names_cause and clause:
@@ -34,9 +37,17 @@ def gist_of_failures(data: ClusterData, failures: list[Failure], decision: Decis
         clause = Phrase.joined(["" if cause.quotation else clause, decision.fact.clause], "; ")
     occasion = trigger_clause(trigger, decision) if cause.basis is Basis.NONE else None
     headline = framed(failures, clause, occasion)
+    if setting:
+        headline = framed(failures, clause, setting)
     if len(headline) > LONGEST_HEADLINE:
-        headline = framed(failures, clause, None)
+        headline = framed(failures, "", setting) if setting else framed(failures, clause, None)
     return Gist(with_fencing(data, failures, headline))
+
+
+def _gist_of_setting(data: ClusterData, failures: list[Failure], setting: str, clause: str) -> Gist:
+    """Make the change `setting` the headline, and `clause`, the fault to which it led, the line below."""
+    headline = with_fencing(data, failures, framed(failures, "", setting))
+    return Gist(headline, failure=_standing_alone(clause, failures[0].resource), has_effects=True)
 
 
 def _gist_of_known_cause(data: ClusterData, failures: list[Failure], cause: Cause, clause: str) -> Gist:

@@ -74,5 +74,8 @@ def _quote_different_reasons(first: Decision, second: Decision) -> bool:
     if (first.row and second.row) or not (first.reason and second.reason):
         return False
     reasons = first.reason.words, second.reason.words
+    recorded = {side.trouble.failure.reason for side in (first, second) if side.trouble.failure}
+    if len(recorded) == 1 and not recorded.isdisjoint(reasons):
+        return False  # both have that exit reason, and only one node's log adds to it
     nodes = [str(side.trouble.node) for side in (first, second)]
     return not (is_mentioned(reasons[0], reasons[1], *nodes) or is_mentioned(reasons[1], reasons[0], *nodes))

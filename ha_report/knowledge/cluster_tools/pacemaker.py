@@ -107,7 +107,9 @@ def _resource_actions(options: dict[str, str]) -> Actions | None:
         value = options.get("parameter-value")
         if "meta" in options or name.replace("_", "-") == "target-role":  # old versions needed no --meta for that
             return requests.deep_meta_attribute([resource], name, value)
-        return [Action(Verb.SET_PARAMETER, resource, name=name)]
+        if "utilization" in options:
+            return [Action(Verb.SET_UTILIZATION, resource, name=name, value=value)]
+        return requests.parameters(resource, {name: value})
     if "restart" in options:
         return [Action(Verb.RESTART, resource, node)]
     return [Action(Verb.DELETE_RESOURCE, resource)] if "delete" in options else [READ]

@@ -1,6 +1,7 @@
 """Reads the commands of pcs 0.9 to 0.12 that change a setting.  Source: pcs/usage.py."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from itertools import takewhile
 
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.cluster_tools import requests
@@ -25,6 +26,8 @@ def actions_of(arguments: Sequence[str]) -> Actions | None:
         case ["node", "attribute", node, *pairs] if pairs:
             settings = requests.pairs_in(pairs).items()
             return [action for name, value in settings for action in requests.node_attribute([node], name, value)]
+        case ["resource" | "stonith", "update", resource, *rest]:
+            return _update_actions(resource, rest) or None
         case ["resource" | "stonith", subcommand, *rest]:
             return _resource_actions(subcommand, rest, options)
         case ["property", "set", *pairs]:
@@ -73,10 +76,26 @@ def _resource_actions(subcommand: str, words: list[str], options: dict[str, str]
             return _resource_actions("cleanup", [*rest, *(word for word in words if "=" in word)], options)
         case "delete" | "remove", [_, *_]:
             return [Action(Verb.DELETE_RESOURCE, name) for name in names]
-        case ("meta", [resource, *_]) | ("update", [resource, "meta"]):
-            meta = requests.pairs_in(words[words.index(names[-1]) :]).items()
-            return [action for name, value in meta for action in requests.meta_attribute([resource], name, value)]
+        case "meta", [resource, *_]:
+            return _meta_actions(resource, words[words.index(names[-1]) :])
     return None
+
+
+def _update_actions(resource: str, words: list[str]) -> Actions:
+    """Return the actions for the parameters at the beginning of `words`, and for the pairs after "meta"."""
+    actions = requests.parameters(resource, requests.pairs_in(takewhile(_is_pair, words)))
+    if "meta" in words:
+        actions += _meta_actions(resource, takewhile(_is_pair, words[words.index("meta") + 1 :]))
+    return actions
+
+
+def _is_pair(word: str) -> bool:
+    return "=" in word
+
+
+def _meta_actions(resource: str, words: Iterable[str]) -> Actions:
+    pairs = requests.pairs_in(words).items()
+    return [action for name, value in pairs for action in requests.meta_attribute([resource], name, value)]
 
 
 def _constraint_actions(words: list[str]) -> Actions | None:

@@ -1,6 +1,6 @@
 """The actions that several tools have in common."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from ha_report.knowledge.actions import Action, Verb
 
@@ -27,6 +27,11 @@ def deep_meta_attribute(resources: Sequence[str], name: str, value: str | None) 
     """Like `meta_attribute`, for crm_resource and crmsh: they also change the members of `resources` that set `name`."""
     own = meta_attribute(resources, name, value)
     return own + [action._replace(verb=Verb.SET_META_OF_MEMBERS) for action in own]
+
+
+def parameters(resource: str, values: Mapping[str, str | None]) -> Actions:
+    """Return the actions that give the parameters of `resource` the `values`; None deletes one."""
+    return [Action(Verb.SET_PARAMETER, resource, name=name, value=value) for name, value in values.items()]
 
 
 def pairs_in(words: Iterable[str]) -> dict[str, str | None]:

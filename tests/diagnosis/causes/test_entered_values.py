@@ -55,7 +55,8 @@ def settings(finding):
 def test_the_first_step_undoes_the_change(failed_after, before, after, undone):
     finding = failed_after(before, after, "it sulks at tael")
     assert settings(finding) == undone
-    assert finding.steps[0].sentence == "Undo the change to color, after which web failed to start:"
+    assert finding.steps[0].sentence == "Undo the change to color of web:"
+    assert "color" in finding.headline
 
 
 @pytest.mark.parametrize("course", [{"failed_at": 3000}, {"later": start(110, node="blue")}])
@@ -95,7 +96,7 @@ def test_the_nodes_are_repaired_only_if_several_new_values_are_kept(failed_after
     before, after = {"ip": "192.0.2.60", "cidr_netmask": "16"}, NEW_ADDRESS[1]
     finding = failed_after(before, after, "Unable to find nic or netmask. Netmask 24", kind="IPaddr2")
     assert settings(finding) == before
-    assert finding.steps[2].sentence.startswith("If the new values are right: Give red")
+    assert finding.steps[0].alternatives[0].sentence.startswith("If the new values are right: Give red")
 
 
 def test_a_step_that_already_doubts_the_new_value_gets_no_second_condition(failed_after, tmp_path):

@@ -21,6 +21,7 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, PROCESS_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.cause import CauseKind, Decision
+from ha_report.diagnosis.causes.changed_settings import SuspectedChanges, clause_of_changes, suspected_changes
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.probes.paths import missing_link_target
@@ -60,7 +61,22 @@ class _Search(NamedTuple):
 
 
 def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger]]:
-    """Yield what touched the object of a failed operation's cause, or stopped its service."""
+    """Yield the setting that a failed operation followed, or what touched the object of its cause or stopped its service."""
+    trouble, cause = decision.trouble, decision.cause
+    suspects = suspected_changes(data, decision)
+    if suspects and suspects.is_tied:
+        yield [_setting_trigger(suspects, trouble)]
+    yield from _by_activity_on_node(data, decision)
+    if suspects and not cause.basis.names_cause:
+        yield [_setting_trigger(suspects, trouble)]
+
+
+def _setting_trigger(suspects: SuspectedChanges, trouble: Trouble) -> Trigger:
+    change, clause = suspects.changes[-1], clause_of_changes(suspects.changes, trouble.resource)
+    return Trigger(Activity(change.subject, clause, change.time_us, change=change), is_setting=True)
+
+
+def _by_activity_on_node(data: ClusterData, decision: Decision) -> Iterator[list[Trigger]]:
     trouble, cause = decision.trouble, decision.cause
     if (
         trouble.node is None

@@ -27,7 +27,7 @@ def trigger_clause(trigger: Trigger | None, decision: Decision) -> str | None:
     if trigger is None or not trigger.touched_object:
         return None
     change, culprit = trigger.activity.change, (decision.fact or decision.cause).culprit
-    if change and change.user and change.kind == FILE:
+    if trigger.is_setting or (change and change.user and change.kind == FILE):
         return trigger.activity.clause
     subject = change.subject if change else trigger.activity.name
     return None if subject == culprit else trigger.activity.clause
@@ -44,8 +44,10 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
     activity = trigger.activity
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
-        sentence = Phrase("{change} at {time}.", change=activity.change.sentence, **words)
         what = activity.change.sentence
+        if trigger.is_setting and activity.change.name is None:
+            what = Phrase("The cluster found the definition of {resource} changed", resource=activity.change.subject)
+        sentence = Phrase("{change} at {time}.", change=what, **words)
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
             program = activity.change.command.partition(" ")[0]
             sentence = Phrase(

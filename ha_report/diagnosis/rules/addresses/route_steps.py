@@ -44,7 +44,7 @@ def _may_be_mistyped(data: ClusterData, attempt: Attempt) -> bool:
 
 def _choice(choices: Sequence[Step], attempt: Attempt) -> Step:
     """Join the cures.  Each one with commands states when it applies, so that none needs a further condition."""
-    first, *others = (replace(each, doubted_value=attempt.address) if each.commands else each for each in choices)
+    first, *others = (replace(each, doubted_value=attempt.address or "") if each.commands else each for each in choices)
     return first.or_else(*others)
 
 
