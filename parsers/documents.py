@@ -258,17 +258,31 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]
     return tree, model
 
 
-def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
-    """Add the content of a file to `readings` and to its `entry` there; times without a zone are in `zone`."""
+def content_of(path: Path, entry: InputFile) -> tuple[bytes, str | None]:
+    """Return the content of the file `path`, and why it ends early; set the size in its `entry`."""
     data, damage = read_beginning(path, MAX_DOCUMENT_BYTES + 1)
     if len(data) > MAX_DOCUMENT_BYTES:
         data, damage = data[:MAX_DOCUMENT_BYTES], f"it has over {MAX_DOCUMENT_BYTES >> 20} MB; split it"
-    document = read_document(data, entry.format, entry.path, zone, collected_us)
     entry.bytes = len(data)
     entry.lines = data.count(b"\n") + (0 if data.endswith(b"\n") else 1)
+    return data, damage
+
+
+def load_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int) -> ParsedDocument:
+    """Read the file `path`, and note its size and unknown lines in its `entry`; times without a zone are in `zone`."""
+    data, damage = content_of(path, entry)
+    document = read_document(data, entry.format, entry.path, zone, collected_us)
+    document.damage = damage or document.damage
+    entry.undecoded_count += len(document.undecoded)
+    entry.undecoded += _undecoded_examples(data, document.undecoded)
+    return document
+
+
+def add_document(document: ParsedDocument, path: Path, entry: InputFile, readings: Readings) -> None:
+    """Add `document`, the content of the file `path`, to `readings` and to its `entry` there."""
     entry.is_cut_off = document.is_cut_off
-    if damage := damage or document.damage:
-        entry.skipped = f"{PARTLY_READ}: {damage}"
+    if document.damage:
+        entry.skipped = f"{PARTLY_READ}: {document.damage}"
     entry.first_time_us = entry.first_time_us or min(_times_of_steps(document), default=None)
     entry.last_time_us = max(filter(None, (entry.last_time_us, *_times_of_steps(document))), default=None)
     for snapshot in document.snapshots:
@@ -283,8 +297,6 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
     if entry.node is None:
         readings.facts += [FileFacts(entry.path, node, None, facts) for node, facts in document.networks.items()]
-    entry.undecoded_count += len(document.undecoded)
-    entry.undecoded += _undecoded_examples(data, document.undecoded)
 
 
 def _set_degraded_results_apart(snapshot: Snapshot) -> None:

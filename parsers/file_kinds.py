@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from ha_report.cluster.cluster_data import SecretSource
 from ha_report.cluster.model.core import (
@@ -35,6 +36,7 @@ from parsers.recognise import (
     is_document,
     is_json,
     is_own_report,
+    is_saved_scheduler_input,
     text_format,
     xml_format,
 )
@@ -49,6 +51,9 @@ from parsers.text.forms.wrapped import looks_wrapped
 from parsers.text.later_outputs import head_with_later_outputs
 from parsers.text.restored_text import RestoredText, restore
 from parsers.text.xml_beside_text import separate_xml
+
+if TYPE_CHECKING:
+    from parsers.documents import ParsedDocument
 
 HTML_SKIP_REASON = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _LAST_DUMMY_YEAR = 1980  # reproducible archives date their files to 1970, or to 1980 if they are ZIP files
@@ -78,6 +83,8 @@ class BundleFile:
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
     is_journal: bool = False  # it is a binary journal, and its text is journalctl's
     journal_damage: str | None = None  # why the journal was converted only in part
+    is_scheduler_input: bool = False  # as Pacemaker has saved it; `head` is then only its first line
+    document: "ParsedDocument | None" = None  # of a scheduler input, which is read together with the others
     folder: Path = field(init=False)  # of the original; `found` has the path of the converted text
 
     def __post_init__(self) -> None:
@@ -180,9 +187,18 @@ def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals:
     if not reason and found.same_as:
         reason = f"{SAME_FILE_AS} {found.same_as}"
     file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
-    if file.input.skipped is None:
+    if file.is_scheduler_input:
+        _set_scheduler_input(file)
+    elif file.input.skipped is None:
         _set_format(file)
     return file
+
+
+def _set_scheduler_input(file: BundleFile) -> None:
+    """Take all that is needed from the head of `file`, since the heads of thousands would fill the memory."""
+    file.input.format, file.has_snapshot = "cib", True
+    file.clues.add([latest_date(file.head)], [])
+    file.head = file.head.partition("\n")[0]
 
 
 def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: bool) -> str | None:
@@ -197,6 +213,9 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         file.found = file.found._replace(path=text, kind=bundle_layouts.LOG)
         file.is_journal, file.journal_damage = True, reason
         file.head = read_head(text)[0].decode("utf-8", "replace")
+        return None
+    if reason is None and is_saved_scheduler_input(path.name, head):
+        file.is_scheduler_input, file.head = True, head.decode()
         return None
     if reason is None and is_own_report(head):
         reason = WRITTEN_BY_HA_REPORT
@@ -333,7 +352,7 @@ def add_text_clues(file: BundleFile) -> None:
     elif kind == bundle_layouts.SECTIONS:
         date = "".join(_DATE_SECTION.findall(file.head))
         file.clues.add([latest_date(date)], [utc_offset(date)])
-    elif file.input.format not in SYSTEM_READERS:  # their times may be years old
+    elif not file.is_scheduler_input and file.input.format not in SYSTEM_READERS:  # their times may be years old
         _add_clues_of_head(file)
         end_us, offset = end_of_journal(file.head)
         file.clues.add([end_us], [offset])

@@ -118,6 +118,7 @@ def read(
         [dated.events for dated in dates.files if dated.file.found.kind == OUTPUT],
         [dated.events for dated in dates.files if dated.file.found.kind != OUTPUT],
     )
+    _read_scheduler_inputs([file for file in files if file.is_scheduler_input])
     for rotated in _group_rotated(dates.files):
         duplicates = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
@@ -182,6 +183,13 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
         drop_command_output(file, log)
         set_log_format(file)
         file.clues = clues_of(log)
+
+
+def _read_scheduler_inputs(files: list[BundleFile]) -> None:
+    if files:
+        from parsers.scheduler_inputs import read_scheduler_inputs  # noqa: PLC0415 - it loads the scheduler
+
+        read_scheduler_inputs(files)
 
 
 def _section_to_read(file: BundleFile, window: ReadWindow) -> LogSection | None:
@@ -312,10 +320,11 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
         # People paste outputs into a log, and `systemctl status` prints the end of a log itself.
         all_facts = pasted_outputs(file.head.split("\n"), file.head, entry.path)
     else:
-        from parsers.documents import add_document, read_document  # noqa: PLC0415 - logs alone need none of its modules
+        from parsers.documents import add_document, load_document, read_document  # noqa: PLC0415 - logs alone need none of its modules
 
         if file.is_document:
-            add_document(file.found.path, entry, zone, collected_us, readings)
+            document = file.document or load_document(file.found.path, entry, zone, collected_us)
+            add_document(document, file.found.path, entry, readings)
         else:  # a log of supportconfig, which may list the boots before its lines
             all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in all_facts]

@@ -8,7 +8,7 @@ from collections.abc import Container
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import CLUSTER_STOPPED
+from ha_report.cluster.model.core import CLUSTER_STOPPED, SCHEDULER_INPUT
 from ha_report.common.safe_regex import lazy_compile
 
 CLUSTER_CONF = "cluster.conf"
@@ -171,6 +171,15 @@ def is_json(head: str) -> bool:
 def is_own_report(head: bytes) -> bool:
     """Return whether this is the report.json or the page of a report of ha-report."""
     return _OWN_PAGE in head or _OWN_REPORT.match(head) is not None
+
+
+def is_saved_scheduler_input(name: str, head: bytes) -> bool:
+    """Say whether the file `name`, which begins with `head`, is a scheduler input that no mail or terminal has changed."""
+    if not (SCHEDULER_INPUT.match(name) and head.startswith(b"<cib ") and head.isascii()):
+        return False
+    has_whole_lines = head.count(b"\n") == head.count(b">\n")
+    has_more = bool(head.partition(b"</cib>")[2].strip())
+    return has_whole_lines and not has_more and not any(byte in head for byte in b"\0\b\r\x1b")
 
 
 def is_binary(head: bytes) -> bool:

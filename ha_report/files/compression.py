@@ -14,7 +14,6 @@ import lzma
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from functools import lru_cache
 from pathlib import Path
 from typing import Any, BinaryIO, cast
 
@@ -29,7 +28,8 @@ _HAVE_FAST_DECODER = ("gzip", "bzip2")  # isal takes a third of the time, and in
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
-_SMALL_BZIP2, _SMALL_CONTENT = 1 << 14, 1 << 17  # bytes of a file whose content is kept, and of that content
+_SMALL_BZIP2, _SMALL_CONTENT = 1 << 16, 1 << 21  # bytes of a file whose content is kept, and of that content
+_MAX_KEPT_BYTES = 96 << 20  # of all such files and their contents, which are compressed again
 _BUFFER = 1 << 15  # bytes; larger reads bypass the buffer
 _SEEK_CHUNK = 1 << 17  # bytes at a time
 DECODE_CHUNK = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
@@ -111,7 +111,7 @@ def open_decompressed(path: Path, *, whole: bool = True) -> Iterator[io.Buffered
 def _standard_decoder(kind: str, file: BinaryIO) -> Any:
     if kind == "bzip2":
         data = file.read(_SMALL_BZIP2)
-        if len(data) < _SMALL_BZIP2 and (content := _content_of_small_bzip2(data)) is not None:
+        if len(data) < _SMALL_BZIP2 and (content := _small_bzip2_files.content_of(data)) is not None:
             return io.BytesIO(content)
         file.seek(0)
     if kind != "zstd":
@@ -121,18 +121,37 @@ def _standard_decoder(kind: str, file: BinaryIO) -> Any:
     return zstd.ZstdFile(file)
 
 
-@lru_cache(maxsize=256)
-def _content_of_small_bzip2(data: bytes) -> bytes | None:
-    """Return the content of a single, sound stream; None for any other, or a large one.
+class _SmallBzip2Files:
+    """Keeps the contents of small bzip2 files, packed with zstd, which decodes twenty times as fast.
 
-    Each input of the scheduler is opened four times, and bzip2 decodes a whole block to give its first byte.
+    Each of thousands of scheduler inputs is opened four times, and bzip2 decodes a whole block to give its first byte.
     """
-    decoder = bz2.BZ2Decompressor()
-    try:
-        content = decoder.decompress(data, _SMALL_CONTENT)
-    except OSError:
-        return None
-    return content if decoder.eof and not decoder.unused_data else None
+
+    def __init__(self) -> None:
+        self._repacked: dict[bytes, bytes] = {}
+        self._size = 0
+
+    def content_of(self, data: bytes) -> bytes | None:
+        """Return the content of `data`, if that is a single, sound stream; None for any other, or a large one."""
+        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - as above
+
+        if repacked := self._repacked.get(data):
+            return zstd.decompress(repacked)
+        decoder = bz2.BZ2Decompressor()
+        try:
+            content = decoder.decompress(data, _SMALL_CONTENT)
+        except OSError:
+            return None
+        if not decoder.eof or decoder.unused_data:
+            return None
+        if self._size > _MAX_KEPT_BYTES:
+            self._repacked, self._size = {}, 0
+        repacked = self._repacked[data] = zstd.compress(content, level=1)
+        self._size += len(data) + len(repacked)
+        return content
+
+
+_small_bzip2_files = _SmallBzip2Files()
 
 
 def _fast_decoder(kind: str, file: BinaryIO) -> Any:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from collectors.redaction.file_forms import FileForm
 from parsers.readers_by_format import TITLE
-from parsers.recognise import describe_unsupported
+from parsers.recognise import describe_unsupported, is_saved_scheduler_input
 from parsers.source_files import Origin
 from parsers.text import journal_file
 from parsers.text.encodings import encoding_of
@@ -26,7 +26,7 @@ def read_form(path: Path, into: Path) -> FileForm | None:
         return FileForm(journal_file.NOT_CONVERTED if text else str(problem), text, is_opaque=True, damage=problem)
     if reason and (reason == NESTED_ARCHIVE or describe_unsupported(head)):
         return FileForm(f"{reason.partition(':')[0]}, which cannot be masked", is_opaque=True)
-    if not head or head.startswith(TITLE):
+    if not head or head.startswith(TITLE) or is_saved_scheduler_input(path.name, head):
         return None
     restored = restore(path, head, into)
     if restored is None or read_head(restored.path)[1] == BINARY:

@@ -1,12 +1,12 @@
 """Drops what a CIB has in common with earlier ones: each input of the scheduler repeats nearly all of the one before."""
 
-from collections.abc import Iterator
+import re
 from xml.parsers import expat
 
 from ha_report.common.safe_regex import lazy_compile
 
 # Such an element holds both a secret and whatever marks it as one.
-_START_TAG = lazy_compile(rb'<(primitive|lrm_resource)(?: [\w-]+="[^"<]*")*>')
+_START_TAG = lazy_compile(rb'<(configuration|constraints|primitive|lrm_resource)(?: [\w-]+="[^"<]*")*>')
 _MAX_REMEMBERED_BYTES = 16 << 20
 
 
@@ -19,35 +19,45 @@ class RepeatedElements:
 
     def without_repeats(self, text: bytes) -> bytes:
         """Return a CIB without the elements that were returned before.  A damaged one, or any other text, stays whole."""
-        if not _is_plain_cib(text):
+        if not text.startswith(b"<cib ") or b"<!" in text or b"<?" in text:  # else each "<" begins a tag
             return text
-        parts, kept_from = [], 0
-        for begin, end in _element_spans(text):
-            element = text[begin:end]
+        parts, new_elements, kept_from, position = [], [], 0, 0
+        while start := _START_TAG.search(text, position):
+            position, end = start.end(), _end_of(start, text)
+            if end is None:
+                return text
+            element = text[start.start() : end]
             if element in self._seen:
-                parts.append(text[kept_from:begin])
-                kept_from = end
-            elif self._size < _MAX_REMEMBERED_BYTES:
-                self._seen.add(element)
-                self._size += len(element)
-        return b"".join((*parts, text[kept_from:]))
+                parts.append(text[kept_from : start.start()])
+                kept_from = position = end
+            else:
+                new_elements.append(element)
+        parts.append(text[kept_from:])
+        if not _is_well_formed(b"<repeat/>".join(parts)):
+            return text
+        self._remember(new_elements)
+        rest = b"".join(parts)
+        return text if b"id-ref" in rest else rest  # a reference may give a secret name to a repeated value
+
+    def _remember(self, elements: list[bytes]) -> None:
+        size = sum(map(len, elements))
+        if self._size + size > _MAX_REMEMBERED_BYTES:  # those of long ago do not come back
+            self._seen, self._size = set(), 0
+        self._seen.update(elements)
+        self._size += size
 
 
-def _is_plain_cib(text: bytes) -> bool:
-    """Say whether a text is a well-formed CIB in which each "<" begins a tag."""
-    if not text.startswith(b"<cib ") or b"<!" in text or b"<?" in text:
-        return False
+def _end_of(start: re.Match[bytes], text: bytes) -> int | None:
+    """Return where the element that begins with the tag `start` ends in `text`; None if not before the next of its kind."""
+    inner = text.find(b"<" + start[1], start.end())
+    closing_tag = b"</%b>" % start[1]
+    closing = text.find(closing_tag, start.end(), inner if inner >= 0 else None)
+    return closing + len(closing_tag) if closing >= 0 else None
+
+
+def _is_well_formed(text: bytes) -> bool:
     try:
         expat.ParserCreate().Parse(text, True)
     except expat.ExpatError:
         return False
     return True
-
-
-def _element_spans(text: bytes) -> Iterator[tuple[int, int]]:
-    end = 0
-    while start := _START_TAG.search(text, end):
-        closing = text.index(b"</" + start[1], start.end())
-        end = text.index(b">", closing) + 1
-        if text.find(b"<" + start[1], start.end(), closing) < 0:  # else the end tag is that of an inner element
-            yield start.start(), end

@@ -21,6 +21,7 @@ _FAIL_ATTRIBUTE = lazy_compile(
 )
 # action:transition:expected result:uuid of the DC; heartbeat 2 and before had no expected result.
 _TRANSITION_KEY = lazy_compile(r"-?\d+:-?\d+:(?P<expected>-?\d{1,6}):[0-9a-zA-Z-]+")
+_RESULTS_OF_SUCCESS = (OcfRc.OK, OcfRc.NOT_RUNNING, OcfRc.RUNNING_PROMOTED)
 _ACTIONS = ("start", "stop", "promote", "demote", "migrate_from")
 
 
@@ -52,32 +53,57 @@ def _sum_of_counts(values: list[str]) -> str:
     return INFINITY if INFINITY in values else str(sum(map(int, values)))
 
 
-def _history_entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, XmlElement, str | None]]:
-    """Yield each entry of the history with its resource and node; `names` has the nodes' names by their ids."""
+def _histories(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, str | None]]:
+    """Yield each `lrm_resource` with its node; `names` has the nodes' names by their ids."""
     for state in root.iter("node_state"):
         node = state.get("uname") or names.get(state.attrib.get("id", ""))
-        for resource in state.iter("lrm_resource"):
-            yield from ((entry, resource, node) for entry in resource.findall("lrm_rsc_op"))
+        yield from ((resource, node) for resource in state.iter("lrm_resource"))
 
 
 def failed_operations(root: XmlElement, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
-    return [record for entry in _history_entries(root, names) if (record := _failure_record(*entry, file)) is not None]
+    return [
+        record
+        for resource, node in _histories(root, names)
+        for entry in resource.findall("lrm_rsc_op")
+        if (record := _failure_record(entry, resource, node, file)) is not None
+    ]
+
+
+def has_succeeded(entry: XmlElement) -> bool:
+    """Say whether the operation `entry` has ended, and left its resource running or stopped as was expected."""
+    rc = integer(entry.get("rc-code"))
+    return entry.get("op-status") == "0" and rc in _RESULTS_OF_SUCCESS and rc == _expected_rc(entry)
 
 
 def last_actions(root: XmlElement, names: Mapping[str, str], file: str) -> dict[tuple[str, str], LastAction | None]:
     """Return the last start, stop or change of role that succeeded, for each resource and node in the history."""
     actions: dict[tuple[str, str], LastAction | None] = {}
-    for entry, resource, node in _history_entries(root, names):
-        key, operation = (base_name(resource.attrib.get("id", "")), node or ""), entry.attrib.get("operation", "")
-        previous = actions.setdefault(key, None)
-        if operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK:
-            time_us = epoch_us(entry.get("last-rc-change"))
-            if time_us is not None and (previous is None or time_us >= previous.time_us):
-                took_ms, is_unit = integer(entry.get("exec-time")) or 0, resource.get("class") == "systemd"
-                is_dated_by_end = is_unit and entry.get("last-run") != entry.get("last-rc-change")
-                actions[key] = LastAction(time_us, operation, Source(file, entry.line), took_ms, is_dated_by_end)
+    for resource, node in _histories(root, names):
+        if resource.find("lrm_rsc_op"):
+            key = base_name(resource.attrib.get("id", "")), node or ""
+            actions[key] = later_action(actions.get(key), last_action(resource, file))
     return actions
+
+
+def last_action(resource: XmlElement, file: str) -> LastAction | None:
+    """Return the last start, stop or change of role that succeeded in the `lrm_resource` `resource`."""
+    last = None
+    for entry in resource.findall("lrm_rsc_op"):
+        operation = entry.attrib.get("operation", "")
+        is_action = operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK
+        if is_action and (time_us := epoch_us(entry.get("last-rc-change"))) is not None:
+            took_ms, is_unit = integer(entry.get("exec-time")) or 0, resource.get("class") == "systemd"
+            is_dated_by_end = is_unit and entry.get("last-run") != entry.get("last-rc-change")
+            last = later_action(
+                last, LastAction(time_us, operation, Source(file, entry.line), took_ms, is_dated_by_end)
+            )
+    return last
+
+
+def later_action(first: LastAction | None, second: LastAction | None) -> LastAction | None:
+    """Return the later of the actions `first` and `second`; within one second, that is `second`."""
+    return first if second is None or (first and first.time_us > second.time_us) else second
 
 
 def last_operation_us(root: XmlElement) -> int | None:

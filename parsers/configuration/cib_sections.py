@@ -12,7 +12,7 @@ _END_TAG = b"</configuration>"
 
 def parse(data: bytes) -> XmlDocument:
     """Return what `xml_tree.parse` does.  CIBs share their equal configurations, so callers must not change them."""
-    if span := _configuration_span(data):
+    if span := configuration_span(data):
         begin, end = span
         configuration = _section(data[begin:end], data.count(b"\n", 0, begin))
         rest = xml_tree.parse(data[:begin] + b"\n" * data.count(b"\n", begin, end) + data[end:])
@@ -23,11 +23,12 @@ def parse(data: bytes) -> XmlDocument:
 
 def without_status(data: bytes) -> bytes:
     """Return a CIB up to the end of its configuration, if Pacemaker wrote it; any other text stays whole."""
-    span = _configuration_span(data)
+    span = configuration_span(data)
     return data[: span[1]] + b"</cib>" if span else data
 
 
-def _configuration_span(data: bytes) -> tuple[int, int] | None:
+def configuration_span(data: bytes) -> tuple[int, int] | None:
+    """Return where the configuration begins and ends in `data`; None unless that is a CIB as Pacemaker writes it."""
     root_tag = _ROOT_TAG.match(data)
     if root_tag is None or b"\r" in data or b"<!" in data:  # a CR may end a line, and a comment may hold tags
         return None

@@ -4,9 +4,10 @@
 `why` alike.  parsers.configuration.cib_configuration reads the configuration of the same document.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
+from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import (
@@ -45,35 +46,50 @@ _PENDING_ROLES = {
 _OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of Heartbeat 2
 
 
+class ResourceRows(NamedTuple):
+    """What a snapshot says of an outermost resource and of the primitives in it."""
+
+    states: list[ResourceState]
+    agents: dict[str, str]  # by the primitive's id
+    thresholds: dict[str, str]  # the migration-threshold, where it is set
+
+
+def resource_rows(top: Resource) -> ResourceRows:
+    """Return the rows of the outermost resource `top`."""
+    primitives = [primitive for primitive in top.walk() if primitive.kind == ResourceKind.PRIMITIVE]
+    return ResourceRows(
+        states=[state for primitive in primitives for state in _resource_states(primitive)],
+        agents={base_name(primitive.id): agent for primitive in primitives if (agent := agent_of(primitive.element))},
+        thresholds=_thresholds(primitives),
+    )
+
+
 def cluster_model_of(root: XmlElement) -> ClusterModel:
     """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
     time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
     return read_cluster(IndexedCib(cib_tree.as_complete_cib(root)), time or datetime.now(timezone.utc))
 
 
-def read(root: XmlElement, file: str, model: ClusterModel | None = None) -> Snapshot:
+def read(
+    root: XmlElement, file: str, model: ClusterModel | None = None, rows: Sequence[ResourceRows] | None = None
+) -> Snapshot:
     """Return the snapshot in a CIB or a part of it, such as its status section.
 
-    `model` is the result of `cluster_model_of`, if the caller has it already.
+    `model` is the result of `cluster_model_of`, and `rows` are those of all resources, if the caller has them already.
     """
     model = model or cluster_model_of(root)
+    rows = rows or [resource_rows(top) for top in model.resources]
     snapshot = Snapshot(file, "cib", epoch_us(root.get("execution-date")))
     snapshot.last_operation_us = cib_history.last_operation_us(root)
     snapshot.cluster = _cluster_facts(model, root)
     snapshot.nodes = [_node_state(node) for node in model.nodes if _is_listed_by_crm_mon(node)]
     snapshot.node_ids = {node.name: node.id for node in model.nodes}
     snapshot.attributes = {node.name: pairs for node in model.nodes if (pairs := _attributes(node))}
-    primitives = [
-        primitive for top in model.resources for primitive in top.walk() if primitive.kind == ResourceKind.PRIMITIVE
-    ]
-    snapshot.agents = {
-        base_name(primitive.id): agent for primitive in primitives if (agent := agent_of(primitive.element))
-    }
+    snapshot.agents = {name: agent for row in rows for name, agent in row.agents.items()}
     if model.document.section("configuration", "resources") is not None:
-        snapshot.resources = list(
-            dict.fromkeys(state for primitive in primitives for state in _resource_states(primitive))
-        )
-    snapshot.fail_counts = cib_history.fail_counts(snapshot.attributes, _thresholds(primitives))
+        snapshot.resources = list(dict.fromkeys(state for row in rows for state in row.states))
+    thresholds = {name: threshold for row in rows for name, threshold in row.thresholds.items()}
+    snapshot.fail_counts = cib_history.fail_counts(snapshot.attributes, thresholds)
     names = {node.id: node.name for node in model.nodes}
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)

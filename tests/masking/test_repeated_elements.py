@@ -36,3 +36,15 @@ def test_a_secret_in_the_history_of_one_input_is_masked_everywhere(read):
     inputs = [cib(DATABASE, history).decode() for history in (HISTORY, secret, HISTORY)]
     data = read(files={f"pe-input-{number}": text for number, text in enumerate(inputs)})
     assert "quince-harbour" not in Mask(data).lines(["it tried quince-harbour"])[0]
+
+
+def test_a_repeated_configuration_goes_as_a_whole():
+    repeated, configuration = RepeatedElements(), b"<configuration><nodes/>%b</configuration>" % DATABASE
+    assert repeated.without_repeats(cib(configuration)) == cib(configuration)
+    assert repeated.without_repeats(cib(configuration, HISTORY)) == cib(HISTORY)
+
+
+def test_a_repeated_element_stays_beside_a_new_reference():
+    repeated, reference = RepeatedElements(), b'<primitive id="app"><nvpair id-ref="pair" name="password"/></primitive>'
+    repeated.without_repeats(cib(DATABASE))
+    assert repeated.without_repeats(cib(DATABASE, reference)) == cib(DATABASE, reference)

@@ -31,23 +31,29 @@ def configuration_excerpt(data: ClusterData, report: Report, deciding_file: str 
     if finding := report.answer.main_finding:
         names |= {base_name(name) for name in (finding.resource, *finding.claim.resources) if name}
     statements, earlier_file = _statements(latest_configuration(data), names, is_fencing=is_fencing), None
-    if earlier := _configuration_of_the_time(data, finding.resource if finding else None, deciding_file):
+    if found := _configuration_of_the_time(data, finding.resource if finding else None, deciding_file):
+        file, earlier = found
         earlier_statements = _statements(as_xml(data, earlier), names, is_fencing=is_fencing)
         if earlier_statements != statements:
-            statements, earlier_file = earlier_statements, file_of(earlier)
+            statements, earlier_file = earlier_statements, file
     settings = next((facts.settings for facts in stack_facts(data) if facts.settings and is_fencing), ())
     corosync = [f"{row.name} = {row.value}" for row in settings if not row.name.startswith("logging.")]
     return ConfigurationExcerpt(statements, corosync, earlier_file)
 
 
-def _configuration_of_the_time(data: ClusterData, resource: str | None, file: str | None) -> Configuration | None:
-    """Return the configuration in a file, or else the latest one that still has the resource."""
+def _configuration_of_the_time(
+    data: ClusterData, resource: str | None, file: str | None
+) -> tuple[str, Configuration] | None:
+    """Return the configuration in `file`, or else the latest one that still has `resource`, after the name of its file."""
     candidates = [
         each
         for each in configurations(data)
         if any(resource is None or row.id == base_name(resource) for row in each.resources)
     ]
-    return next((each for each in candidates if file_of(each) == file), next(iter(candidates), None))
+    for row in data.facts:
+        if row.file == file and isinstance(row.facts, Configuration) and row.facts in candidates:
+            return row.file, row.facts
+    return (file_of(candidates[0]), candidates[0]) if candidates else None
 
 
 def _statements(configuration: Element, names: set[str], *, is_fencing: bool) -> list[str]:

@@ -1,0 +1,75 @@
+"""A scheduler input that is read after others gives the snapshot that it gives alone."""
+
+from dataclasses import asdict
+
+import pytest
+
+from ha_report.cluster.config.lookups import resource_of
+from parsers.configuration import cib_snapshot
+from parsers.configuration.cib_series import CibSeries
+from parsers.text import xml_tree
+from tests.support.cluster_data import data_of
+from tests.support.scheduler_inputs import FENCE_DEVICE, history, meta, node, primitive, scheduler_input, write_inputs
+
+LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"'
+LEFT = 'in_ccm="false" crmd="offline" join="down" expected="down"'
+FROM_MAY = '<rule id="may" score="0">\n<date_expression id="d" operation="gt" start="2026-05-01"/>\n</rule>\n'
+RESOURCES = (
+    FENCE_DEVICE
+    + primitive("web", meta("web", "failure-timeout", "1h"))
+    + f'<group id="store">\n{primitive("disk")}{primitive("db", meta("db", "migration-threshold", "3"))}</group>\n'
+    + f'<clone id="pings">\n{meta("pings", "priority", "5")}{primitive("ping")}</clone>\n'
+)
+WEB, STORE, PING = history("web"), history("disk") + history("db", call=7), history("ping")
+RED, BLUE = node("red", WEB, PING), node("blue", STORE, PING)
+CHANGES = {
+    "nothing": (RED, BLUE),
+    "a move": (node("red", history("web", "stop", 8), PING), node("blue", history("web", call=9), STORE, PING)),
+    "a clean-up": (node("red", PING), BLUE),
+    "a failed start": (node("red", history("web", rc=1), PING), BLUE),
+    "a failed stop": (node("red", history("web", "stop", rc=5), PING), BLUE),
+    "a pending stop": (node("red", history("web", "stop", -1, rc=193, status=-1), PING), BLUE),
+    "a fail count": (RED, node("blue", STORE, PING, attributes=[("fail-count-db#start_0", "2")])),
+    "maintenance": (node("red", WEB, PING, attributes=[("maintenance", "on")]), BLUE),
+    "a lost node": (RED, node("blue", STORE, PING, state=LOST)),
+    "a node that left with resources": (RED, node("blue", STORE, PING, state=LEFT)),
+    "swapped nodes": (node("blue", WEB, PING), node("red", STORE, PING)),
+    "an orphan": (node("red", history("old"), WEB, PING), BLUE),
+    "an orphan with a number": (node("red", WEB, history("web:1"), PING), BLUE),
+    "an empty history": (node("red", '<lrm_resource id="db"/>\n', WEB, PING), BLUE),
+    "no status": (),
+}
+
+
+def assert_read_as_alone(*texts):
+    series = CibSeries()
+    for number, text in enumerate(texts):
+        file = f"pe-input-{number}"
+        snapshot, alone = series.read(text, file).snapshot, cib_snapshot.read(xml_tree.parse(text).root, file)
+        assert asdict(snapshot) == asdict(alone)
+        assert list(snapshot.last_actions) == list(alone.last_actions)
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_a_change_its_ageing_and_its_end_show_as_in_a_single_input(change):
+    usual, changed = scheduler_input(RESOURCES, RED, BLUE), scheduler_input(RESOURCES, *CHANGES[change])
+    assert_read_as_alone(usual, changed, scheduler_input(RESOURCES, *CHANGES[change], after_s=9000), usual)
+
+
+def test_a_rule_changes_a_resource_whose_history_stays():
+    resources = primitive("web", meta("web", "target-role", "Stopped", FROM_MAY))
+    nodes = node("red", WEB), node("blue")
+    assert_read_as_alone(*(scheduler_input(resources, *nodes, after_s=days * 86_400) for days in (1, 30)))
+
+
+def test_a_damaged_input_among_sound_ones_is_reported(tmp_path):
+    sound = scheduler_input(RESOURCES, RED, BLUE)
+    with data_of(write_inputs(tmp_path, [sound, sound.replace(b"</lrm>", b"</lr>"), sound])) as data:
+        assert [entry.path for entry in data.inputs if entry.skipped] == ["pe-input-2.bz2"]
+
+
+def test_a_resource_is_cited_from_the_latest_input_that_has_it(tmp_path):
+    texts = [scheduler_input(RESOURCES, RED, BLUE, after_s=after_s) for after_s in (1000, 3000, 2000)]
+    texts.append(scheduler_input(primitive("db"), node("red"), node("blue"), after_s=4000))
+    with data_of(write_inputs(tmp_path, texts)) as data:
+        assert [resource_of(data, name).source.file for name in ("web", "db")] == ["pe-input-2.bz2", "pe-input-4.bz2"]
