@@ -40,7 +40,7 @@ LOGOUT_S = 12  # systemd ends a user's manager 10 s after the logout; until then
 NODES = ("node01", "node02")
 NODE_PYTHON = "/usr/bin/python3"  # what a node of the lab has; the folder of the checkout it may not see
 THERE = "/opt/ha-report"
-COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
+COLLECT = ("-m", "ha_report", "collect")
 
 
 def lab(*command):
@@ -65,13 +65,13 @@ def bring(node):
 
 def on_the_node(number, nodes):
     """Collect on a node, page and archive included."""
-    command = ["env", f"PYTHONPATH={THERE}", NODE_PYTHON, "-c", COLLECT, "-q", "-f", "1H", *nodes]
+    command = ["env", f"PYTHONPATH={THERE}", NODE_PYTHON, *COLLECT, "-q", "-f", "1H", *nodes]
     return lab("exec", "node01", *command, f"/root/{number}")
 
 
 def ours(folder, number, nodes):
     """Collect on the workstation in the lab's network, page and archive included."""
-    command = [sys.executable, "-c", COLLECT, "-q", "-F", f"{LAB}/ssh_config.ws", "-f", "1H", *nodes]
+    command = [sys.executable, *COLLECT, "-q", "-F", f"{LAB}/ssh_config.ws", "-f", "1H", *nodes]
     return lab("exec", "ws", *command, f"{folder}/{number}")
 
 
@@ -129,7 +129,7 @@ def huge(folder):
     )
     lab("exec", "node01", "/usr/bin/python3", "-c", script)
     nodes = ["-n", "node01", "-Q", "-d", "--no-report", "-E", "/var/log/huge.log"]
-    command = [sys.executable, "-c", COLLECT, "-q", "-F", f"{LAB}/ssh_config.ws", "-f", "10M", *nodes, f"{folder}/huge"]
+    command = [sys.executable, *COLLECT, "-q", "-F", f"{LAB}/ssh_config.ws", "-f", "10M", *nodes, f"{folder}/huge"]
     seconds, status = timed(lambda: lab("exec", "ws", *command))
     [node] = json.loads(Path(folder, "huge/manifest.json").read_text())["nodes"]
     print(
@@ -175,7 +175,7 @@ def spent(run):
 def collect_with(checkout, folder):
     """Collect with a checkout, and wait until the nodes are done with the login."""
     source = ["-F", f"{LAB}/ssh_config", "--from-node", NODES[0], "--ssh-timeout", "120"]  # on a busy machine
-    command = [sys.executable, "-c", COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
+    command = [sys.executable, *COLLECT, "-q", *source, "--no-report", "--force", f"{folder}/load"]
     done = subprocess.run(command, check=False, cwd=checkout, env=ENVIRONMENT | {"PYTHONPATH": str(checkout)})
     if done.returncode != INCOMPLETE:  # of which collect itself has told
         done.check_returncode()

@@ -1,6 +1,7 @@
 """Writes the files that `collect` derives from the collected ones.
 
 crm_configure.txt is the CIB as `crm configure show` prints it: crm takes a second on a node, and many nodes lack it.
+A cluster that has pcs gets none, as a report would take the file for a sign that crm is in use.
 differences.txt compares the files that should be identical on all nodes.
 """
 
@@ -18,7 +19,9 @@ from parsers.text.xml_tree import parse
 
 CRM_CONFIG = "crm_configure.txt"
 CIB = "cib.xml"
-PCS_CONFIG = "pcs_config.txt"  # a cluster that has pcs needs no text for crm
+SYSTEM_INFO = "sysinfo.txt"
+PCS_CONFIG = "pcs_config.txt"  # in the bundles of earlier releases
+PCS_IS_INSTALLED = b"$ command -v pcs\n/"  # in SYSTEM_INFO
 MANIFEST_COMMAND = f"ha-report, from {CIB}; in this directory the same: CIB_file=$PWD/{CIB} crm configure show"
 MAX_LINES = 200  # of the difference between two files
 # For each file, the part that must be identical; None means all of it.
@@ -36,7 +39,7 @@ COMPARED_PARTS = {
 def write_configuration(folder: Path, manifest: bundle_format.Manifest) -> None:
     """Write crm_configure.txt into the folder of the DC, or else of the first node with a CIB; raises OSError."""
     nodes = [node for node in manifest.nodes if (folder / node.name / CIB).is_file()]
-    if any((folder / node.name / name).is_file() for node in manifest.nodes for name in (CRM_CONFIG, PCS_CONFIG)):
+    if any((folder / node.name / CRM_CONFIG).is_file() or _has_pcs(folder / node.name) for node in manifest.nodes):
         return
     for node in sorted(nodes, key=lambda node: not (folder / node.name / "DC").is_file()):
         text = cib_in_crm_syntax(folder / node.name / CIB)
@@ -48,6 +51,13 @@ def write_configuration(folder: Path, manifest: bundle_format.Manifest) -> None:
             record = ItemRecord(CRM_CONFIG, bundle_format.OK, 0, len(written), digest, command=MANIFEST_COMMAND)
             node.items = sorted([*node.items, record], key=lambda item: item.name)
             return
+
+
+def _has_pcs(node_folder: Path) -> bool:
+    system_info = node_folder / SYSTEM_INFO
+    if system_info.is_file() and PCS_IS_INSTALLED in system_info.read_bytes():
+        return True
+    return (node_folder / PCS_CONFIG).is_file()
 
 
 def cib_in_crm_syntax(cib: Path) -> str:

@@ -13,6 +13,7 @@ from collectors import cluster_members
 from collectors.archives import destination
 from collectors.collect import NodeProgress, this_node
 from collectors.node import ssh
+from collectors.node.collected_items import FORMER_ITEMS
 from collectors.node.program import CollectionScope
 from collectors.node.ssh import Access
 from ha_report import __version__
@@ -124,6 +125,7 @@ def retry_job(options: CollectOptions) -> CollectJob:
     manifest = bundle_format.load(dest)
     items_by_node: dict[str, Collection[str] | None] = {}
     for node in manifest.nodes:
+        node.items = [item for item in node.items if item.was_received or item.name not in FORMER_ITEMS]
         lacking = {item.name for item in node.items_to_retry()}
         if node.state == bundle_format.UNREACHABLE:
             items_by_node[node.name] = None

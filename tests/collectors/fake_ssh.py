@@ -38,9 +38,6 @@ FAKE_ID = """#!/bin/sh
 case $1 in -u) echo 0 ;; -G) exec /usr/bin/id "$@" ;; *) echo "uid=0(root) gid=0(root)" ;; esac
 """
 
-# A real pcs takes a second for each call to say that no cluster runs.  tests/lab collects from real nodes.
-NO_PCS = "#!/bin/sh\nexit 127\n"
-
 
 def collector_in(folder):
     """Return a function that runs the command, and gives how it ended and the manifest."""
@@ -49,8 +46,6 @@ def collector_in(folder):
     (folder / "bin/ssh").chmod(0o755)
     (folder / "bin/id").write_text(FAKE_ID)
     (folder / "bin/id").chmod(0o755)
-    (folder / "bin/pcs").write_text(NO_PCS)
-    (folder / "bin/pcs").chmod(0o755)
     (folder / "here").mkdir()
 
     def run(*arguments, quick=True, environment=()):

@@ -155,6 +155,14 @@ def test_a_retry_asks_each_node_for_what_it_lacks(tmp_path):
     assert (made.items_by_node, made.local_node) == ({"web2": {"dmesg.txt"}, "web3": None}, "web2")
 
 
+def test_a_retry_of_an_old_bundle_gives_up_the_output_of_pcs(tmp_path):
+    items = [LATE, ItemRecord("pcs_config.txt", "ok", 0, 6), ItemRecord("pcs_status.txt", "timed-out")]
+    save_bundle(tmp_path / "incident", NodeRecord("web2", "partial", items=items))
+    made = retry_job(options("--retry", "incident"))
+    assert made.items_by_node == {"web2": {"dmesg.txt"}}
+    assert [item.name for item in made.manifest.nodes[0].items] == ["dmesg.txt", "pcs_config.txt"]
+
+
 def test_a_dry_retry_shows_the_program_for_what_is_lacking_and_no_other(tmp_path):
     save_bundle(tmp_path / "incident", NodeRecord("web2", "partial", items=[LATE, CAME]))
     done = run("--retry", "incident", "--dry-run")

@@ -53,6 +53,13 @@ def test_a_node_s_own_file_is_not_overwritten(tmp_path, name):
     assert manifest.nodes[1].items == []
 
 
+@pytest.mark.parametrize(("answer", "count"), [("/usr/sbin/pcs\n", 0), ("", 1)], ids=["pcs", "no pcs"])
+def test_a_cluster_with_pcs_gets_no_text_for_crm(tmp_path, answer, count):
+    files = {"cib.xml": CIB, "sysinfo.txt": f"$ hostname\nnode01\n\n$ command -v pcs\n{answer}\n"}
+    write_configuration(tmp_path, bundle_of(tmp_path, node01=files, node02={"cib.xml": CIB, "DC": ""}))
+    assert len(written(tmp_path)) == count
+
+
 @pytest.mark.parametrize(
     "cib", ["", "<cib>", CIB[:200], "no xml", '<!DOCTYPE a [<!ENTITY b "c">]><cib/>', "<crm_mon/>"]
 )

@@ -110,7 +110,6 @@ def test_partial_data_is_kept_if_a_node_loses_power(pair, tmp_path):
 
 
 @pytest.mark.sweeps
-@pytest.mark.usefixtures("with_pcs")
 def test_a_cluster_that_is_down_gives_what_is_on_the_disk(pair, tmp_path):
     pair("cluster", "node02", "stop")
     try:
@@ -149,7 +148,6 @@ def assert_same(lab, node, before, within_s=120):
 
 
 @pytest.mark.sweeps
-@pytest.mark.usefixtures("with_pcs")
 def test_nothing_is_left_on_a_node(pair, tmp_path):
     before = leftovers(pair, "node02")
     done = pair.collect("-n", "node02", tmp_path / "got")

@@ -8,7 +8,7 @@ import pytest
 
 from tests.lab.live import ADD_USER
 
-pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("with_pcs")]
+pytestmark = pytest.mark.cluster
 
 # Runs on the node.  The time of the last status change of a file (ctime) changes with its contents, its name and its rights.
 LOOK = r"""

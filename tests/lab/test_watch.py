@@ -63,7 +63,6 @@ def wait_for_bundle(lab, node, within_s=600):
     return found
 
 
-@pytest.mark.usefixtures("with_pcs")
 def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     lab, before = watching
     assert bundles(lab, "node01") == ["This node has no bundles yet. Other nodes may: run this on each of them."]

@@ -4,7 +4,7 @@ import re
 from itertools import product
 from pathlib import Path
 
-from collectors.node.collected_items import FOLDERS, ITEMS
+from collectors.node.collected_items import FOLDERS, FORMER_ITEMS, ITEMS
 from tests.commands.sharing import FAILURE, everything_public, members, run, written
 
 _, *_PARTS = re.split(r"(?m)^== (.*)\n", Path(__file__).with_name("planted_items.txt").read_text("utf-8"))
@@ -26,7 +26,7 @@ SHAPES = {"secret": "cobalt{}pepper", "login": "wen{}", "host": "tarn{}", "perso
 
 
 def test_each_item_has_a_sample_or_is_declared_to_hold_no_free_text():
-    collected = {*ITEMS, *(f"{folder.name}/" for folder in FOLDERS), "logs"}
+    collected = {*ITEMS, *FORMER_ITEMS, *(f"{folder.name}/" for folder in FOLDERS), "logs"}
     declared = " ".join(WITHOUT_FREE_TEXT.values()).split()
     assert sorted([*SAMPLES, *declared]) == sorted(collected), "add a new item to planted_items.txt"
 
