@@ -15,6 +15,7 @@ from ha_report.common.translation import Phrase, words_in
 from ha_report.copies.agent_tables import TABLES
 from ha_report.diagnosis.advice.database_clients import with_client_values
 from ha_report.diagnosis.advice.real_paths import real_paths
+from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.probes.httpd_config import local_status_url
 from ha_report.diagnosis.probes.identical_files import leave_file_sentence, node_that_accepts, nodes_with_same_file
 from ha_report.diagnosis.probes.inquiry import Inquiry
@@ -23,6 +24,7 @@ from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
     fill_sentence,
     placeholder_values_in,
+    values_in,
 )
 from ha_report.evidence.said import in_own_logs
 from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
@@ -50,6 +52,7 @@ def placeholder_values(
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))
     names |= {**symptom_match.groups, **trouble.named}
+    names |= _rejected_setting_values(data, trouble, symptom_match)
     names = real_paths(data, trouble.node, trouble.agent, symptom) | names  # only where there is no value yet
     if trouble.agent_type in TABLES and trouble.node and trouble.time_us:
         logged = in_own_logs(data, trouble, trouble.node, TimeRange(trouble.time_us - TROUBLE_ONSET, trouble.time_us))
@@ -74,6 +77,21 @@ def placeholder_values(
     if is_path_of_any_program and subject and not subject.startswith("/"):
         names["full_path"] = Blank("FULL_PATH")  # only the program knows its working directory
     return {**names, "subject": subject} if subject else names
+
+
+def _rejected_setting_values(data: ClusterData, trouble: Trouble, symptom_match: FoundSymptom) -> dict[str, str]:
+    """Return the setting of `symptom_match` with its value, and with the file that another line of the same row names."""
+    groups = symptom_match.groups
+    values: dict[str, str] = {}
+    if not (symptom_match.is_from_service and "setting" in groups):
+        return {}
+    if "value" in groups:
+        values["rejected"] = f"{groups['setting']} = {groups['value']}"
+    matches = filter(None, (symptom_match.symptom.search(line.text) for line in messages_of(data, trouble)))
+    files = {file for match in matches if (file := values_in(match).get("file"))}
+    if len(files) == 1:
+        values["setting_in_file"] = Phrase("{setting} in {path}", setting=groups["setting"], path=files.pop())
+    return values
 
 
 def _httpd_values(inquiry: Inquiry) -> dict[str, str]:

@@ -8,8 +8,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
+from ha_report.cluster.nodes.node_network import ip_of
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, status_of
-from ha_report.cluster.nodes.service_config_differences import LineDifference
+from ha_report.cluster.nodes.service_config_differences import LineDifference, key_of
 from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -19,10 +20,11 @@ from ha_report.diagnosis.probes.stale_values import step_to_replace_value
 from ha_report.files.masked_values import without_numbers
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.time_bounds import is_later
-from ha_report.knowledge.confidence import CERTAIN
-from ha_report.logs.lines.named_things import Message
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
+from ha_report.logs.lines.named_things import Error, Message
 
 _VALUE = lazy_compile(r"(?<![\w/])(?<!:(?=//))/[\w./+-]*\w|\w(?:[\w.-]*\w)?")  # a path, or a word, host or number
+_LISTEN_KEY = lazy_compile(r"(?i)listen|bind|^(?:(?:http|server)[_.-]?)?(?:port|host|address)$")
 _LONGEST_LINE = 45  # characters of a line that a title shows whole
 
 
@@ -37,14 +39,23 @@ class _DifferingValue(NamedTuple):
 
 
 def differing_value_faults(inquiry: Inquiry, faults: Sequence[Fault]) -> Iterator[Fault]:
-    """Report the differing values that an error of `inquiry` names, or that one of the proved `faults` is about."""
+    """Report the differing values that an error of `inquiry` names, or that one of `faults` is about."""
     if inquiry.node != inquiry.trouble.node:
         return
     for differing in _differing_values(inquiry):
-        is_culprit = any(each.confidence == CERTAIN and _is_culprit(differing.value, each) for each in faults)
-        is_named = any(_blames(message, differing) for message in inquiry.messages)
-        if (is_culprit or is_named) and _can_take_peer_value(inquiry, differing):
-            yield _fault(inquiry, differing)
+        confidence = _confidence_in(inquiry, differing, faults)
+        if confidence and _can_take_peer_value(inquiry, differing):
+            yield _fault(inquiry, differing, confidence)
+
+
+def _confidence_in(inquiry: Inquiry, differing: _DifferingValue, faults: Sequence[Fault]) -> Confidence | None:
+    """Return how sure it is that the failure is about `differing`; None if nothing points to it."""
+    confidences = {fault.confidence for fault in faults if _is_culprit(differing.value, fault)}
+    if CERTAIN in confidences or any(_blames(message, differing) for message in inquiry.messages):
+        return CERTAIN
+    if LIKELY in confidences or any(_cannot_bind(message, differing) for message in inquiry.messages):
+        return LIKELY
+    return None
 
 
 def _differing_values(inquiry: Inquiry) -> Iterator[_DifferingValue]:
@@ -85,7 +96,18 @@ def _blames(message: Message, differing: _DifferingValue) -> bool:
         return any(is_below(path, value) for path in message.paths)
     if value.isdecimal():
         return int(value) in message.ports
-    return value in (*message.addresses, *message.accounts) or f"'{value}'" in message.words.replace('"', "'")
+    if "." in value:  # a host, an address or a file
+        return has_name(message.words, value)
+    return value in message.accounts or f"'{value}'" in message.words.replace('"', "'")
+
+
+def _cannot_bind(message: Message, differing: _DifferingValue) -> bool:
+    """Say whether `message` has a bare error of bind(), as Python's, and `differing` is what the service binds to."""
+    if message.addresses or message.ports or not _LISTEN_KEY.search(key_of(differing.line)):
+        return False
+    if differing.value.isdecimal():
+        return Error.IN_USE in message.errors
+    return Error.NOT_LOCAL in message.errors and ip_of(differing.value) is not None
 
 
 def _can_take_peer_value(inquiry: Inquiry, differing: _DifferingValue) -> bool:
@@ -99,7 +121,7 @@ def _can_take_peer_value(inquiry: Inquiry, differing: _DifferingValue) -> bool:
     return not (own and own.exists) or (file is not None and inquiry.has_changed(file))
 
 
-def _fault(inquiry: Inquiry, differing: _DifferingValue) -> Fault:
+def _fault(inquiry: Inquiry, differing: _DifferingValue, confidence: Confidence) -> Fault:
     line, peer_line, value, peer, peer_value = differing
     is_short = max(len(line.text), len(peer_line.text)) <= _LONGEST_LINE
     title = Phrase(
@@ -113,4 +135,4 @@ def _fault(inquiry: Inquiry, differing: _DifferingValue) -> Fault:
     )
     part = line_difference_part(inquiry, peer, LineDifference(line.path, line, peer_line))
     step = step_to_replace_value(inquiry, [line], value, peer_value)
-    return Fault(CERTAIN, line.path, title, (part._replace(addition=""),), (step,), is_new=True)
+    return Fault(confidence, line.path, title, (part._replace(addition=""),), (step,), is_new=True)

@@ -34,7 +34,7 @@ _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split(
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
 # These leave the content of a file alone.
 _ATTRIBUTE_TOOLS = frozenset("chown chgrp chmod chattr chcon setfacl restorecon".split())
-_EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
+EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
 _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 
@@ -146,7 +146,7 @@ def _could_have_made(command: Change, change: Change) -> bool:
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
     if change.effect != CHANGED and command.subject in _ATTRIBUTE_TOOLS:
         return False
-    return change.subject in words and (delay_us <= SLOW_COMMAND or command.subject in _EDITORS)
+    return change.subject in words and (delay_us <= SLOW_COMMAND or command.subject in EDITORS)
 
 
 def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:

@@ -5,13 +5,14 @@ from itertools import dropwhile, takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.changes import FILE, Change
+from ha_report.cluster.model.changes import FILE, SETTING, Change
 from ha_report.common.phrases import format_time
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.cause import Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
+from ha_report.diagnosis.causes.triggers.own_files import with_step_to_undo_edit
 from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.evidence.activities import edits_accounts, is_file_change
 from ha_report.evidence.troubles.model import Trouble
@@ -45,7 +46,7 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
         what = activity.change.sentence
-        if trigger.is_setting and activity.change.name is None:
+        if activity.change.kind == SETTING and activity.change.name is None:
             what = Phrase("The cluster found the definition of {resource} changed", resource=activity.change.subject)
         sentence = Phrase("{change} at {time}.", change=what, **words)
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
@@ -76,8 +77,10 @@ def triggering_change_part(data: ClusterData, change: Change) -> Part:
 
 
 def with_trigger_step(data: ClusterData, steps: Steps, trigger: Trigger, decision: Decision) -> Steps:
-    """Add a step about a job or a tool before the clean-up, since it would do the same again."""
+    """Add to `steps` the undoing of an edit, or a step about a job or a tool that would do the same again."""
     actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
+    if trigger.edited_file:
+        return with_step_to_undo_edit(data, steps, trigger.edited_file, decision)
     if actor.change or edits_accounts(actor) or culprit.isdecimal() or not trigger.touched_object:
         return steps  # it does not recur, or the step that frees the port disables it
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
