@@ -3,9 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import present_paths
+from ha_report.history.client_path.sockets import listening_for
+from ha_report.history.client_path.ties import tie_of
 from ha_report.history.nodes.address_look import unconfirmed_addresses, unreached_nodes
 from ha_report.history.nodes.address_tries import connections_to, other_holders
 from ha_report.wording.path_clauses import port_clause
@@ -13,13 +16,12 @@ from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
 _LISTENERS_FILE = "/listeners.txt"
-_MAX_NOTES = 3
+_MAX_NOTES, _MAX_NODES, _MAX_SERVICES, _MAX_PORTS = 3, 3, 4, 3
 _PASSED = {
     Question.HELD: Phrase("on the right node"),
     Question.ALONE: Phrase("on no other node"),
     Question.CARRIER: Phrase("link up"),
     Question.ROUTE: Phrase("default route"),
-    Question.LISTENER: Phrase("server listening"),
     Question.FIREWALL: Phrase("not blocked by the node's firewall"),
 }
 
@@ -35,7 +37,8 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
         if passed:
             label = Phrase.counted("Checked for {count} address", "Checked for {count} addresses", len(paths))
             brief = _checks_in_brief(data, paths)
-            yield StateLine("plain", label, Phrase.joined(passed, ", "), runs, lists_checks=True, brief_text=brief)
+            text = _with_ports(data, Phrase.joined(passed, ", "), paths)
+            yield StateLine("plain", label, text, runs, lists_checks=True, brief_text=brief)
     if notes := _notes(paths):
         yield StateLine("plain", Phrase("Seen, and may be intended"), notes, runs, lists_checks=True)
     if nodes := unreached_nodes(data):
@@ -44,6 +47,32 @@ def address_lines(data: ClusterData, runs: tuple[str, ...]) -> Iterator[StateLin
     if names := sorted(unconfirmed_addresses(data)):
         text = Phrase("{names} (ask again when the cluster has settled)", names=list_text(names))
         yield StateLine("plain", Phrase("Not checked"), text, runs)
+
+
+def _with_ports(data: ClusterData, checks: str, paths: Sequence[Path]) -> str:
+    """Return `checks`, followed by the ports on which the services of `paths` listen on each node.
+
+    That says nothing of the addresses: the files need not show that a socket is bound to one interface.
+    """
+    ports_by_node: dict[str, dict[str, set[int]]] = {}
+    for path in paths:
+        sockets = listening_for(data, tie_of(data, path.resource), path.node).serving(path.address)
+        for service in path.services:
+            ports = ports_by_node.setdefault(path.node, {}).setdefault(service, set())
+            ports.update(socket.port for socket in sockets[service])
+    text = checks
+    for node, ports_by_service in list(ports_by_node.items())[:_MAX_NODES]:
+        services = [
+            Phrase("{service} ({ports})", service=service, ports=listed(map(str, sorted(ports)), _MAX_PORTS))
+            for service, ports in ports_by_service.items()
+        ]
+        text = Phrase(
+            "{checks}. Listening on {node}: {services}",
+            checks=text,
+            node=node,
+            services=listed(services, _MAX_SERVICES),
+        )
+    return text
 
 
 def _notes(paths: Sequence[Path]) -> str:
@@ -77,16 +106,11 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
     Returns None if an address is not known to be up, or if the user had ARP or a connection tried.
     """
     held = _count_passed(data, paths, Question.HELD)
-    listening = _count_passed(data, paths, Question.LISTENER)
     unblocked = _count_passed(data, paths, Question.FIREWALL)
     was_tried = any(_is_alone_by_arp(data, path) or _accepts_peer(data, path) for path in paths)
     if held < len(paths) or was_tried:
         return None
-    state = Phrase.counted("{count} address is up on its node", "{count} addresses are up on their nodes", held)
-    if listening == held:
-        state = Phrase("{state}, with a listener", state=state)
-    elif listening:
-        state = Phrase("{state}, {count} with a listener", state=state, count=listening)
+    state = _with_ports(data, Phrase.counted("{count} address is up", "{count} addresses are up", held), paths)
     if 0 < unblocked < held:
         return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=unblocked)
     return state

@@ -107,7 +107,7 @@ def test_the_all_clear_says_what_was_checked_in_one_session_and_without_a_packet
     assert screen.startswith(
         "Nothing is down, according to Pacemaker's monitors; client access was not tested 2 of 2 nodes online"
     )
-    assert "1 address is up on its node, with a listener No failure" in screen
+    assert "1 address is up. Listening on red: web (80) No failure is listed The logs" in screen
     assert [len(nodes.sessions[name]) for name in ("red", "blue")] == [1, 1]
     assert "try_" not in nodes.commands("red") + nodes.commands("blue")
 
@@ -120,10 +120,10 @@ def test_a_check_that_only_some_addresses_passed_has_a_count(run, nodes, monkeyp
     monkeypatch.setattr(fake_node_module, "CIB", cib.replace("</lrm_resources>", history))
     nodes.samples = [SOUND | {"red": node("192.0.2.1", ADDRESS, "192.0.2.51", listeners=SERVER)}]
     screen = unwrapped(run("status").stdout)
-    assert "2 addresses are up on their nodes, 1 with a listener. The firewall could be checked for only 1" in screen
+    assert "2 addresses are up. Listening on red: web (80). The firewall could be checked for only 1" in screen
     whole = unwrapped(run("status", "--all").stdout)
     assert "Checked for 2 addresses: on the right node," in whole
-    assert "server listening (checked for 1)" in whole
+    assert "Listening on red: web (80)" in whole
 
 
 def test_the_databases_are_asked_in_the_same_session(run, nodes, monkeypatch):
@@ -153,7 +153,7 @@ def test_without_ssh_only_what_the_own_node_shows_is_claimed(run, nodes):
     result = run("status", "--check")
     screen = unwrapped(result.stdout)
     assert result.exit_code == 0
-    assert "1 address is up on its node" in screen
+    assert "1 address is up" in screen
     assert "Not looked at: the addresses on blue (that needs ssh)" in screen
 
 
@@ -171,12 +171,12 @@ def test_a_fault_in_the_first_sample_alone_is_no_alarm(run, nodes):
     nodes.samples = [FLUSHED, SOUND]
     result = run("status", "--check")
     assert result.exit_code == 0
-    assert "up on its node" in result.stdout
+    assert "1 address is up" in result.stdout
 
 
 def is_withheld(result):
     screen = unwrapped(result.stdout)
-    is_clear = result.exit_code == 0 and "Nothing is down" in screen and "up on its node" not in screen
+    is_clear = result.exit_code == 0 and "Nothing is down" in screen and "1 address is up" not in screen
     return is_clear and "Not checked: vip (ask again when the cluster has settled)" in screen
 
 
@@ -219,7 +219,7 @@ def test_a_fault_in_the_collected_files_needs_a_second_sample_too(run, nodes, mo
     assert "does not have" in unwrapped(run("status", "--from", "1H").stdout)
 
 
-@pytest.mark.parametrize(("sample", "words"), [(SOUND, "with a listener"), (FLUSHED, "Down now: site")])
+@pytest.mark.parametrize(("sample", "words"), [(SOUND, "Listening on"), (FLUSHED, "Down now: site")])
 def test_the_look_is_saved(run, nodes, sample, words):
     nodes.samples = [sample]
     run("status", "--save", "now.tar")

@@ -242,9 +242,9 @@ def test_only_a_try_that_went_well_is_listed_as_passed(tmp_path, changes, is_alo
 @pytest.mark.parametrize(
     ("changes", "brief"),
     [
-        ([], "2 addresses are up on their nodes, with a listener"),
-        ([listening()], "2 addresses are up on their nodes"),
-        ([bound_to("10.0.1.5:80")], "2 addresses are up on their nodes, 1 with a listener. The firewall could be checked for only 1"),
+        ([], "2 addresses are up. Listening on node01: web (80)"),
+        ([listening()], "2 addresses are up"),
+        ([bound_to("10.0.1.5:80")], "2 addresses are up. Listening on node01: web (80). The firewall could be checked for only 1"),
         ([FLUSHED], None),
     ],
 )  # fmt: skip

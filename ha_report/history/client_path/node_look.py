@@ -20,7 +20,7 @@ from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import is_later
 
-_FIRST_EPHEMERAL_PORT = 32768
+FIRST_EPHEMERAL_PORT = 32768
 _CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's unit
 
 
@@ -101,7 +101,7 @@ def resources_on(data: ClusterData, node: str) -> dict[str, ConfiguredResource]:
 
 def has_ephemeral_port(socket: Listener) -> bool:
     """Say whether the kernel may have chosen the port of `socket`, in which case no client is set up for that port."""
-    return socket.port >= _FIRST_EPHEMERAL_PORT
+    return socket.port >= FIRST_EPHEMERAL_PORT
 
 
 @per_cluster

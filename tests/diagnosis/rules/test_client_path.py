@@ -327,8 +327,8 @@ def test_the_neutral_line_stays_short(tmp_path):
 @pytest.mark.parametrize(
     ("change", "options", "claim"),
     [
-        (bound_to("[::]:80"), [], "with a listener"),
-        (bound_to("[::]:80"), ["--all"], "server listening"),
+        (listening(), [], "Listening on node01: web (80)"),
+        (listening(), ["--all"], "Listening on node01: web (80)"),
         (firewall("ip saddr 10.0.1.2 tcp dport 80 accept"), ["--all"], "not blocked"),
     ],
 )

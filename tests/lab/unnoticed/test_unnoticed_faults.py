@@ -79,7 +79,7 @@ def test_no_packet_goes_to_an_address_unless_it_is_to_be_tried(sound_web):
     probes = counter.format("arp", f"arp saddr ip 0.0.0.0 arp daddr ip {addresses.ADDRESS}")
     for node in sound_web.nodes:
         sound_web.on(node, "nft -f -", stdin=connections + probes)
-    assert "2 addresses are up on their nodes" in status(sound_web)
+    assert "2 addresses are up. Listening on" in status(sound_web)
     assert packets() == [0, 0, 0, 0]
 
     assert "no other machine answers ARP, another node can connect" in unwrapped(status(sound_web, "--try-addresses"))
