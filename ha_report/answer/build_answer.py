@@ -6,6 +6,7 @@ from ha_report.answer import data_at_risk
 from ha_report.answer.alike_troubles import alike_troubles
 from ha_report.answer.blocks import blocks_of
 from ha_report.answer.causes import Causes, causes_of
+from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.events import events_of_answer
 from ha_report.answer.file_gaps import gaps_for
@@ -66,7 +67,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     is_only_trouble = not (is_anything_bad or has_other_causes)
     return Answer(
         incident=incident.number if incident else None,
-        state_lines=state_lines,
+        state_lines=(*state_lines, *deadline_lines(data)),
         risk_lines=(*risk_lines, *news.lines),
         headline=causes.headline,
         related_troubles=causes.related_troubles,
@@ -115,7 +116,7 @@ def _state_lines(data: ClusterData, choice: Choice, causes: Causes, state: Servi
         is_sure=not _may_not_serve(data, fault.finding),
         has_logs=has_logs(data),
         headline_incident=incident,
-        is_about_present=choice.is_about_present,
+        is_about_present=choice.is_about_present or bool(fault.finding and fault.finding.claim.at_end.is_live_warning),
     )
     caveats = [StateLine("caveat", None, caveat) for caveat in data.caveats]
     return *lines, *caveats

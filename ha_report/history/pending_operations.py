@@ -1,13 +1,15 @@
 """The operations that had begun, and had no result, when the last status was taken."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import distinct_events, events_of
+from ha_report.cluster.event_lookups import distinct_events, events_about, events_of
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Snapshot, base_name
-from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
+from ha_report.cluster.time_tolerances import LOG_LAG, LONG_TIMEOUT, ONE_COLLECTION, ROUNDING
 from ha_report.common.times import MILLISECOND, microseconds, utc
 from ha_report.history.final_status import last_status
+from ha_report.history.last_state import is_node_up
 from ha_report.history.statuses import statuses
 
 OPERATIONS_BY_ROLE: dict[str | None, str] = {
@@ -16,13 +18,62 @@ OPERATIONS_BY_ROLE: dict[str | None, str] = {
     "Promoting": "promote",
     "Demoting": "demote",
 }
+MIGRATIONS = ("migrate_to", "migrate_from")
+
+
+class PendingOperation(NamedTuple):
+    """An operation without a result."""
+
+    resource: str
+    node: str
+    operation: str
+    begin_us: int | None  # None: only a status shows the operation
+    interval_ms: int = 0
+
+
+@per_cluster
+def pending_operations(data: ClusterData) -> list[PendingOperation]:
+    """Return the operations that the last status in `data` shows as pending, dated by their requests in the logs."""
+    pending = [
+        PendingOperation(
+            request.base_resource, request.node or request.writer or "", request.operation, request.time_us
+        )
+        for request, _ in operations_under_way(data)
+        if request.operation
+    ]
+    dated = {each.resource for each in pending}
+    status = last_status(data)
+    since_us = (status and status.time_us) or 0
+    for row in data.resources:
+        operation = "migrate_to" if row.role == "Migrating" else OPERATIONS_BY_ROLE.get(row.role)
+        if operation and row.node and base_name(row.id) not in dated:
+            undated = PendingOperation(base_name(row.id), row.node, operation, None)
+            if not has_result_since(data, undated, since_us - ONE_COLLECTION):
+                pending.append(undated)
+    return pending
+
+
+def has_result_since(data: ClusterData, pending: PendingOperation, time_us: int) -> bool:
+    """Say whether a log or a list of failures has a result of the operation `pending` from `time_us` on."""
+    wanted = pending.resource, pending.node, pending.operation
+    for event in events_about(data, [pending.resource], "operation-result"):
+        is_same = (event.base_resource, event.node or event.writer, event.operation) == wanted
+        if is_same and event.time_us and event.time_us >= time_us:
+            return True
+    failures = (
+        each for each in data.failed_operations if (base_name(each.resource), each.node, each.operation) == wanted
+    )
+    return any(each.time and microseconds(each.time) >= time_us for each in failures)
 
 
 @per_cluster
 def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
     """Return the request line of each operation pending in the last status, with the time run so far."""
     status = last_status(data)
-    if status is None or status.time_us is None or not (pending := _shown_as_pending(data, status.time_us)):
+    if status is None or status.time_us is None:
+        return []
+    pending = {*_shown_as_pending(data, status.time_us), *_unfinished_recoveries(data, status.time_us)}
+    if not pending:
         return []
     events = distinct_events(events_of(data, "action-requested", "operation-requested", "operation-result"))
     last = {(event.base_resource, event.node or event.writer, event.operation): event for event in events}
@@ -44,11 +95,33 @@ def _shown_as_pending(data: ClusterData, time_us: int) -> set[tuple[str, str | N
     """
     recent = (each.snapshot for each in statuses(data) if each.order_us >= time_us - ONE_COLLECTION)
     rows = (row for snapshot in recent if snapshot.input_name is None for row in snapshot.resources if row.failed)
-    return {
-        (base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role])
-        for row in (*data.resources, *rows)
-        if row.role in OPERATIONS_BY_ROLE
-    }
+    pending: set[tuple[str, str | None, str | None]] = set()
+    for row in (*data.resources, *rows):
+        if row.role in OPERATIONS_BY_ROLE:
+            pending.add((base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role]))
+        elif row.role == "Migrating":
+            pending.update((base_name(row.id), row.node, operation) for operation in MIGRATIONS)
+    return pending
+
+
+def _unfinished_recoveries(data: ClusterData, time_us: int) -> Iterator[tuple[str, str | None, str | None]]:
+    """Yield (resource, node, operation) for each resource that is FAILED at `time_us`, and being stopped or demoted.
+
+    The node's own log has to show the request, and to go on without a result.
+    """
+    for row in data.resources:
+        if not (row.failed and row.node) or row.blocked or row.managed is False:
+            continue
+        events = events_about(data, [base_name(row.id)], "operation-requested", "operation-result")
+        own = (event for event in reversed(events) if event.writer == row.node and event.operation != "monitor")
+        last = next(own, None)
+        if last is None or last.time_us is None or last.kind != "operation-requested":
+            continue
+        is_recent = LOG_LAG <= time_us - last.time_us <= LONG_TIMEOUT
+        ends_us = (entry.last_time_us or 0 for entry in data.inputs if entry.path == last.file)
+        is_logged = max(ends_us, default=0) >= max(last.time_us, time_us - ONE_COLLECTION)
+        if last.operation in ("stop", "demote") and is_recent and is_logged and is_node_up(data, row.node):
+            yield last.base_resource, row.node, last.operation
 
 
 def with_ends_of_timeouts(failed: Sequence[FailedOperation], snapshots: Sequence[Snapshot]) -> list[FailedOperation]:

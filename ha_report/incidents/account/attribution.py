@@ -8,6 +8,7 @@ from ha_report.cluster.model.changes import CONFIGURATION_KINDS, CONSTRAINT
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.history.pending_operations import pending_operations
 from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
 from ha_report.incidents.model import Incident
 from ha_report.incidents.recorded_reasons import aborting_change
@@ -23,7 +24,8 @@ def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_
     fault = incident.troubles[0] if incident.troubles else stop
     if fault is None or not _was_well(data, fault, order_of(change)):
         return Tie.TIME
-    if fault.kind is FactKind.FAILED and _is_move(change):  # it only uncovered the fault
+    is_held_up = fault.lasts and bool(pending_operations(data))
+    if (fault.kind is FactKind.FAILED or is_held_up) and _is_move(change):  # it only uncovered the fault
         return Tie.TIME
     if is_in_proof:
         return Tie.OBJECT

@@ -33,7 +33,7 @@ class OnFail(IntEnum):
     FENCE_NODE = 9
 
 
-_ON_FAIL_BY_VALUE = {
+ON_FAIL_BY_VALUE = {
     "block": OnFail.BLOCK,
     "standby": OnFail.STANDBY_NODE,
     "ignore": OnFail.IGNORE,
@@ -101,7 +101,7 @@ def on_fail_of(cluster: ClusterModel, resource: Resource, task: str, interval_ms
     elif value == "restart-container":
         configured = OnFail.RESTART_CONTAINER if resource.launcher is not None else None
     else:
-        configured = _ON_FAIL_BY_VALUE.get(value or "")
+        configured = ON_FAIL_BY_VALUE.get(value or "")
     if configured is not None and not (resets_remote_node and not resource.managed):
         return configured
     if resource.launcher is not None:
@@ -123,7 +123,8 @@ def configured_operation(resource: Resource, task: str, interval_ms: int) -> Ele
     return configured_operation(resource, "migrate", 0)
 
 
-def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
+def operation_settings(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> dict[str, str]:
+    """Return the settings of the operation `task` of `resource`, including those from op_defaults."""
     element = configured_operation(resource, task, interval_ms)
     rule_input = RuleInput(cluster.now, agent=resource.agent, operation=task, interval_ms=interval_ms)
     meta: dict[str, str] = {}
@@ -132,6 +133,12 @@ def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, in
         meta |= element.attrib
     defaults = cluster.document.section("configuration", "op_defaults")
     add_settings(meta, defaults, "meta_attributes", cluster.document, rule_input)
+    return meta
+
+
+def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
+    element = configured_operation(resource, task, interval_ms)
+    meta = operation_settings(cluster, resource, task, interval_ms)
     value = (meta.get("on-fail") or meta.get("on_fail", "")).lower() or None
     if task == "stop" and value in ("demote", "standby", "stop"):
         return None  # they need a stop that works

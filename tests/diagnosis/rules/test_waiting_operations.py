@@ -27,7 +27,8 @@ LOCK = "==> waits db stop\nlock 5 flock 08-01-7\n==> holders 08-01-7\n"
         ("==> waits db stop\nconnection 5 curl 9 192.0.2.7 443", "192.0.2.7 does not answer on port 443", "firewall"),
         (f"{LOCK}6 corosync corosync.service /run/a", "corosync.service holds", "let go of"),
         (f"{LOCK}71 worker - /run/a", "worker (pid 71) holds", "let go of"),
-        ("==> users db\n6 bash - /srv/a", "bash (pid 6) keeps /srv/a busy", "$ kill 6"),
+        ("==> users db\n6 bash - /srv/a", "bash (pid 6) keeps /srv/a busy", "$ kill -HUP 6"),
+        ("==> users db\n6 tail - /srv/a", "tail (pid 6) keeps /srv/a busy", "$ kill 6"),
         ("==> waits other stop\nconnection 5 curl 9 192.0.2.7 443", "on red (cause not known)", "log"),
     ],
 )

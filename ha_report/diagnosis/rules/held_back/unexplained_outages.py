@@ -17,6 +17,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of, is_unspecified_edit
 from ha_report.facts.specifics import StopCause
 from ha_report.history.changes.last_edits import edits_in_statuses
+from ha_report.history.pending_operations import pending_operations
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.planned_work import request_before
@@ -78,6 +79,9 @@ def stop_by_edit(data: ClusterData, name: str) -> tuple[Fact, Fact] | None:
     """Return a resource's last stop on a node and the edit behind it, if only that edit can keep it off the node."""
     if not edits_in_statuses(data) or latest_evaluation(data) or not present_state(data).is_stopped(name):
         return None
+    service = service_of(data, name)
+    if service and any(each.resource in service.resources for each in pending_operations(data)):
+        return None  # the cluster is still at work on it
     last_stops = {stop.node: stop for stop in facts_of_resource(data, name, FactKind.DOWN)}
     for node, stop in last_stops.items():
         edit = _edit_behind(data, stop)

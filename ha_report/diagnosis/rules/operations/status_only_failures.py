@@ -12,7 +12,6 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import failed_machine_of
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.common.phrases import duration_text, listed
 from ha_report.common.times import SECOND, utc
 from ha_report.common.translation import Phrase
@@ -41,6 +40,7 @@ from ha_report.history.remaining_effects import starts_under_way
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import status_lines_with_marks
+from ha_report.placement.deadlines import is_slow
 from ha_report.results.claim import Claim, Depth, StateAtEnd, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
@@ -52,7 +52,7 @@ def start_pending(data: ClusterData) -> Iterator[Finding]:
     """Say that a start has been running for some time, and had not ended when the last status was taken."""
     for start, length_us in starts_under_way(data):
         name, node = start.base_resource, start.node or start.writer
-        if length_us < DEFAULT_TIMEOUT or wait_of(data, name, str(node), "start"):
+        if not is_slow(data, name, str(node), length_us) or wait_of(data, name, str(node), "start"):
             continue
         words = {"resource": name, "node": node, "length": duration_text(length_us / SECOND, math.floor)}
         messages = [(line, agent_line_message(line)) for line in agent_lines_since(data, start)[-1:]]

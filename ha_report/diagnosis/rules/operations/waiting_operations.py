@@ -4,29 +4,41 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.service_needs import needs_by_resource
-from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.common.reasons import with_reason
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import unread_log_steps
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_service
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.adjacent import agent_lines_since
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.last_look import with_descendants
 from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
-from ha_report.history.pending_operations import operations_under_way
+from ha_report.history.operations.agent_log import agent_line_message
+from ha_report.history.pending_operations import MIGRATIONS, operations_under_way, pending_operations
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.message import CLUSTER_PROGRAMS
+from ha_report.logs.reader.status_lines import status_lines_with_marks
+from ha_report.placement.after_timeout import ends_in_fencing
+from ha_report.placement.deadlines import deadline_of, is_slow, status_time_us
 from ha_report.results.claim import Claim, Depth, StateAtEnd
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, StepKind
+from ha_report.wording.times import time_formatter
 
 _VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")
+_SHELL = lazy_compile(r"-?(?:ba|da|k|z|t?c|fi)?sh")  # an interactive one ignores SIGTERM
+_BUSY_MOUNT = lazy_compile(r"Couldn't unmount (?P<path>/[^\s;,]{0,300}); trying cleanup")  # by the agent Filesystem
+_TOLD_WITHOUT_CAUSE = ("stop", "demote", *MIGRATIONS)  # other rules tell starts and promotions
 
 
 @rule("operation-waits")
@@ -34,26 +46,80 @@ def operation_waits(data: ClusterData) -> Iterator[Finding]:
     """Say that a pending operation waits for a lock, a connection or a busy file system, and name who holds it up."""
     for request, length_us in operations_under_way(data):
         resource, node, operation = request.base_resource, str(request.node or request.writer), str(request.operation)
-        clause = Phrase(
-            "The {operation} operation of {resource} has not finished on {node}",
-            operation=operation,
-            resource=resource,
-            node=node,
-        )
+        clause = _clause(resource, node, operation)
         draft = Finding(evidence=quotes(data, [request]), claim=Claim(at_end=StateAtEnd(is_pending=True)))
         context = lasting_outages(data, [resource]) or outage_of_service(data, resource, None)
         trouble = trouble_of_state(resource=resource, node=node, time_us=request.time_us, context=context)
         if wait := wait_of(data, resource, node, operation):
             offer = state_cause(with_reason(clause, _reason(wait)), CERTAIN if wait.kind == "lock" else LIKELY)
-            offer = offer._replace(evidence=wait.proof, fix=(_step(data, node, wait),))
+            offer = offer._replace(evidence=wait.proof, fix=(_step(data, resource, node, wait),))
             yield decided_finding(data, trouble, draft, offer)
-        elif operation in ("stop", "demote") and length_us >= DEFAULT_TIMEOUT:  # other rules tell the rest
+        elif operation == "stop" and (busy := _busy_mount_cause(data, request, clause)):
+            yield decided_finding(data, trouble, draft, busy)
+        elif operation in _TOLD_WITHOUT_CAUSE and is_slow(data, resource, node, length_us):
             draft = draft._replace(
                 severity="warning",
                 claim=draft.claim._replace(depth=Depth.STATE),
                 steps=tuple(unread_log_steps(data, resource, node, request.time_us)),
             )
             yield decided_finding(data, trouble, draft, state_cause(clause, CAUSE_UNKNOWN))
+    yield from _unlogged_stops(data)
+
+
+def _clause(resource: str, node: str, operation: str) -> str:
+    return Phrase(
+        "The {operation} operation of {resource} has not finished on {node}",
+        operation=operation,
+        resource=resource,
+        node=node,
+    )
+
+
+def _unlogged_stops(data: ClusterData) -> Iterator[Finding]:
+    """Yield the pending stops that only the status shows, as the logs in `data` are those of other nodes."""
+    if not coverage_of(data).has_any_log:
+        return
+    for resource, node, operation, begin_us, _ in pending_operations(data):
+        if operation != "stop" or begin_us or coverage_of(data).has_log(node):
+            continue
+        if context := lasting_outages(data, [resource]) or outage_of_service(data, resource, None):
+            draft = Finding(
+                severity="warning",
+                evidence=tuple(status_lines_with_marks(data, resource, "Stopping")),
+                steps=tuple(unread_log_steps(data, resource, node, None)),
+                claim=Claim(depth=Depth.STATE, at_end=StateAtEnd(is_pending=True)),
+            )
+            trouble = trouble_of_state(resource=resource, node=node, context=context)
+            yield decided_finding(data, trouble, draft, state_cause(_clause(resource, node, operation), CAUSE_UNKNOWN))
+
+
+def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause | None:
+    """Return the cause of the stop `request` if the agent has logged since that the file system is in use."""
+    resource, node = request.base_resource, str(request.node or request.writer)
+    for line in agent_lines_since(data, request):
+        if busy := _BUSY_MOUNT.search(line.text):
+            words = {"path": busy["path"], "node": node}
+            sentence = Phrase("End the processes that use {path} on {node}. This lists them:", **words)
+            if time := _fencing_time(data, resource, node):
+                sentence = Phrase(
+                    "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
+                )
+            step = Step(
+                sentence, (system.USERS_OF_MOUNT.fill(directory=busy["path"]).on(node),), kind=StepKind.WORKAROUND
+            )
+            message = agent_line_message(line)
+            said = Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=message), (line,), resource, message)
+            cause = state_cause(with_reason(clause, Phrase("the agent cannot unmount {path}", **words)), CERTAIN)
+            return cause._replace(evidence=(line,), parts=(said,), fix=(step,))
+    return None
+
+
+def _fencing_time(data: ClusterData, resource: str, node: str) -> str | None:
+    """Return when the pending operation of `resource` times out, if that is still ahead and gets `node` fenced."""
+    deadline = deadline_of(data, resource, node)
+    if deadline is None or deadline.time_us is None or deadline.time_us <= (status_time_us(data) or 0):
+        return None
+    return time_formatter(data)(deadline.time_us) if ends_in_fencing(data, deadline.pending) else None
 
 
 def _reason(wait: PendingWait) -> str:
@@ -69,7 +135,7 @@ def _name_of(holders: Sequence[Holder]) -> str:
     return holders[0].unit or Phrase("{process} (pid {pid})", process=holders[0].program, pid=str(holders[0].pid))
 
 
-def _step(data: ClusterData, node: str, wait: PendingWait) -> Step:
+def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Step:
     """Return the step that lets the operation go on.  No command ends a process of another resource."""
     if wait.kind == "connection":
         sentence = Phrase(
@@ -84,6 +150,8 @@ def _step(data: ClusterData, node: str, wait: PendingWait) -> Step:
         sentence = Phrase("Make {holder} on {node} let go of {path}.", path=wait.holders[0].path, **words)
         return Step(sentence, kind=StepKind.WORKAROUND)
     sentence = Phrase("Let {holder} finish on {node}. If it is stuck, and its work can be repeated, end it:", **words)
+    if time := _fencing_time(data, resource, node):  # which would end it anyway
+        sentence = Phrase("End {holder} on {node} before {time}:", time=time, **words)
     commands = tuple(command.on(node) for command in _ending_commands(data, node, wait.holders))
     return Step(sentence, commands, kind=StepKind.WORKAROUND)
 
@@ -101,4 +169,5 @@ def _ending_commands(data: ClusterData, node: str, holders: Sequence[Holder]) ->
         if holder.unit:
             yield units.STOP_JOB.fill(unit=holder.unit)
         elif holder.pid not in in_units:
-            yield system.END_PROCESS.fill(pid=str(holder.pid))
+            form = system.HANG_UP if _SHELL.fullmatch(holder.program) else system.END_PROCESS
+            yield form.fill(pid=str(holder.pid))
