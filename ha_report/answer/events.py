@@ -88,6 +88,7 @@ def events_of_answer(
         failures = _failures_to_tell(data, choice, causes, blocks)
         _add_surroundings(data, table, incident, causes.services, failures)
         table.restate_bans(causes.services, blocks)
+    table.drop_covered_bans()
     table.join_arrivals()
     troubles = incident.troubles if incident else ()
     undated = [fact for fact in (*troubles, *failures) if _is_undated_failure(fact)]
@@ -322,6 +323,22 @@ class _Table:
                 stated.update(row.link.statement.facts)
         untold = [ban for ban in bans.values() if ban.id not in stated]
         self.rows = [*dated, *self._ban_rows(untold, services), *states]
+
+    def drop_covered_bans(self) -> None:
+        """Drop the row on a ban from some nodes if another row says that the resource is now banned from all."""
+        bans_by_position = {}
+        for position, (link, _) in enumerate(self.rows):
+            if link.kind is FactKind.BANNED and link.time.time_us is None:
+                facts = (fact_with_id(self._data, fact_id) for fact_id in link.statement.facts)
+                bans_by_position[position] = [fact for fact in facts if fact.kind is FactKind.BANNED]
+        everywhere = {ban.resource for bans in bans_by_position.values() for ban in bans if ban.node is None}
+        covered = set()
+        for position, bans in bans_by_position.items():
+            if all(
+                ban.node and ban.resource in everywhere and ban.ban_cause is not BanCause.CONSTRAINT for ban in bans
+            ):
+                covered.add(position)
+        self.rows = [row for position, row in enumerate(self.rows) if position not in covered]
 
     def join_arrivals(self) -> None:
         """Merge adjacent rows on resources that moved to one node together.

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.answer.unread_failures import unread_failures
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import LIVE_CIB, ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW, InputFile
 from ha_report.cluster.model.file_formats import is_log_format
@@ -191,9 +191,17 @@ def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> 
         return Phrase("The cluster reports no problem now")
     if has_logs(data):
         return Phrase("The cluster recorded no failure in this period")
+    if _is_look_without_logs(data):
+        return Phrase("No failure is listed")
     if not _may_include_log(data):
         return Phrase("No failure is listed, but no cluster log was read")
     return Phrase("No failure is listed, but the files have no cluster messages from this period")
+
+
+def _is_look_without_logs(data: ClusterData) -> bool:
+    """Return whether `data` is what `status` has asked of a cluster, or has saved, without reading a log."""
+    is_saved = any(manifest.not_examined for manifest in data.manifests.values())
+    return data.sources == [LIVE_CIB] or (is_saved and not any(entry.is_log for entry in data.inputs))
 
 
 def _may_include_log(data: ClusterData) -> bool:

@@ -52,6 +52,8 @@ T = TypeVar("T")
 Copies = dict[str, tuple[str, int]]
 Function = TypeVar("Function", bound=Callable[..., Any])
 
+LIVE_CIB = "cibadmin --query"  # among the sources, for the answer of a running cluster
+
 
 def _holder_of_trace(_data: ClusterData, holder: str | None, _path: str, _time_us: int) -> str | None:
     return holder

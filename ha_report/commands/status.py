@@ -17,7 +17,13 @@ from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.show import Printout, ViewOptions, answer_on, print_and_exit
 from ha_report.commands.status_close_look import close_look
 from ha_report.commands.status_concerns import unconcerned_resources
-from ha_report.commands.status_first_line import has_changed, state_line, state_parts
+from ha_report.commands.status_first_line import (
+    deadline_parts,
+    has_changed,
+    maintenance_note,
+    state_line,
+    state_parts,
+)
 from ha_report.commands.status_look import Look, has_suspect_address, looked_at
 from ha_report.commands.status_old_failures import old_failure_lines, old_failures
 from ha_report.commands.status_queries import LiveState, live_state, state_of_quorate_peer
@@ -36,6 +42,7 @@ from ha_report.masking.mask import Mask
 from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
 from reports.terminal.state_lines import state_lines
+from reports.text.local_times import in_zone
 
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
@@ -157,7 +164,8 @@ def _examine(
         if live.is_own_view and (quorate := open_files.enter_context(state_of_quorate_peer(folder, live))):
             live = quorate
             _print_state(live, view)
-        view = view._replace(told=state_parts(live))
+        if not maintenance_note(live):
+            view = view._replace(told=(*state_parts(live), *deadline_parts(live)))
         answer, problems = _explanation(folder, login, live, asked, view, choice)
         if view.asked_us and _is_extra_look(live):
             print_problems(f"not looked at in full: {each}" for each in problems if each not in live.problems)
@@ -179,8 +187,9 @@ def _with_old_failures(answer: Printout, live: LiveState, view: ViewOptions, *, 
 
 def _print_state(live: LiveState, view: ViewOptions) -> None:
     if view.form == "text":
-        line = state_line(live)
-        click.echo("\n".join(options.terminal(view.language).wrapped(line, "", "  ")))
+        deadlines = in_zone(Mask(live.data)(deadline_parts(live)), live.data.zone)
+        for line in (maintenance_note(live) or state_line(live), *(deadline.full_text for deadline in deadlines)):
+            click.echo("\n".join(options.terminal(view.language).wrapped(line, "", "  ")))
 
 
 def _explanation(

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.outage_names import named_outages
 from ha_report.answer.service_checks import ailing_lines, unmanaged_service_names
 from ha_report.answer.state_lines import (
@@ -23,6 +24,8 @@ from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import is_state_unknown
 from reports.text.formatting import list_text
 
+_NOT_MANAGED = Phrase("Not managed")
+
 
 def state_line(live: LiveState) -> str:
     """Return what is down, and whose view that is unless it is the cluster's."""
@@ -39,12 +42,27 @@ def state_line(live: LiveState) -> str:
     return Mask(live.data)(line)
 
 
+def deadline_parts(live: LiveState) -> tuple[StateLine, ...]:
+    """Return the deadlines of the operations that are pending in `live`, which cannot wait for the logs."""
+    return tuple(deadline_lines(live.data, live.time_us))
+
+
 def state_parts(live: LiveState) -> tuple[StateLine, ...]:
     """Return the statements that the line consists of."""
     state = undated_service_state(live.data)._replace(
         in_doubt=services_in_doubt(live.data, live.time_us), ailing=ailing_instances(live.data)
     )
     return *ailing_lines(live.data, state), *_parts(live, state)
+
+
+def maintenance_note(live: LiveState) -> str | None:
+    """Return what stands for the first line if maintenance is all that `live` shows: the nodes may find an outage."""
+    troubles = [part for part in state_parts(live) if part.kind in ("bad", "doubtful")]
+    labels = {part.label for part in troubles}
+    if live.is_own_view or not labels or not labels <= {LABELS["not monitored"], _NOT_MANAGED}:
+        return None
+    names = list_text([name for part in troubles for name in part.names])
+    return Mask(live.data)(Phrase("The cluster is not managing {names}, so the nodes are asked.", names=names))
 
 
 def has_changed(first: LiveState, later: LiveState) -> bool:
@@ -69,7 +87,7 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
         (IN_DOUBT, [service.name for service in state.in_doubt]),
     ]
     if not state.outages:
-        services.append((Phrase("Not managed"), unmanaged_service_names(live.data)))
+        services.append((_NOT_MANAGED, unmanaged_service_names(live.data)))
     if not (state.ailing or any(names for _, names in services)):
         yield StateLine("good", nothing_down_text(state, is_sure=False), None)
     for label, names in (*services, *_nodes_in_trouble(live, state)):

@@ -9,7 +9,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from collectors import live_status
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import LIVE_CIB, ClusterData
 from ha_report.commands.login_options import Login
 from ha_report.common.times import SECOND
 from ha_report.errors import NothingToRead, UserError
@@ -135,5 +135,5 @@ def _read(folder: Path, login: Login, cib: bytes) -> Iterator[LiveState]:
     path.write_bytes(cib)
     time_us = round(time.time() * SECOND)
     with read_cluster_data([str(path.parent)], None, lambda _: None) as (data, problems):  # cited as cib.xml
-        data.sources = ["cibadmin --query"]
+        data.sources = [LIVE_CIB]
         yield LiveState(login, cib, data, problems, time_us)

@@ -28,6 +28,7 @@ from ha_report.evidence.clues import ranked
 from ha_report.evidence.harmless_changes import is_harmless_timing
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
+from ha_report.evidence.unrelated_commands import is_unrelated_command
 from ha_report.evidence.used_things import UsedThings, concerns_network, used_things
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
@@ -116,7 +117,13 @@ def _clue_of(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedT
     text = change.sentence if is_on_peer else change.what
     package = change.subject if change.kind == PACKAGE else None
     return Clue(
-        text, proof, instant(change.time_us), is_minor=is_minor, is_by_person=change.user is not None, package=package
+        text,
+        proof,
+        instant(change.time_us),
+        is_minor=is_minor,
+        is_bystander=is_unrelated_command(data, change, trouble, used),
+        is_by_person=change.user is not None,
+        package=package,
     )
 
 
@@ -153,6 +160,7 @@ def _jobs(
     data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Sequence[LogMessage]
 ) -> Iterator[Clue]:
     managed = {unit_name(resource.agent) for resource in configured_resources(data)}
+    managed.update(unit_name(row.agent) for row in data.resources)
     by_unit = grouped(messages, lambda message: f"{message.program}.service")
 
     @cache

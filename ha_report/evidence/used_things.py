@@ -25,7 +25,7 @@ _NAMES_OF_ANYTHING = frozenset("root true false yes no on off 0 1 localhost 127.
 _KINDS_WITH_PATH = (*PATH_KINDS, "optional", "digest", "made", "makes")
 _KINDS_WITH_NAME = ("user", "group", "account", "host", "peer", "binds", "port", "unresolved")
 # Such a resource is named after a service, but uses none of its files.
-_AGENT_WITHOUT_PROGRAM = lazy_compile(r"IP(?:src)?addr|Route|Filesystem|LVM|symlink")
+AGENT_WITHOUT_PROGRAM = lazy_compile(r"IP(?:src)?addr|Route|Filesystem|LVM|symlink")
 _NETWORK = lazy_compile(
     r"(?i)firewall|ip6?tables|\bnft|\bufw\b|network|netplan|nmcli|wicked|dhc(?:p|lient)|\bif(?:up|down|config)\b|ethtool"
     r"|\b(?:ip|tc|links?|routes?|vlan|mtu|bond\d*|carrier|interface|switch)\b"
@@ -73,7 +73,7 @@ def _configured_things(data: ClusterData, voice: Voice) -> tuple[frozenset[str],
     if not voice.resource:
         return frozenset(), frozenset()
     values = [value for name, value in (parameters_of(data, voice.resource) or {}).items() if name != "cidr_netmask"]
-    agent = _AGENT_WITHOUT_PROGRAM.match(agent_type(voice.agent) or "")
+    agent = AGENT_WITHOUT_PROGRAM.match(agent_type(voice.agent) or "")
     programs = frozenset({agent[0].lower()}) if agent else voice.names
     paths = {*_PATH.findall(" ".join(values)), *settings_files(data, voice.resource)}
     names = {voice.resource, *(() if agent else voice.names), *filter(None, [voice.unit]), *values}

@@ -70,4 +70,3 @@ class Form(Enum):
 
     AGENT_TRACE = Since("the parameter trace_ra", (1, 1, 9), "resource-agents", (3, 9, 5))
     LVM_DEVICES_FILE = Since("lvmdevices", (2, 1), "lvm2", (2, 3, 12))
-    WATCH = Since("ha-report watch", (1, 1, 15))

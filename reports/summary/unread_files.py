@@ -25,7 +25,7 @@ def notes_on_answer(report: Report, *, is_live: bool) -> list[str]:
         if report.note_kinds.get(note) not in (NoteKind.EDITED, NoteKind.SEARCH_LIMIT)
     ]
     causes = [block.headline.finding for block in report.answer.blocks]
-    if is_live or all(finding and finding.basis.names_cause for finding in causes):
+    if is_live or report.answer.headline.is_healthy or all(finding and finding.basis.names_cause for finding in causes):
         notes = [note for note in notes if report.note_kinds.get(note) is not NoteKind.UNOPENED]
     return [*_skipped_lines(needed, ""), *notes]
 

@@ -57,7 +57,7 @@ def test_the_nodes_are_asked_about_an_unmanaged_service(status, monkeypatch):
     meta = '<meta_attributes id="m"><nvpair id="n" name="maintenance" value="true"/></meta_attributes>'
     monkeypatch.setattr(fake_node_module, "CIB", CIB.replace("/></resources>", f">{meta}</primitive></resources>"))
     result = status()
-    assert result.stdout.startswith("Not managed: web;")
+    assert result.stdout.startswith("The cluster is not managing web, so the nodes are asked.")
     assert "not looked at in full" in result.stderr
     assert result.exit_code == status("--format=prometheus").exit_code == 0
     assert status(rc=1).exit_code == 3

@@ -29,7 +29,7 @@ from ha_report.knowledge.command_forms import JOURNAL_KERNEL_FILTER
 from ha_report.knowledge.tool_versions import Form
 from ha_report.logs.reader.node_messages import service_messages, system_lines
 from ha_report.results.command import Command
-from ha_report.results.step import Purpose, Step, StepKind
+from ha_report.results.step import Step, StepKind
 
 _KERNEL_LINE = lazy_compile(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
@@ -155,14 +155,6 @@ def _discards_output(data: ClusterData, resource: str) -> bool:
     if agent_type(agent_of(data, resource)) != "anything" or not parameters:
         return False
     return parameters.keys().isdisjoint(("logfile", "errlogfile"))
-
-
-def recorder_steps(data: ClusterData) -> Iterator[Step]:
-    """Yield the advice to switch the recorder on, where it is off and the cluster is new enough for `watch`."""
-    if not data.recorder_files and accepts(data, Form.WATCH):
-        yield Step(
-            Phrase('To find the cause next time, switch on the recorder with "ha-report watch on --record".')
-        ).with_purpose(Purpose.PREVENT)
 
 
 def has_log(data: ClusterData, node: str | None, time_us: int | None, *names: str) -> bool:

@@ -26,7 +26,6 @@ from ha_report.diagnosis.advice.absent_nodes import (
     rejoin,
     unexplained_reset_steps,
 )
-from ha_report.diagnosis.advice.logs_and_checks import recorder_steps
 from ha_report.diagnosis.cause import WHO_STOPPED_IT, Cause, CauseKind
 from ha_report.diagnosis.causes.triggers.model import Loss, Trigger
 from ha_report.diagnosis.causes.triggers.search import triggers_of
@@ -346,7 +345,6 @@ def _steps_to_reach_node(data: ClusterData, episode: Episode) -> Iterator[Step]:
 def _steps_to_find_cause(data: ClusterData, episode: Episode) -> Iterator[Step]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
         yield from unexplained_reset_steps(data, episode.boot_end)
-        yield from recorder_steps(data)
     elif orderly_leave(data, episode):
         yield from corosync_stop_steps(data, episode.node, episode.departure.time_us)
     else:

@@ -15,7 +15,7 @@ from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
-from ha_report.diagnosis.advice.logs_and_checks import has_log, recorder_steps
+from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.findings.from_failures import findings_on, related_failures
 from ha_report.diagnosis.messages.deciding_line import (
@@ -49,6 +49,8 @@ from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
+_CPU_LOAD = lazy_compile(r"CPU load detected: (?P<load>\d{1,5}\.\d{1,6})")
+_STALL = lazy_compile(r"task \S{1,40} blocked for more than \d+ seconds|soft lockup - CPU#\d+ stuck for \d+s")
 _SHORTEST_ADVISED_S = 60
 
 
@@ -84,7 +86,8 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     trouble = from_failures.trouble_of_failure(data, first)
     is_hung = is_stuck(data, trouble)
     load_events = [] if is_hung else logged_for_run(data, first, "load-high")
-    load = () if is_hung else (*_overload_lines(data, failures), *quotes(data, load_events[:2]))
+    is_explained = is_hung or has_given_up(data, trouble)
+    load = () if is_explained else (*_overload_lines(data, failures), *quotes(data, load_events[:2]))
     progress = None if is_hung else last_sign_of_work(data, trouble)
     agent_lines = () if reason or has_given_up(data, trouble) else agent_lines_until_timeout(data, first)[-2:]
     has_clue = bool(reason or load_events or leads_of(data, trouble))
@@ -98,10 +101,7 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         data, first.resource, first.operation, _interval_s(data, first), seconds, is_former=bool(former_ms)
     )
     last_messages = _last_messages_sentence(agent_lines) if agent_lines or not has_clue else ""
-    parts = []
-    if load:
-        parts.append(Part(Aspect.OPEN, Phrase("The host was under load at that time."), load))
-    parts += simultaneous_failure_parts(data, first)
+    parts = [*_load_parts(load), *simultaneous_failure_parts(data, first)]
     remedy: list[Step] = []
     needs_time = not is_hung and bool(
         former_ms or progress or is_working or _was_merely_slow(data, first, limit or first.first.exec_ms or None)
@@ -110,9 +110,6 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         remedy += _search_steps(data, trouble)
     if needs_time and not is_raised:
         remedy += timeout_steps
-    has_said_why = has_given_up(data, trouble) or evidence_on_failure(data, first).stated_wait is not None
-    if not (needs_time or has_said_why):
-        remedy += recorder_steps(data)
     verify: Steps = ()
     if needs_time:
         verify = (
@@ -158,6 +155,18 @@ def _was_merely_slow(data: ClusterData, failure: Failure, limit_ms: int | None) 
     if wait and wait.kind == "busy":
         return True
     return limit_ms is not None and is_usually_near_limit(data, failure.resource, failure.operation, limit_ms)
+
+
+def _load_parts(lines: Sequence[Evidence]) -> Iterator[Part]:
+    """Yield the highest CPU load that `lines` give a figure for, or else the first stall that they report."""
+    loads = {line: float(match["load"]) for line in lines if (match := _CPU_LOAD.search(line.text))}
+    if loads:
+        line = max(loads, key=loads.__getitem__)
+        sentence = Phrase("Pacemaker reported a high CPU load of {load} at that time.", load=f"{loads[line]:.1f}")
+        yield Part(Aspect.OPEN, sentence, (line,))
+    elif stalls := [(line, match[0]) for line in lines if (match := _STALL.search(line.text))]:
+        line, words = stalls[0]
+        yield Part(Aspect.OPEN, Phrase("At that time the log says: {words}.", words=words), (line,))
 
 
 def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
