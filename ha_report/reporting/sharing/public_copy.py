@@ -24,6 +24,7 @@ from ha_report.common.workers import Workers
 from ha_report.files.compression import MAGIC_BYTES, compression_of
 from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.manifest_updates import note_changes
+from ha_report.reporting.sharing.misspellings import misspelt_stand_ins
 from ha_report.reporting.sharing.name_order import resource_prefixes
 
 
@@ -88,6 +89,7 @@ def public_names(
 
     found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
     stand_ins = stand_ins_for(finder, found, taken, software_words().own)
+    stand_ins = replace(stand_ins, by_word=stand_ins.by_word | misspelt_stand_ins(data, stand_ins.by_word))
     public = PublicNames(cleaner, stand_ins, PrefixedNames(), [])
     if kept_words:
         replaced = set(map(plain_form, stand_ins.by_word))

@@ -62,7 +62,10 @@ class PeriodCopy(NamedTuple):
 
 def cause_of(finding: Finding | None) -> tuple[object, ...]:
     """Return what identifies the cause of a finding, whatever the names in it."""
-    return (finding.rule, finding.symptom, finding.claim.lacks_cause) if finding else ()
+    if finding is None:
+        return ()
+    chosen = [tested.kind for tested in finding.claim.reasoning.tested if tested.is_chosen]
+    return finding.rule, finding.symptom, finding.claim.lacks_cause, *chosen
 
 
 def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
