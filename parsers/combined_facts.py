@@ -5,9 +5,11 @@ from dataclasses import fields, replace
 from itertools import chain
 from typing import Any, TypeVar
 
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import (
     Configuration,
     ConfiguredResource,
+    Constraint,
     MachineFacts,
     NetworkFacts,
     StackFacts,
@@ -42,7 +44,8 @@ def combined_stacks(parts: Sequence[StackFacts]) -> StackFacts:
             values[field.name] = _last_values(known)
         else:
             values[field.name] = known[-1]
-    return replace(StackFacts(**values), source=parts[0].source)
+    first = next((part for part in parts if part.sources), parts[0])
+    return replace(StackFacts(**values), source=first.source)
 
 
 def combined_attributes(parts: Sequence[Snapshot]) -> Snapshot:
@@ -55,7 +58,7 @@ def combined_attributes(parts: Sequence[Snapshot]) -> Snapshot:
 
 
 def combined_configurations(parts: Sequence[Configuration]) -> Configuration:
-    """Return one configuration from `parts`.  As within one, a resource's last definition counts, and an option's first."""
+    """Return one configuration from `parts`.  The last output that shows a resource, a constraint or an option counts."""
     resources: dict[str, ConfiguredResource] = {}
     nodes: dict[str, dict[str, str]] = {}
     for part in parts:
@@ -68,31 +71,34 @@ def combined_configurations(parts: Sequence[Configuration]) -> Configuration:
             is_complete = part.source_format == "crm"  # pcs also lists nodes without their attributes
             nodes[node] = attributes if is_complete else nodes.get(node, {}) | attributes
     return Configuration(
-        source_format=parts[0].source_format,
+        source_format=next(filter(has_entries, parts), parts[0]).source_format,
         resources=tuple(resources.values()),
-        constraints=tuple(row for part in parts for row in part.constraints),
-        properties=_first_values(part.properties for part in parts),
-        rsc_defaults=_first_values(part.rsc_defaults for part in parts),
-        op_defaults=_first_values(part.op_defaults for part in parts),
+        constraints=_last_constraints(parts),
+        properties=_last_values(part.properties for part in parts),
+        rsc_defaults=_last_values(part.rsc_defaults for part in parts),
+        op_defaults=_last_values(part.op_defaults for part in parts),
         nodes=nodes,
         cluster_name=next((part.cluster_name for part in parts if part.cluster_name), None),
-        property_sources=_first_values(part.property_sources for part in parts),
-        rsc_default_sources=_first_values(part.rsc_default_sources for part in parts),
-        op_default_sources=_first_values(part.op_default_sources for part in parts),
+        property_sources=_last_values(part.property_sources for part in parts),
+        rsc_default_sources=_last_values(part.rsc_default_sources for part in parts),
+        op_default_sources=_last_values(part.op_default_sources for part in parts),
         undecoded=tuple(source for part in parts for source in part.undecoded),
     )
 
 
+def has_entries(configuration: Configuration) -> bool:
+    """Say whether `configuration` has a resource, a constraint or a property."""
+    return bool(configuration.resources or configuration.constraints or configuration.properties)
+
+
+def _last_constraints(parts: Sequence[Configuration]) -> tuple[Constraint, ...]:
+    """Return the constraints of `parts`, each from the last that shows it.  One id can have several rows."""
+    by_name = _last_values(grouped(part.constraints, lambda row: row.id or row.text) for part in parts)
+    return tuple(chain.from_iterable(by_name.values()))
+
+
 def _joined_columns(parts: Sequence[Iterable[Any]]) -> list[tuple[Any, ...]]:
     return [tuple(chain.from_iterable(column)) for column in zip(*parts, strict=True)]
-
-
-def _first_values(tables: Iterable[dict[str, _Value]]) -> dict[str, _Value]:
-    values: dict[str, _Value] = {}
-    for table in tables:
-        for name, value in table.items():
-            values.setdefault(name, value)
-    return values
 
 
 def _last_values(tables: Iterable[dict[str, _Value]]) -> dict[str, _Value]:

@@ -62,16 +62,14 @@ class SessionOutputs:
         return Configuration(shown.source_format, constraints=rows) if rows and all(row.id for row in rows) else None
 
     def _facts(self, reader: _Reader, standing: Standing = Standing.PRESENT) -> list[Any]:
-        """Read every output with `reader`, and return the facts of those that have a `standing`."""
-        found = {output: read_output(reader, self._lines, output, self._file) for output in self._outputs}
-        return [facts for output, facts in found.items() if self._standing_of(output) is standing]
+        """Return what `reader` finds in each output that has a `standing`."""
+        return [read_output(reader, self._lines, output, self._file) for output in self._outputs_of(standing)]
 
-    def _standing_of(self, output: range) -> Standing:
-        return self._standings.get(output.start, Standing.PRESENT)
+    def _outputs_of(self, standing: Standing) -> list[range]:
+        return [output for output in self._outputs if self._standings.get(output.start, Standing.PRESENT) is standing]
 
     def _lines_of(self, standing: Standing) -> list[str]:
-        outputs = (output for output in self._outputs if self._standing_of(output) is standing)
-        return [self._lines[number - 1] for output in outputs for number in output]
+        return [self._lines[number - 1] for output in self._outputs_of(standing) for number in output]
 
     def _network(self) -> NetworkFacts:
         """Return the present network, with all pings: one in the background goes on below later commands."""
@@ -82,7 +80,14 @@ class SessionOutputs:
     def _configuration(self, standing: Standing) -> Configuration:
         from parsers.configuration.text import reader_for  # noqa: PLC0415 - as above
 
-        return combined_facts.combined_configurations(self._facts(reader_for(self._lines_of(standing)), standing))
+        read_as_session = reader_for(self._lines_of(standing))
+
+        def read(lines: Sequence[str], file: str) -> Configuration:
+            """Read the `lines` of either shell.  Some outputs of pcs lack a heading that would tell the shell."""
+            own = reader_for(lines)(lines, file)
+            return own if combined_facts.has_entries(own) else read_as_session(lines, file)
+
+        return combined_facts.combined_configurations(self._facts(read, standing))
 
     def _replicas(self) -> MachineFacts:
         """Return DRBD's present connections.  The name of a device and the caption may be outside an output."""

@@ -56,3 +56,29 @@ def test_a_ping_in_the_background_is_one_series():
     first, third = (f"64 bytes from 192.0.2.50: icmp_seq={number} ttl=64 time=0.3 ms\n" for number in (1, 3))
     outputs, _ = outputs_of(look(0), typed("ping 192.0.2.50 &", first), STANDBY, third, look(1))
     assert [len(ping.replies) for ping in outputs.read("ping").pings] == [2]
+
+
+CRM = "primitive vip IPaddr2 params ip=192.0.2.50\nlocation not-beta vip -inf: beta\n"
+
+
+def properties(command, fencing):
+    return typed(command, f"Cluster Properties:\n stonith-enabled: {fencing}\n")
+
+
+def test_the_last_output_that_shows_a_property_counts():
+    outputs, lines = outputs_of(STANDBY, look(1), properties("pcs config", "false"), properties("pcs property", "true"))
+    configuration = outputs.read("pcs-config")
+    assert configuration.properties == {"stonith-enabled": "true"}
+    assert "true" in lines[configuration.property_sources["stonith-enabled"].line - 1]
+
+
+def test_a_constraint_that_two_nodes_show_counts_once():
+    outputs, _ = outputs_of(STANDBY, look(1), *(typed("crm configure show", CRM, host) for host in ("alpha", "beta")))
+    assert [row.id for row in outputs.read("crm-configure").constraints] == ["not-beta"]
+
+
+def test_a_session_can_have_the_outputs_of_both_shells():
+    outputs, _ = outputs_of(STANDBY, look(1), typed("crm configure show", CRM), properties("pcs property", "true"))
+    configuration = outputs.read("crm-configure")
+    assert [row.id for row in (*configuration.resources, *configuration.constraints)] == ["vip", "not-beta"]
+    assert configuration.properties == {"stonith-enabled": "true"}
