@@ -11,7 +11,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, agent_type, configured_resources, parameters_of
+from ha_report.cluster.config.lookups import configured_resources, parameters_of
+from ha_report.cluster.config.promotion_support import likely_agent_type
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.service_names import HANA_AGENTS
@@ -65,18 +66,12 @@ def hana_databases(data: ClusterData) -> list[HanaDatabase]:
     sids = sorted({name.split("_")[1] for _, name in attribute_history(data, _PREFIX)})
     names = {base_name(row.id) for row in data.resources} | failed_by_resource(data).keys()
     names.update(resource.id for resource in configured_resources(data) if resource.agent)
-    resources = sorted(name for name in names if _is_database(data, name))
+    resources = sorted(name for name in names if likely_agent_type(data, name) in HANA_AGENTS)
     databases = []
     for sid in sids:
         own = (name for name in resources if len(sids) == len(resources) == 1 or _has_sid(data, name, sid))
         databases.append(HanaDatabase(sid, next(own, None)))
     return databases
-
-
-def _is_database(data: ClusterData, name: str) -> bool:
-    if agent := agent_of(data, name):
-        return agent_type(agent) in HANA_AGENTS
-    return "saphana" in name.lower() and not any(word in name.lower() for word in ("hanatop", "hanafil"))
 
 
 def _has_sid(data: ClusterData, name: str, sid: str) -> bool:

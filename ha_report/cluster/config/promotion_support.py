@@ -28,9 +28,29 @@ def promotes_several(data: ClusterData, resource: str) -> bool | None:
         for settings in (parent.meta, parent.parameters):
             if any(settings.get(name, "1") not in ("0", "1") for name in _LIMITS):
                 return True
-    if parents or agent_type(agent_of(data, resource)) in _WITH_ONE_PRIMARY:
+    if parents or likely_agent_type(data, resource) in _WITH_ONE_PRIMARY:
         return False
     return None
+
+
+def likely_agent_type(data: ClusterData, resource: str) -> str | None:
+    """Return the type of the agent of `resource`.  A status names none for a clone, so attributes or the name tell."""
+    if agent := agent_of(data, resource):
+        return agent_type(agent)
+    attributes = {name for values in data.attributes.values() for name in values}
+    if f"{resource}-data-status" in attributes or resource in _logged_as_postgresql(data):
+        return "pgsql"
+    if f"{resource}-last-committed" in attributes:
+        return "galera"
+    name = resource.lower()
+    if "saphana" in name and not any(word in name for word in ("hanatop", "hanafil")):
+        return "SAPHana"
+    return "redis" if "redis" in name else None
+
+
+@per_cluster
+def _logged_as_postgresql(data: ClusterData) -> frozenset[str]:
+    return frozenset(event.base_resource for event in events_of(data, "data-status-changed"))
 
 
 @per_cluster

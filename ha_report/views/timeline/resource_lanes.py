@@ -11,9 +11,9 @@ from datetime import datetime
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from ha_report.answer.double_promotions import allows_one_promotion
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
+from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.times import instant
@@ -313,7 +313,7 @@ def _without_duplicate_decisions(marks: Sequence[Mark]) -> Iterator[Mark]:
 
 def _clone_bars(data: ClusterData, runs: Sequence[Stay], end_us: int) -> list[Bar]:
     """Return on how many nodes a clone ran, and on which it was promoted."""
-    has_one_primary = any(allows_one_promotion(data, name) for name in {run.resource for run in runs})
+    has_one_primary = any(promotes_several(data, name) is False for name in {run.resource for run in runs})
     with_several = "promoted-twice" if has_one_primary else "multi-primary"
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
