@@ -1,6 +1,6 @@
 """Says why a service could run on no node at some time, also if the reason has gone since."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
@@ -47,8 +47,11 @@ def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[S
     return list(_reasons_of_scheduler(data, outage, span))[:_MAX_REASONS]
 
 
-def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Fact]:
-    """Return the bans, standbys and the like that left `outage` no node in the middle of `span`; else nothing."""
+def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span, closed: Sequence[str] = ()) -> list[Fact]:
+    """Return the bans, standbys and the like that left `outage` no node in the middle of `span`; else nothing.
+
+    The `closed` nodes are known to be unavailable for another reason.
+    """
     time_us = sum(span) // 2
     names: set[str] = set()
     for part in _down_at(outage, time_us):
@@ -56,7 +59,7 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> l
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
     is_now = outage.end is None and time_us == data.window_us[1]
     candidates = present_state(data).facts(*kinds) if is_now else facts_during(data, (time_us, time_us), *kinds)
-    left = set(known_nodes(data))
+    left = set(known_nodes(data)).difference(closed)
     obstacles = []
     for fact in candidates:
         is_for_other_resource = bool(fact.resource) and fact.resource not in names

@@ -76,8 +76,10 @@ def account_of(
 def _circumstances(data: ClusterData, incident: Incident, account: IncidentAccount) -> Circumstances:
     change = faulty_change(data, incident, account)
     hindrances = hindrances_of(data, incident, account, follows_change=change is not None)
-    lacked_spare = any(not each.followed_fault for each in hindrances)
-    return Circumstances(change, hindrances, planned_stop_of(data, incident, account) if lacked_spare else None)
+    lacked_spare = any(each.is_of_spare for each in hindrances)
+    if lacked_spare and (stop := planned_stop_of(data, incident, account)):
+        return Circumstances(None, hindrances, stop)
+    return Circumstances(change, hindrances)
 
 
 def _consequence_links(

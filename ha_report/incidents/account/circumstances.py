@@ -52,6 +52,11 @@ class Hindrance(NamedTuple):
         """Whether it is a second failure, rather than a state that was already there."""
         return self.kind in (HindranceKind.FAILED_FENCING, HindranceKind.BROKEN_SPARE)
 
+    @property
+    def is_of_spare(self) -> bool:
+        """Whether it had taken a spare away before the incident."""
+        return not self.followed_fault and self.kind is not HindranceKind.MAINTENANCE
+
 
 class FaultyChange(NamedTuple):
     """The change that brought a fault about."""
@@ -102,7 +107,7 @@ class Circumstances(NamedTuple):
             fault = Phrase("{fault}, while {state}", fault=fault, state=states)
         for hindrance in self.hindrances:
             if hindrance.followed_fault:
-                fault = Phrase("{what}, and {effect}", what=fault, effect=as_clause(hindrance.clause))
+                fault = Phrase("{first}; then {later}", first=fault, later=as_clause(hindrance.clause))
         return fault
 
     @property

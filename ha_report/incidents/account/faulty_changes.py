@@ -1,11 +1,13 @@
 """Finds the change that brought a fault about: one that was corrected to end the outage, or one that the fault names."""
 
+from itertools import product
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
-from ha_report.cluster.model.changes import COMMAND, FILE, PACKAGE, RESOURCE, SETTING, Change
+from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, RESOURCE, SETTING, Change
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -20,19 +22,24 @@ from ha_report.knowledge.actions import Verb
 
 # These only say where and whether a resource runs.  They uncover a fault, and cause none.
 _REQUESTS = ("target-role", "is-managed", "maintenance", "standby", "maintenance-mode")
+_EDITING_PROGRAMS = ("sed", "tee", "vi", "vim", "nano", "emacs", "editor", "sudoedit", "echo", "printf")
+# Commands that switch something off or on without a path.  The last word that each matches is its name.
+_SWITCH = lazy_compile(r"(?:systemctl (?:--now )?(?:un)?mask|if(?:up|down)|ip link set(?: dev)?) (\w[\w.@-]*)")
 
 
 class _Object(NamedTuple):
     """What a change was made to."""
 
-    kind: str  # SETTING, FILE or PACKAGE
-    name: str  # of the setting, the path or the package
+    kind: str  # SETTING, FILE, PACKAGE, or COMMAND for a unit or an interface
+    name: str
     resource: str | None = None  # whose setting it is
 
 
 def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccount) -> FaultyChange | None:
-    """Return the change behind the failed operation that began `incident`, if `account` or a correction shows one."""
-    if not incident.troubles or incident.troubles[0].kind is not FactKind.FAILED:
+    """Return the change with which `incident` began, if `account` or a correction shows one."""
+    if not incident.troubles:
+        return _undone_request(data, account)
+    if incident.troubles[0].kind is not FactKind.FAILED:
         return None
     if corrected := _corrected_change(data, incident, account):
         return corrected
@@ -44,6 +51,20 @@ def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccoun
             settings = [each for each in _objects_of(data, fact) if each.kind == SETTING]
             is_in_place = any(_changes_by_object(data)[each][-1] == fact for each in settings)
             return _described(data, fact)._replace(is_in_place=is_in_place)
+    return None
+
+
+def _undone_request(data: ClusterData, account: IncidentAccount) -> FaultyChange | None:
+    """Return the edit upon which the cluster stopped a service, if another edit of that setting ended the outage."""
+    edits = [link for link in account.links if link.kind is FactKind.CHANGED]
+    triggers = [fact_with_id(data, link.statement.facts[0]) for link in edits if link.role is LinkRole.TRIGGER]
+    endings = [fact_with_id(data, link.statement.facts[0]) for link in edits if link.is_decisive]
+    for trigger, ending in product(triggers, endings):
+        made, undone = change_of(data, trigger), change_of(data, ending)
+        # An attribute that a rule tests may be corrected on another node.
+        is_same_subject = made.subject == undone.subject or made.name_text.startswith("attributes ")
+        if made.kind in CONFIGURATION_KINDS and made.name and made.name == undone.name and is_same_subject:
+            return _described(data, trigger)._replace(correction=dated(ending), is_confirmed=True)
     return None
 
 
@@ -104,7 +125,7 @@ def _changes_by_object(data: ClusterData) -> dict[_Object, list[Fact]]:
 
 
 def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
-    """Return the settings, files or package that the change `fact` was made to."""
+    """Return the settings, files or other objects that the change `fact` was made to."""
     change = change_of(data, fact)
     if change.kind in (FILE, PACKAGE):
         return [_Object(change.kind, change.subject)]
@@ -113,6 +134,8 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
         return [_Object(SETTING, name, change.subject)] if name not in _REQUESTS else []
     if change.kind != COMMAND:
         return []
+    if switch := _SWITCH.match(change.command_text):
+        return [_Object(COMMAND, switch[1])]
     words = [word.strip("'\";>") for word in change.command_text.split()[1:]]
     if not is_cluster_command(data, fact):
         return [_Object(FILE, word) for word in words if word.startswith("/") and not word.startswith("/dev/")]
@@ -126,11 +149,11 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
 def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) -> FaultyChange:
     change, made = change_of(data, fact), dated(fact)
     clause = made.statement.text
-    if changed and changed.kind == FILE and change.kind == COMMAND:
-        clause = _path_clause(change, changed.name)
+    if change.kind == COMMAND and change.subject in _EDITING_PROGRAMS and (paths := _objects_of(data, fact)):
+        clause = _path_clause(change, (changed or paths[-1]).name)
     return FaultyChange(made, clause, changed.name if changed else change.subject, change.user)
 
 
 def _path_clause(command: Change, path: str) -> str:
-    what = Phrase("{user|Someone} changed {thing}", user=command.user, thing=path)
+    what = Phrase("{user} edited {subject}", user=command.user, subject=path)
     return Phrase("{change} on {node}", change=what, node=command.node) if command.node else what

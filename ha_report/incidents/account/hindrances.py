@@ -3,24 +3,27 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
-from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import OUTAGES
-from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.facts.specifics import Operation
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
+from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.account.circumstances import DatedStatement, Hindrance, HindranceKind, dated
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.account.responses import run_after
-from ha_report.incidents.account.typed_releases import TypedRelease, typed_release
+from ha_report.incidents.account.typed_releases import TypedRelease, last_standby_command, typed_release
 from ha_report.incidents.model import Incident, ServiceOutage
-from ha_report.incidents.nowhere_to_run import change_at
-from ha_report.incidents.typed_requests import bans_resource, node_put_in_standby
+from ha_report.incidents.nowhere_to_run import change_at, obstacles_during
+from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
+from ha_report.incidents.typed_requests import bans_resource, moves_off, node_put_in_standby
 from ha_report.results.claim import Topic
 
 _MAX_STATES = 2  # that a title has room for
@@ -35,17 +38,30 @@ def hindrances_of(
     If the fault `follows_change`, a start that failed would probably have failed on a spare, too.
     """
     outage, fault = incident.main_outage, account.fault.finding
-    if outage is None or (account.recovery and not account.recovery.is_by_hand):
+    if outage is None or (fault and fault.claim.topic is Topic.HELD_BACK):  # whose headline says what holds it back
         return ()
-    if fault and fault.claim.topic is Topic.HELD_BACK:  # its own headline says what holds the service back
-        return ()
-    if follows_change and incident.troubles[0].operation is Operation.START:
-        return ()
+    maintenance = tuple(_maintenance_hindrances(data, incident, outage))
+    failed_after_change = follows_change and _began_with_start(incident)
+    if failed_after_change or (account.recovery and not account.recovery.is_by_hand):
+        return maintenance
     states = [_state_hindrance(data, fact, outage) for fact in _earlier_states(data, incident, outage, account)]
     if not states and (release := typed_release(data, incident)):
         states = list(_typed_hindrances(release, outage))
+    states = states or _typed_standbys(data, incident, outage)
     states = states or list(_scheduler_hindrances(data, incident, outage, account))
-    return *states[:_MAX_STATES], *_maintenance_hindrances(data, account), *_second_failures(account)
+    return *states[:_MAX_STATES], *maintenance, *_second_failures(data, account)
+
+
+def _obstacles(data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount) -> list[Fact]:
+    """Return what left `outage` no node during its longest wait, or else at the end of the files."""
+    if account.course.obstacles:
+        return [fact_with_id(data, fact_id) for fact_id in account.course.obstacle_facts]
+    node, end_us = outage.facts[0].node, data.window_us[1]
+    # A standby or ban that only sudo's log shows is no fact, but it closes the node just the same.
+    closed = [str(node)] if incident.request and moves_off(data, incident.request, node) else []
+    if outage.end is None and end_us:
+        return obstacles_during(data, outage, (end_us, end_us), closed)
+    return obstacles_during(data, outage, outage.span, closed) if closed else []
 
 
 def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> str | None:
@@ -53,8 +69,7 @@ def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAcco
     outage = incident.main_outage
     if incident.troubles or outage is None or (node := outage.facts[0].node) is None:
         return None
-    obstacles = [fact_with_id(data, fact_id) for fact_id in account.course.obstacle_facts]
-    for fact in (*obstacles, *filter(None, [incident.request])):
+    for fact in (*_obstacles(data, incident, outage, account), *filter(None, [incident.request])):
         is_there = fact.node == node
         if is_there and fact.onset is Onset.REQUEST:
             return Phrase("the cluster was stopped on {node}", node=node)
@@ -71,8 +86,7 @@ def _earlier_states(
     """Return the bans, standbys and absences that had already taken away the spares when `outage` began."""
     begin_us = outage.begin.time_us or END_OF_TIME
     spares = []
-    for fact_id in account.course.obstacle_facts:
-        fact = fact_with_id(data, fact_id)
+    for fact in _obstacles(data, incident, outage, account):
         is_of_spare = fact.node not in (None, outage.facts[0].node)
         is_state = fact.kind in (FactKind.BANNED, FactKind.STANDBY, FactKind.ABSENT)
         is_older = fact.begin.earliest_us is None or order_of(fact) < begin_us - SLOW_COMMAND
@@ -80,7 +94,7 @@ def _earlier_states(
             spares.append(fact)
     arrival = run_after(data, outage.facts[-1])
     released = [fact for fact in spares if arrival and fact.node == arrival.node]
-    if incident.troubles and incident.troubles[0].operation is Operation.START:
+    if _began_with_start(incident):
         return released  # nothing else shows that the service could have started there
     return released or spares
 
@@ -102,6 +116,8 @@ def _state_hindrance(data: ClusterData, state: Fact, outage: ServiceOutage) -> H
     else:
         kind = HindranceKind.CONSTRAINT
     clause = _state_clause(kind, outage.service, state.node, state.constraint)
+    if kind is HindranceKind.STANDBY and order_of(state) > (outage.begin.time_us or 0):  # only a later status shows it
+        clause = Phrase("{node} was in standby", node=state.node)
     end_us = state.end.latest_us if state.end else None
     return Hindrance(kind, clause, (state.id,), _origin_of(data, state), state.lasts, end_us)
 
@@ -138,7 +154,31 @@ def _typed_hindrances(release: TypedRelease, outage: ServiceOutage) -> Iterator[
         return
     clause = _state_clause(release.kind, outage.service, release.node, release.constraint)
     origin = dated(release.origin) if release.origin else None
-    yield Hindrance(release.kind, clause, (release.command.id,), origin, end_us=release.command.time_us)
+    yield Hindrance(
+        release.kind, clause, ids_of(release.origin or release.command), origin, end_us=release.command.time_us
+    )
+
+
+def _typed_standbys(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[Hindrance]:
+    """Return the standbys in sudo's log, if they cover all spares and these ran nothing throughout a long `outage`."""
+    node, begin_us = outage.facts[0].node, outage.begin.latest_us
+    if node is None or begin_us is None or (outage.elapsed.earliest_us or 0) < SETTLED or _began_with_start(incident):
+        return []
+    hindrances = []
+    for spare in sorted(set(known_nodes(data)) - {node}):
+        command = last_standby_command(data, spare, begin_us - SLOW_COMMAND)
+        if command is None:
+            return []
+        idle = order_of(command) + SETTLED, outage.span[1]
+        if any(fact.node == spare for fact in facts_during(data, idle, FactKind.RAN, FactKind.FAILED)):
+            return []
+        clause = _state_clause(HindranceKind.STANDBY, outage.service, spare, None)
+        hindrances.append(Hindrance(HindranceKind.STANDBY, clause, (command.id,), dated(command)))
+    return hindrances
+
+
+def _began_with_start(incident: Incident) -> bool:
+    return bool(incident.troubles) and incident.troubles[0].operation is Operation.START
 
 
 def _scheduler_hindrances(
@@ -158,32 +198,42 @@ def _scheduler_hindrances(
             return
 
 
-def _maintenance_hindrances(data: ClusterData, account: IncidentAccount) -> Iterator[Hindrance]:
-    """Yield the maintenance mode in which the service stopped, and that kept the cluster from restarting it."""
-    for link in account.links:
-        if (link.role, link.kind) == (LinkRole.OBSTACLE, FactKind.MAINTENANCE):
-            mode = fact_with_id(data, link.statement.facts[0])
-            if mode.kind is FactKind.MAINTENANCE:
-                clause = Phrase("{what} was in maintenance mode", what=mode.node or Phrase("the cluster"))
-                end_us = mode.end.latest_us if mode.end else None
-                origin = _origin_of(data, mode)
-                yield Hindrance(HindranceKind.MAINTENANCE, clause, (mode.id,), origin, mode.lasts, end_us)
-                return
+def _maintenance_hindrances(data: ClusterData, incident: Incident, outage: ServiceOutage) -> Iterator[Hindrance]:
+    """Yield the maintenance mode or `is-managed=false` in which the service of `outage` failed, and then stayed down."""
+    first, begin_us = outage.facts[0], outage.begin.latest_us
+    if not incident.troubles or begin_us is None or first.resource is None:
+        return
+    names = name_and_parent_names(data, first.resource)
+    modes = facts_during(data, (begin_us, begin_us), FactKind.MAINTENANCE, FactKind.HELD)
+    modes = [mode for mode in modes if mode.time_us and begin_us + QUICK_RECOVERY <= mode.span[1] <= outage.span[1]]
+    failure = noticed_trouble(incident, outage)
+    if failure and (ended := maintenance_before(data, failure, outage)):  # the first check after it found the failure
+        modes.append(ended)
+    for mode in modes:
+        if mode.kind is FactKind.MAINTENANCE and mode.node in (None, first.node):
+            clause = Phrase("{what} was in maintenance mode", what=mode.node or Phrase("the cluster"))
+        elif mode.hold_cause is HoldCause.UNMANAGED and mode.resource in names:
+            clause = Phrase("the cluster had been told not to manage {resource}", resource=mode.resource)
+        else:
+            continue
+        end_us = mode.end.latest_us if mode.end else None
+        yield Hindrance(HindranceKind.MAINTENANCE, clause, (mode.id,), _origin_of(data, mode), mode.lasts, end_us)
+        return
 
 
-def _second_failures(account: IncidentAccount) -> Sequence[Hindrance]:
-    """Return the fencing that failed, or else the start that failed on a spare."""
-    fault = account.fault.link
-    later = [each for each in account.explained_links if each.link is not fault]
+def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hindrance]:
+    """Return the fencing that failed, or else the failed start or promotion that prevented the recovery."""
+    later = [each for each in account.explained_links if each.link is not account.fault.link]
     for link, finding in later:
         if link.kind is FactKind.FENCING_FAILED and link.role is LinkRole.OBSTACLE:
             clause = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
-                clause = Phrase("{what} ({why})", what=clause, why=finding.headline)
+                clause = finding.wording.gist.with_failure or finding.headline
             return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, claim=link.claim)]
     for link, finding in later:
-        is_on_spare = link.kind is FactKind.FAILED and link.node != fault.node
-        if finding and link.is_setback and is_on_spare:
-            clause = finding.wording.gist.with_failure or finding.headline
-            return [Hindrance(HindranceKind.BROKEN_SPARE, clause, link.statement.facts, claim=link.claim)]
+        if finding and link.is_setback and link.kind is FactKind.FAILED:
+            failure = fact_with_id(data, link.statement.facts[0])
+            if failure.operation in (Operation.START, Operation.PROMOTE):
+                clause = finding.wording.gist.with_failure or finding.headline
+                return [Hindrance(HindranceKind.BROKEN_SPARE, clause, link.statement.facts, claim=link.claim)]
     return []

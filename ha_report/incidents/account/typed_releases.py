@@ -1,11 +1,11 @@
 """Finds the command that ended an outage by lifting a standby or a ban, in logs that record neither."""
 
+from bisect import bisect_left
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.account.circumstances import HindranceKind
 from ha_report.incidents.account.responses import run_after
@@ -61,8 +61,7 @@ def _absences(data: ClusterData, span: tuple[int, int]) -> list[Fact]:
 def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str) -> TypedRelease | None:
     """Return what `command` lifted on `node`.  A ban is not to blame where the service had failed on that node."""
     if node_taken_out_of_standby(data, command) == node:
-        origins = (fact for fact in _changes_before(data, command) if node_put_in_standby(data, fact) == node)
-        return TypedRelease(command, HindranceKind.STANDBY, node, next(origins, None))
+        return TypedRelease(command, HindranceKind.STANDBY, node, last_standby_command(data, node, order_of(command)))
     if any(fact.kind is FactKind.FAILED and fact.node == node for fact in incident.troubles):
         return None
     for action in actions_of(data, command):
@@ -76,7 +75,7 @@ def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str)
 
 def _banning_command(data: ClusterData, command: Fact, release: Action) -> Fact | None:
     """Return the last command before `command` that made the ban which `release` lifts."""
-    for fact in _changes_before(data, command):
+    for fact in _changes_before(data, order_of(command)):
         for action in actions_of(data, fact):
             names_constraint = release.name in (action.name, f"cli-ban-{action.resource}-on-{action.node}")
             is_same = action.resource == release.resource if release.resource else names_constraint
@@ -85,7 +84,18 @@ def _banning_command(data: ClusterData, command: Fact, release: Action) -> Fact 
     return None
 
 
-def _changes_before(data: ClusterData, command: Fact) -> list[Fact]:
-    """Return the changes before `command`, the latest first."""
-    changes = facts_during(data, (START_OF_TIME, order_of(command) - 1), FactKind.CHANGED)
-    return changes[-_MAX_EARLIER_CHANGES:][::-1]
+def last_standby_command(data: ClusterData, node: str, time_us: int) -> Fact | None:
+    """Return the command that put `node` in standby before `time_us`, unless a later one ended that."""
+    for fact in _changes_before(data, time_us):
+        if node_taken_out_of_standby(data, fact) == node:
+            return None
+        if node_put_in_standby(data, fact) == node:
+            return fact
+    return None
+
+
+def _changes_before(data: ClusterData, time_us: int) -> list[Fact]:
+    """Return the last changes before `time_us`, the latest first."""
+    changes = facts_of(data, FactKind.CHANGED)
+    end = bisect_left(changes, time_us, key=order_of)
+    return changes[max(0, end - _MAX_EARLIER_CHANGES) : end][::-1]

@@ -27,10 +27,10 @@ from ha_report.results.finding import Finding
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
 from reports.findings.block_parts import full_headline
-from reports.findings.labelled_parts import LONGEST_TITLE
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
+_LONGEST_QUOTING_CAUSE = 220  # characters; a longer one would bury the title of a postmortem
 
 
 def incident_entries(
@@ -135,7 +135,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
 
 def _telling_headline(fault: Finding) -> str:
     """Return the headline of `fault`; unless that is a known cause, with what failed and any quoted words."""
-    is_quoted = fault.basis is Basis.QUOTED and len(fault.title) <= LONGEST_TITLE
+    is_quoted = fault.basis is Basis.QUOTED and len(fault.title) <= _LONGEST_QUOTING_CAUSE
     if is_quoted:
         return fault.title
     return fault.headline if fault.is_explained or fault.claim.topic is not Topic.FAULT else full_headline(fault)

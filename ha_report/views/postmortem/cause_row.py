@@ -52,8 +52,9 @@ def _hindrance_texts(review: Review) -> Iterator[str]:
 def _fault_texts(review: Review) -> Iterator[str]:
     """Yield what the headline leaves out of the first fault, and the correction that points to a change."""
     fault, change = review.fault, review.circumstances.change
-    if fault and review.circumstances.replaces(fault.headline):
-        yield labelled(Phrase("Effect"), full_headline(fault))
+    effect = full_headline(fault) if fault else review.entry and review.entry.full_title
+    if effect and review.circumstances.replaces(fault.headline if fault else effect):
+        yield labelled(Phrase("Effect"), effect)
     else:
         yield from explanation(fault, Aspect.CAUSE)
         if fault and fault.is_explained and fault.wording.gist.failure:
@@ -61,7 +62,7 @@ def _fault_texts(review: Review) -> Iterator[str]:
     if change and change.correction:
         when = when_phrase(change.correction.time, review.clock)
         if change.is_confirmed:
-            yield Phrase("Correcting the setting {when|} ended the outage", when=when)
+            yield Phrase("Changing that again {when|} ended the outage", when=when)
         else:
             yield Phrase("The outage ended after {name} was changed again {when|}", name=change.subject, when=when)
 
@@ -70,7 +71,7 @@ def _later_trouble_texts(review: Review) -> Iterator[str]:
     """Yield the troubles that prolonged the outage and that the cause does not name, then the obstacles by node."""
     block, fault = review.report.answer.blocks[0], review.fault
     told = {finding.number for finding in block.causes_on_nodes}
-    in_cause = {each.claim for each in review.circumstances.hindrances if each.kind is HindranceKind.BROKEN_SPARE}
+    in_cause = {each.claim for each in review.circumstances.hindrances if each.followed_fault}
     repeats = (review.cause, fault.headline, fault.wording.gist.failure) if fault else (review.cause,)
     for later in review.setbacks:
         if later.number in in_cause:

@@ -197,7 +197,7 @@ def review_of(data: ClusterData, report: Report) -> Review:
     report = replace(report, answer=report.answer.from_first_fault)
     entry, trouble = report.main_incident, report.headline.finding
     if trouble and not entry:
-        entry = _outage_just_before(report, trouble)
+        entry = _outage_just_before(report, trouble) or _outage_prolonged_by(report, trouble)
     return Review(data, report, entry)
 
 
@@ -209,5 +209,13 @@ def _outage_just_before(report: Report, trouble: Finding) -> IncidentEntry | Non
         if not (entry.downtimes and entry.end_us and 0 <= microseconds(trouble.time) - entry.end_us <= SETTLED):
             continue
         if any(link.role is LinkRole.FAULT and link.node == trouble.node for link in entry.account):
+            return entry
+    return None
+
+
+def _outage_prolonged_by(report: Report, trouble: Finding) -> IncidentEntry | None:
+    """Return the latest incident of `report`, if `trouble` is what kept the cluster from failing over in it."""
+    for entry in report.incidents[-1:]:
+        if any(fact in trouble.claim.facts for each in entry.circumstances.hindrances for fact in each.facts):
             return entry
     return None

@@ -1,0 +1,297 @@
+"""Looking back, the cause has the change behind the fault, and whatever kept the cluster from failing over."""
+
+import pytest
+
+from tests.reports.postmortem.shop_cluster import (
+    CONFIGURATION,
+    bundle,
+    edit,
+    logged,
+    operation,
+    planned,
+    postmortem,
+    power_loss,
+    review,
+    stranded,
+    sudo,
+    title,
+)
+from tests.support.outputs import form_row, printed, section, unwrapped, wide_list
+from tests.support.timed_logs import line
+
+BACK_ON_SPARE = operation(1200, "start", "node02")
+STANDBY = sudo(500, "pcs node standby node02")
+UNSTANDBY = sudo(1198, "pcs node unstandby node02")
+BAN = sudo(500, "pcs resource ban shop node02")
+CLEAR = sudo(1198, "pcs resource clear shop")
+
+
+def test_a_lost_node_is_told_with_the_standby_of_its_spare(tmp_path):
+    text = postmortem(bundle(tmp_path, STANDBY, *power_loss(1000), UNSTANDBY, *BACK_ON_SPARE))
+    assert text.splitlines()[0].endswith("while node02 was still in standby")
+    assert "pcs node standby node02" in form_row(text, "Just before")
+    assert "Why did node01 fail?" in form_row(text, "Cause (partly known)")
+    assert "no node in standby" in text
+    assert section(text, "Timeline").strip().splitlines()[2].startswith("| 00:08:20 |")
+
+
+def test_a_standby_that_ended_long_before_the_start_is_not_blamed(tmp_path):
+    folder = bundle(tmp_path, STANDBY, sudo(600, "pcs node unstandby node02"), *power_loss(1000), *BACK_ON_SPARE)
+    assert "standby" not in title(folder)
+
+
+@pytest.mark.parametrize(
+    ("log", "cause"),
+    [
+        (
+            [BAN, sudo(999, "pcs node standby node01"), CLEAR],
+            "A leftover ban kept shop off node02 when node01 was put in standby",
+        ),
+        (
+            [STANDBY, sudo(999, "pcs resource ban shop node01"), UNSTANDBY],
+            "node02 was still in standby when shop was moved off node01",
+        ),
+        (
+            [sudo(999, "pcs node standby node01"), sudo(1198, "pcs constraint remove not-there")],
+            "The constraint not-there kept shop off node02 when node01 was put in standby",
+        ),
+        (
+            [
+                BAN,
+                logged(999, "Scheduling shutdown of node node01", "schedulerd"),
+                logged(1003, "Node node01 state is now lost"),
+                CLEAR,
+            ],
+            "A leftover ban kept shop off node02 when the cluster was stopped on node01",
+        ),
+    ],
+)
+def test_planned_work_is_not_blamed_for_what_took_the_spare_away(tmp_path, log, cause):
+    folder = bundle(tmp_path, *log, *stranded(1000), *BACK_ON_SPARE)
+    assert title(folder).endswith(cause)
+    assert cause in form_row(postmortem(folder), "Cause (certain)")
+    assert cause in wide_list(folder)
+    assert cause in unwrapped(printed("show", "--incident", "1", folder))
+
+
+def test_a_node_that_had_left_before_is_named(tmp_path):
+    left = logged(400, "Scheduling shutdown of node node02", "schedulerd"), logged(402, "Node node02 state is now lost")
+    left = [text.replace(" node02 pacemaker", " node01 pacemaker") for text in left]
+    folder = bundle(
+        tmp_path,
+        *left,
+        sudo(999, "pcs node standby node01"),
+        *stranded(1000),
+        sudo(1199, "pcs node unstandby node01"),
+        *operation(1200, "start", "node01"),
+    )
+    assert title(folder).endswith("node02 was still out of the cluster when node01 was put in standby")
+    assert "all nodes online" in postmortem(folder)
+
+
+def test_a_standby_in_sudos_log_counts_though_the_other_one_was_ended(tmp_path):
+    commands = STANDBY, sudo(999, "pcs node standby node01"), sudo(1199, "pcs node unstandby node01")
+    folder = bundle(tmp_path, *commands, *stranded(1000), *operation(1200, "start", "node01"))
+    assert title(folder).endswith("node02 was still in standby when node01 was put in standby")
+
+
+def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
+    ban = "Forcing shop away from node02 after 1000000 failures (max=1000000)"
+    old = *operation(2, "start", "node02", "error"), logged(4, ban, "schedulerd"), *operation(5, "stop", "node02")
+    outage = sudo(999, "pcs node standby node01"), *stranded(1000), sudo(1199, "pcs node unstandby node01")
+    folder = bundle(tmp_path, *old, *outage, *operation(1200, "start", "node01"))
+    assert "An earlier failure that had not been cleaned up kept shop off node02 when" in title(folder)
+    assert "Clean up each failure" in postmortem(folder)
+    assert any("An earlier failure" in row and "Still stands" in row for row in review(folder))
+
+
+def test_a_spare_that_cannot_start_the_service_is_in_the_title(tmp_path):
+    failure = line(1010, "shop[4]: ERROR: licence has expired", "node02"), *operation(1010, "start", "node02", "error")
+    folder = bundle(tmp_path, *power_loss(1000), *failure, sudo(1198, "pcs resource cleanup shop"), *BACK_ON_SPARE)
+    assert "; then shop could not start on node02" in title(folder)
+
+
+def failed_restart(second):
+    return [
+        *operation(second, "stop", "node01"),
+        *operation(second + 2, "start", "node01", "error"),
+        *operation(second + 4, "stop", "node01"),
+    ]
+
+
+FAILED_ON_SPARE = *operation(1006, "start", "node02", "error"), *operation(1008, "stop", "node02")
+BACK = sudo(1198, "pcs resource cleanup shop"), *operation(1200, "start", "node01")
+
+
+@pytest.mark.parametrize(
+    ("change", "undo", "cause"),
+    [
+        ("vi /etc/shop.conf", "vi /etc/shop.conf", "An administrator edited /etc/shop.conf on node01, and shop could"),
+        (
+            "systemctl mask shop",
+            "systemctl unmask shop",
+            "An administrator ran sudo systemctl mask shop on node01, and shop could",
+        ),
+        ("pcs resource update shop state=/nowhere", "pcs resource update shop state=/run/shop", "state=/nowhere"),
+    ],
+)
+def test_a_correction_that_ended_the_outage_points_to_the_change(tmp_path, change, undo, cause):
+    folder = bundle(
+        tmp_path,
+        sudo(990, change, "node01"),
+        *failed_restart(1000),
+        *FAILED_ON_SPARE,
+        sudo(1190, undo, "node01"),
+        *BACK,
+    )
+    text = postmortem(folder)
+    assert cause in text.splitlines()[0]
+    assert "To be completed" not in form_row(text, "Cause")
+    assert "again at 00:19:50" in form_row(text, "Cause")
+    [row] = review(folder)
+    assert "Gone: mara" in row
+
+
+def test_a_change_after_which_the_service_started_is_not_the_cause(tmp_path):
+    changes = sudo(5, "vi /etc/shop.conf", "node01"), sudo(1190, "vi /etc/shop.conf", "node01")
+    assert "shop.conf" not in title(bundle(tmp_path, *changes, *failed_restart(1000), *FAILED_ON_SPARE, *BACK))
+
+
+def test_a_stop_during_maintenance_is_told_with_the_maintenance(tmp_path):
+    path = "++ /cib/configuration/crm_config/cluster_property_set[@id='cib-bootstrap-options']:"
+    on, off = (f'{path}  <nvpair id="m" name="maintenance-mode" value="{value}"/>' for value in ("true", "false"))
+    stop = sudo(1000, "systemctl stop shop", "node01"), line(1000, "systemd[1]: Stopped shop.service - Shop.")
+    found = *operation(1200, "monitor", "node01", "not running"), *operation(1202, "stop", "node01")
+    configuration = [text.replace("ocf:heartbeat:Dummy", "systemd:shop") for text in CONFIGURATION]
+    log = *edit(990, 5, on), *stop, *edit(1199, 6, off), *found, *operation(1204, "start", "node01")
+    assert title(bundle(tmp_path, *log, configuration=configuration)).endswith(
+        "while the cluster was in maintenance mode"
+    )
+
+
+TWO_SERVICES = [
+    *CONFIGURATION[:2],
+    'primitive shop ocf:heartbeat:Dummy description="Customer portal"',
+    'primitive db ocf:heartbeat:Dummy description="Orders database"',
+]
+
+
+def two_services_lost(folder, db_back_s, *log):
+    back = *BACK_ON_SPARE, *operation(db_back_s, "start", "node02", resource="db")
+    first = operation(10, "start", "node01", resource="db")
+    seen = line(995, "corosync[3]:  [TOTEM ] Token has not been received in 2250 ms", "node02")
+    lost = line(996, "corosync[3]:  [TOTEM ] A processor failed, forming new configuration.", "node02")
+    return bundle(folder, *first, seen, lost, *power_loss(1000), *back, *log, configuration=TWO_SERVICES)
+
+
+def test_services_that_were_down_equally_long_share_a_figure_under_their_descriptions(tmp_path):
+    folder = two_services_lost(tmp_path, 1200)
+    text = postmortem(folder)
+    assert text.startswith("# Customer portal and Orders database down for about 3 min: ")
+    assert "Customer portal (shop) and Orders database (db) were down for about 3 min" in form_row(text, "Impact")
+    assert "moved shop and db to node02" in form_row(text, "What the cluster did")
+    assert "Customer portal (shop)" in printed("list", "--format", "markdown", folder)
+
+
+def test_services_with_different_downtimes_keep_their_own(tmp_path):
+    text = postmortem(two_services_lost(tmp_path, 1030))
+    assert text.startswith("# Customer portal and Orders database down for up to ")
+    assert "Orders database (db) was down" in form_row(text, "Impact")
+
+
+@pytest.mark.parametrize(("state", "ending"), [("enabled", "itself."), ("disabled", "is not enabled at boot.")])
+def test_a_node_that_did_not_rejoin_by_itself_is_told(tmp_path, state, ending):
+    boot = line(1050, "kernel: Linux version 6.1.0-18-amd64 (debian-kernel@lists.debian.org)")
+    start = sudo(1300, "systemctl start pacemaker", "node01"), logged(1305, "Node node01 state is now member")
+    units = {"node01/unit_files.txt": ["# ha-report: unit-files", f"pacemaker.service {state} enabled"]}
+    repair = form_row(postmortem(bundle(tmp_path, *power_loss(1000), boot, *BACK_ON_SPARE, *start, **units)), "Repair")
+    assert "node01 booted at 00:17:30, but did not rejoin by itself" in repair
+    assert ending in repair
+
+
+def test_the_review_links_incidents_with_the_same_cause(tmp_path):
+    log = []
+    for second in (1000, 2000):
+        log += line(second + 2, "shop[4]: ERROR: licence has expired"), *failed_restart(second)
+        log += operation(second + 8, "start", "node02")
+        log += *operation(second + 500, "stop", "node02"), *operation(second + 502, "start", "node01")
+    [row] = [row for row in review(bundle(tmp_path, *log)) if "licence" in row]
+    assert " and " in row.split(" | ")[1]
+    assert "Gone: shop started on node01" in row
+
+
+@pytest.mark.parametrize(
+    ("after", "state"),
+    [
+        ([], "Still stands: shop cannot run"),
+        (operation(1008, "start", "node02"), "Still stands: shop has not started on node01 since"),
+        (
+            [*operation(1008, "start", "node02"), sudo(2000, "vi /etc/motd")],
+            "May still stand: the files show no repair",
+        ),
+    ],
+)
+def test_the_review_says_whether_a_cause_still_stands(tmp_path, after, state):
+    [row] = review(bundle(tmp_path, *failed_restart(1000), *after))
+    assert state in row
+
+
+def test_a_service_that_came_up_on_another_node_was_moved_though_it_was_restarted_there(tmp_path):
+    first = *operation(1000, "monitor", "node01", "not running"), *operation(1002, "stop", "node01")
+    second = *operation(1008, "monitor", "node02", "not running"), *operation(1010, "stop", "node02")
+    folder = bundle(tmp_path, *first, *operation(1004, "start", "node02"), *second, *operation(1012, "start", "node02"))
+    assert "moved shop to node02" in wide_list(folder)
+
+
+def test_a_move_in_sudos_log_is_planned_work(tmp_path):
+    move = sudo(999, "pcs resource move shop node02"), *planned(1000, "Move       shop     ( node01 -> node02 )")
+    folder = bundle(tmp_path, *move, *operation(1000, "stop", "node01"), *operation(1002, "start", "node02"))
+    assert "found no incident" in wide_list(folder)
+
+
+def parameter_edit(second, epoch, value):
+    path = "/cib/configuration/resources/primitive[@id='shop']/instance_attributes[@id='shop-params']"
+    return edit(second, epoch, f'++ {path}:  <nvpair id="shop-state" name="state" value="{value}"/>')
+
+
+def meta_edit(second, epoch, name, value):
+    path = "/cib/configuration/resources/primitive[@id='shop']/meta_attributes[@id='shop-meta']"
+    return edit(second, epoch, f'++ {path}:  <nvpair id="shop-{name}" name="{name}" value="{value}"/>')
+
+
+def test_a_parameter_that_was_put_right_is_certainly_the_cause(tmp_path):
+    outage = *parameter_edit(999, 5, "/nowhere"), *failed_restart(1000), *FAILED_ON_SPARE
+    folder = bundle(tmp_path, *outage, *parameter_edit(1199, 6, "/run/shop"), *operation(1200, "start", "node01"))
+    assert "state=/nowhere" in title(folder)
+    assert "Changing that again at 00:19:59 ended the outage" in form_row(postmortem(folder), "Cause (certain)")
+
+
+def test_a_parameter_that_nobody_put_right_still_stands(tmp_path):
+    [row] = review(bundle(tmp_path, *parameter_edit(999, 5, "/nowhere"), *failed_restart(1000), *FAILED_ON_SPARE))
+    assert "Still stands: the setting has not been changed since" in row
+
+
+def test_a_failure_of_an_unmanaged_resource_is_told_with_that(tmp_path):
+    log = *meta_edit(900, 5, "is-managed", "false"), *operation(1000, "monitor", "node01", "not running")
+    back = *meta_edit(1197, 6, "is-managed", "true"), *operation(1198, "stop", "node01")
+    folder = bundle(tmp_path, *log, *back, *operation(1200, "start", "node01"))
+    assert title(folder).endswith("while the cluster had been told not to manage shop")
+
+
+def test_a_fencing_that_failed_is_in_the_title(tmp_path):
+    refusal = logged(1004, "Peer node01 was not terminated (reboot) by node02 on behalf of pacemaker-controld.9: Error")
+    fenced = logged(1195, "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK")
+    folder = bundle(tmp_path, *power_loss(1000)[:2], refusal, fenced, *BACK_ON_SPARE)
+    assert title(folder).endswith("; then the cluster could not fence node01")
+
+
+def test_a_standby_that_only_a_later_status_shows_is_not_called_old(tmp_path):
+    status = [
+        "Last updated: Mon Nov 23 01:23:20 2026",
+        "Current DC: node02 - partition with quorum",
+        "2 nodes configured",
+        "Node node02: standby",
+        "OFFLINE: [ node01 ]",
+        " shop\t(ocf::heartbeat:Dummy):\tStopped",
+    ]
+    assert title(bundle(tmp_path, *power_loss(1000), **{"crm_mon.txt": status})).endswith("while node02 was in standby")
