@@ -54,6 +54,17 @@ matching() {
     if have grep; then grep -a -e "$1" || note_crash $? grep; else cat; fi
 }
 
+# Runs the filter $2... on standard input, from the first line that has the text $1.  Most inputs have none, and then no
+# process is started.
+from_first() {
+    local first_text first_line
+    first_text=$1
+    shift
+    while IFS= read -r first_line || [ -n "$first_line" ]; do
+        case $first_line in *"$first_text"*) { printf '%s\n' "$first_line"; exec cat; } | "$@"; return ;; esac
+    done
+}
+
 # Prints the lines of the files $2... that match the regex $1.
 lines_with() {
     local lines_fit lines_file lines_are_safe

@@ -23,6 +23,16 @@ needs() {
     need_rows=$work/need-scan/rows
     mkdir "$work/need-scan" || return
     { declared_needs; [ ! -s "$work/config-tests" ] || cat "$work/config-tests"; } >"$need_rows"
+    ! awk '$1 == "AGENT" { found = 1; exit } END { exit !found }' "$need_rows" || examine_services
+    processes_of_hidden >>"$need_rows"
+    # Only root sees the processes of all accounts.
+    [ "$own_id" != 0 ] || echo 'end - needs' >>"$need_rows"
+    as_need_lines <"$need_rows"
+    rm -rf "$work/need-scan"
+} 2>/dev/null
+
+# Adds what the files and processes of the declared services need.
+examine_services() {
     needs_in_files
     add_need_rows needs_of_processes
     needs_in_files
@@ -31,12 +41,7 @@ needs() {
     add_need_rows file_digests
     add_need_rows certificates_and_keys
     add_need_rows owning_packages
-    processes_of_hidden >>"$need_rows"
-    # Only root sees the processes of all accounts.
-    [ "$own_id" != 0 ] || echo 'end - needs' >>"$need_rows"
-    as_need_lines <"$need_rows"
-    rm -rf "$work/need-scan"
-} 2>/dev/null
+}
 
 # Runs the function $1 with the rows so far as its input, and adds those that it prints.
 add_need_rows() {

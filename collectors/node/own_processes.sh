@@ -8,13 +8,15 @@
 
 # Sets collectors: the shells of all collections on this node, whose IDs are in the names of their private directories.
 note_collectors() {
-    local collector
+    local collector collector_words
     collectors=" $$ "
     for collector in "${work%/*}"/ha-report.*.* /dev/shm/ha-report.*.* /run/ha-report.*.* /tmp/ha-report.*.* /var/tmp/ha-report.*.*; do
         collector=${collector##*/ha-report.} collector=${collector%%.*}
         case $collector in '' | *[!0-9]*) continue ;; esac
         # A directory may have outlived its shell, and another process may have that ID now.
-        case $(tr '\0' ' ' <"/proc/$collector/cmdline") in *'sh -s ') collectors="$collectors$collector " ;; esac
+        collector_words=''
+        read -r collector_words <"/proc/$collector/cmdline"  # it drops the NULs between the words
+        case $collector_words in *sh-s) collectors="$collectors$collector " ;; esac
     done
 } 2>/dev/null
 
@@ -46,7 +48,7 @@ is_of_collector() {
 foreign_rows='
 function is_foreign(pid,  command, line, field) {
     if (pid in foreign) return foreign[pid]
-    command = "exec cat /proc/" pid "/stat 2>/dev/null"
+    command = "{ read -r line </proc/" pid "/stat && printf %s \"$line\"; } 2>/dev/null"
     command | getline line
     close(command)
     foreign[pid] = 0

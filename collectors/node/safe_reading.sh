@@ -76,7 +76,8 @@ note_closed_folders() {
     for closed in $(stat -c '%u:%A:%n' / /etc /etc/corosync /etc/default /etc/sysconfig /etc/pacemaker /etc/logrotate.d \
         /etc/systemd /etc/systemd/system /usr /usr/bin /usr/sbin /usr/lib /usr/lib/ocf /usr/lib/ocf/resource.d \
         /usr/lib/ocf/resource.d/heartbeat /usr/lib/systemd /usr/lib/systemd/system /var /var/lib /var/log /srv /opt \
-        /usr/local /run /run/systemd /run/systemd/system); do
+        /usr/local /run /run/systemd /run/systemd/system /var/log/cluster /var/log/corosync /var/log/crmsh /var/log/pcsd \
+        /var/lib/heartbeat /var/lib/heartbeat/cores /etc/crm /etc/ha.d /etc/rsyslog.d); do
         case $closed in 0:d????-??-?:*) closed=${closed##*:} ;; *) continue ;; esac
         closed_above=${closed%/*}
         case "$closed$closed_folders" in '/ ' | *" ${closed_above:-/} "*) closed_folders="$closed_folders$closed " ;; esac

@@ -32,6 +32,7 @@ failed_resources() {
 
 # Sets services: the lines of `with_defaults` for the resources that failed.  They are looked for once.
 note_failed_services() {
+    if [ -n "${noted_failed+noted}" ]; then services=$noted_failed; return; fi
     if [ -e "$work/failed-services" ]; then services=$(cat "$work/failed-services"); return; fi
     services=$(failed_resources)
     echo "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-names"

@@ -120,3 +120,13 @@ def test_bash_defines_the_same_functions_from_blocks(dd):
     text = dd + discovery_program().removesuffix("main\n") + "declare -f\n"
     assert with_block_reads(text) != text
     assert functions(with_block_reads(text)) == functions(text) != ""
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [("a\\n b/c\\nd\\n", "ran\n b/c\nd\n"), ("a\\nb/c", "ran\nb/c\n"), ("a\\nb\\n", ""), ("", "")],
+    ids=["in the middle", "in an unfinished line", "nowhere", "no input"],
+)
+def test_a_filter_is_started_only_at_the_first_line_with_its_text(node, shell, text, said):
+    assert node.sh(f"f() {{ echo \"$1\"; cat; }}; printf '{text}' | from_first / f ran", shell) == said
