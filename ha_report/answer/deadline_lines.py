@@ -72,7 +72,10 @@ def _operation_phrase(pending: PendingOperation) -> str:
 def _response_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout) -> str:
     """Return what the cluster does after `pending` has timed out, with the other services that this takes down."""
     action = _action_clause(data, pending, after)
-    if after.is_assumed:
+    if after.is_assumed and after.lacks_fence_device:  # as far as the status shows
+        words = {"resource": pending.resource, "node": pending.node}
+        return Phrase("the cluster fences {node} if it can, or else leaves {resource} blocked", **words)
+    if after.is_assumed and after.response:
         action = Phrase("by default {action}", action=action)
     others, stranded = (_other_services(data, pending, names) for names in (after.interrupted, after.stranded))
     if not others:

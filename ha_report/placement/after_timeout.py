@@ -7,8 +7,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.cib_tree import Element
-from ha_report.cluster.config.lookups import configurations, resource_of
+from ha_report.cluster.config.lookups import configurations, resource_of, states_of
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.pending_operations import PendingOperation
 from ha_report.placement.cib.fail_counts import expected_rc
@@ -32,7 +33,7 @@ _ERROR = 1
 class AfterTimeout(NamedTuple):
     """The cluster's response to a timeout."""
 
-    response: OnFail
+    response: OnFail | None  # None: the cluster is not managing the resource
     is_assumed: bool = False  # no configuration was read, so this is Pacemaker's default
     lacks_fence_device: bool = False
     nodes: tuple[str, ...] | None = None  # on which the resource runs afterwards; None: not known
@@ -48,8 +49,12 @@ def after_timeout(data: ClusterData, pending: PendingOperation) -> AfterTimeout:
         resource, node = resource_named(cluster, pending.resource), cluster.node(pending.node)
         if resource and node:
             return _scheduled_response(data, cluster, resource, node, pending)
+    if any(row.managed is False for row in states_of(data, pending.resource)):
+        return AfterTimeout(None)
     response = _configured_response(data, pending)
     is_known = resource_of(data, pending.resource) and any(each.is_whole for each in configurations(data))
+    if response is OnFail.FENCE_NODE and not (is_known or fence_devices(data) or fences_by_watchdog(data)):
+        return AfterTimeout(response, is_assumed=True, lacks_fence_device=True)
     return AfterTimeout(response, is_assumed=not is_known, interrupted=_lost_with_node(data, pending, response))
 
 
@@ -92,12 +97,15 @@ def _scheduled_response(
     data: ClusterData, cluster: ClusterModel, resource: Resource, node: Node, pending: PendingOperation
 ) -> AfterTimeout:
     response = on_fail_of(cluster, resource, pending.operation, pending.interval_ms)
+    is_fenced_anyway = response is OnFail.FENCE_NODE and not is_on(cluster.options, "maintenance-mode")
+    if not (resource.managed or is_fenced_anyway):
+        return AfterTimeout(None)
     lost = _lost_with_node(data, pending, response)
     if response is OnFail.FENCE_NODE and not can_fence(cluster, node):
         return AfterTimeout(response, lacks_fence_device=True)
     root = cluster.document.root
     is_recorded = any(each[:3] == pending[:3] for each, _ in pending_entries(root))
-    if not (is_recorded and resource.managed):  # the CIB is older, or the cluster does not respond
+    if not (is_recorded and resource.managed):  # the CIB is older, or the resource stays where it is
         return AfterTimeout(response, interrupted=lost)
     after = _settled(cluster, _with_timeout(cluster, node, pending, response))
     if not after.is_certain:

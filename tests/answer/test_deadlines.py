@@ -33,6 +33,7 @@ Node List:
   * Online: [ blue red ]
 
 Full List of Resources:
+  * fence\t(stonith:fence_ipmilan):\t Started blue
   * web\t(systemd:nginx):\t Started red
   * db\t(ocf:heartbeat:Dummy):\t {role} red
 """
@@ -59,8 +60,9 @@ def screen(folder, operation, settings='timeout="60s"', now="10:04:15", interval
     """Return the screen on a cluster in which red runs web, and began `operation` of db at 10:04:00."""
     started = entry("start", 1, 0, 0, BEGIN_S - 600)
     pending = entry(operation, -1, -1, 193, BEGIN_S, interval_s * 1000)
+    db = DB.format(f'<op id="o" name="{operation}" interval="{interval_s}" {settings}/>')
     cib = CIB.format(
-        db=DB.format(f'<op id="o" name="{operation}" interval="{interval_s}" {settings}/>'),
+        db=f'<clone id="dbs">{db}</clone>' if parts.get("is_cloned") else db,
         history=pending if operation == "start" else started + pending,
         started=started,
         online='in_ccm="true" crmd="online" join="member" expected="member"',
@@ -87,6 +89,8 @@ AFTER = '<rsc_order id="c" first="db" then="web"/>'
         ("stop", {"defaults": "on-fail=block"}, "db stays blocked on red"),
         ("stop", {"device": ""}, "db stays blocked, as the cluster has no device to fence red"),
         ("stop", {"settings": 'timeout="60s" on-fail="restart"'}, "the cluster treats it as failed"),
+        ("stop", {"cluster": "maintenance-mode=true"}, "the cluster treats it as failed"),
+        ("start", {"is_cloned": True}, "the cluster stops db on red"),
         ("start", {}, "the cluster stops db and tries blue"),
         ("start", {"cluster": "start-failure-is-fatal=false"}, "the cluster restarts db on red"),
         ("start", {"constraints": ban("db")}, "the cluster stops db, and has no node left to try"),
@@ -179,6 +183,12 @@ def test_a_start_without_a_configuration_ends_in_a_ban_by_default(tmp_path):
     assert "by default the cluster stops db and bans it from red" in screen_on_log(
         tmp_path, request("start"), "Starting"
     )
+
+
+def test_fencing_is_not_promised_if_the_status_shows_no_device(tmp_path):
+    status = STATUS.format(now="10:04:25", role="Stopping")
+    (tmp_path / "crm_mon.txt").write_text("".join(line for line in status.splitlines(True) if "stonith" not in line))
+    assert "the cluster fences red if it can, or else leaves db blocked" in unwrapped(printed("show", tmp_path))
 
 
 def test_no_node_is_predicted_without_a_cib(tmp_path):

@@ -9,15 +9,14 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.resources import restart
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.port_announcements import announcement_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.moved_ports import PortChange, port_changes, port_settings_file
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.results.claim import Claim, StateAtEnd
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step
-from ha_report.wording.times import time_formatter
 
 
 @rule("port-changed")
@@ -38,24 +37,9 @@ def port_changed(data: ClusterData) -> Iterator[Finding]:
             claim=Claim(at_end=StateAtEnd(is_live_warning=True)),
         )
         offer = state_cause(_clause(change, words), CERTAIN)
-        offer = offer._replace(parts=tuple(_announcements(data, change)))
+        offer = offer._replace(parts=tuple(announcement_parts(data, change)))
         trouble = trouble_of_state(resource=run.resource, node=run.node, time_us=run.begin_us)
         yield decided_finding(data, trouble, draft, offer)
-
-
-def _announcements(data: ClusterData, change: PortChange) -> Iterator[Part]:
-    """Yield where the service named the old and the new port of `change`."""
-    if not change.is_logged:
-        return
-    for run, ports in ((change.earlier, change.old), (change.run, change.new)):
-        port, source = min(ports.items())
-        sentence = Phrase(
-            "When it started on {node} at {time}, it logged port {port}.",
-            node=run.node,
-            time=time_formatter(data)(run.begin_us),
-            port=str(port),
-        )
-        yield Part(Aspect.CAUSE, sentence, quotes(data, [source]))
 
 
 def _clause(change: PortChange, words: dict[str, str]) -> str:

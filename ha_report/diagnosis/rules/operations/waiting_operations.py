@@ -12,6 +12,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import unread_log_steps
 from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.findings.fencing_time import fencing_time
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_service
@@ -26,14 +27,12 @@ from ha_report.history.pending_operations import MIGRATIONS, operations_under_wa
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.message import CLUSTER_PROGRAMS
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.placement.after_timeout import ends_in_fencing
-from ha_report.placement.deadlines import deadline_of, is_slow, status_time_us
+from ha_report.placement.deadlines import is_slow
 from ha_report.results.claim import Claim, Depth, StateAtEnd
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, StepKind
-from ha_report.wording.times import time_formatter
 
 _VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")
 _SHELL = lazy_compile(r"-?(?:ba|da|k|z|t?c|fi)?sh")  # an interactive one ignores SIGTERM
@@ -100,7 +99,7 @@ def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause |
         if busy := _BUSY_MOUNT.search(line.text):
             words = {"path": busy["path"], "node": node}
             sentence = Phrase("End the processes that use {path} on {node}. This lists them:", **words)
-            if time := _fencing_time(data, resource, node):
+            if time := fencing_time(data, resource, node):
                 sentence = Phrase(
                     "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
                 )
@@ -112,14 +111,6 @@ def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause |
             cause = state_cause(with_reason(clause, Phrase("the agent cannot unmount {path}", **words)), CERTAIN)
             return cause._replace(evidence=(line,), parts=(said,), fix=(step,))
     return None
-
-
-def _fencing_time(data: ClusterData, resource: str, node: str) -> str | None:
-    """Return when the pending operation of `resource` times out, if that is still ahead and gets `node` fenced."""
-    deadline = deadline_of(data, resource, node)
-    if deadline is None or deadline.time_us is None or deadline.time_us <= (status_time_us(data) or 0):
-        return None
-    return time_formatter(data)(deadline.time_us) if ends_in_fencing(data, deadline.pending) else None
 
 
 def _reason(wait: PendingWait) -> str:
@@ -150,7 +141,7 @@ def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Ste
         sentence = Phrase("Make {holder} on {node} let go of {path}.", path=wait.holders[0].path, **words)
         return Step(sentence, kind=StepKind.WORKAROUND)
     sentence = Phrase("Let {holder} finish on {node}. If it is stuck, and its work can be repeated, end it:", **words)
-    if time := _fencing_time(data, resource, node):  # which would end it anyway
+    if time := fencing_time(data, resource, node):  # which would end it anyway
         sentence = Phrase("End {holder} on {node} before {time}:", time=time, **words)
     commands = tuple(command.on(node) for command in _ending_commands(data, node, wait.holders))
     return Step(sentence, commands, kind=StepKind.WORKAROUND)
