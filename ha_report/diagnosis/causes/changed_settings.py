@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
-from ha_report.cluster.config.lookups import group_of
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import ADDED, Change, quoted, values_differ
 from ha_report.cluster.model.core import has_name
@@ -31,6 +30,7 @@ from ha_report.history.failure_onset import onset_of
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.address_failures import is_address
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
+from ha_report.history.waiting_resources import earlier_members
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error, Message
 
@@ -175,19 +175,15 @@ def is_faulty_everywhere(data: ClusterData, decision: Decision, name: str, value
 def _changes_to_earlier_members(data: ClusterData, decision: Decision, failed_us: int) -> list[Change]:
     """Return the change that took away an address or a mount point of the group, which the service then missed."""
     trouble = decision.trouble
-    group = group_of(data, trouble.resource)
-    if group is None or trouble.resource not in group.children:
-        return []
-    messages = [classify_message(words) for words in _messages(decision)]
-    for member in group.children[: group.children.index(trouble.resource)]:
+    for member in earlier_members(data, trouble.resource):
         changes = _untried_changes(data, trouble, member, failed_us)
-        if missed := [change for change in changes if any(_misses(message, change) for message in messages)]:
+        if missed := [each for each in changes if any(_misses(words, each) for words in _messages(decision))]:
             return missed
     return []
 
 
-def _misses(message: Message, change: Change) -> bool:
-    name = parameter_of(change)
+def _misses(words: str, change: Change) -> bool:
+    name, message = parameter_of(change), classify_message(words)
     if name == "ip" and Error.NOT_LOCAL in message.errors:
         return not (message.addresses and change.before) or _has_value(message.words, change.before)
     return name in ("ip", "directory") and _has_value(message.words, change.before)
