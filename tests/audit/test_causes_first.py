@@ -36,7 +36,7 @@ def test_a_missing_interface_precedes_the_clean_up_and_its_problem():
 def test_a_cause_that_no_check_finds_is_named_and_repaired_before_the_clean_up():
     [banned] = [problem for problem in audit_on(demo.path("outage")).problems if problem.rule == "fail-counts"]
     assert "/var/lib/shop belongs to root:root" in banned.why
-    assert "First fix" not in banned.why
+    assert banned.why.startswith("First fix the problem [failover-no-node] above.")  # the standby: the way back
     assert fix_of(banned).index("chown") < fix_of(banned).index("--cleanup")
 
 
