@@ -6,6 +6,8 @@ seconds   the system log in the traditional format, with whole seconds
 skewed    the logs of all nodes, with the clock of the last one behind
 rotated   the status, the CIB, and logs that begin just before the last incident that ended
 NODE      the files of one node
+
+`logs_with_status` writes what people send most often: the system log of one node, and its crm_mon.
 """
 
 import re
@@ -46,6 +48,17 @@ def with_slow_clock(node, path, text):
         return line[1] + time.strftime("%T").encode()
 
     return TIME_OF_DAY.sub(earlier, text) if path.parts[0] == node else text
+
+
+def logs_with_status(bundle, scratch):
+    """Yield each node, and a folder with only its system log and its crm_mon."""
+    for status in sorted(bundle.glob("*/crm_mon.txt")):
+        node = status.parent
+        for log in sorted(path for path in node.iterdir() if path.name in SYSTEM_LOGS)[:1]:
+            (scratch / node.name).mkdir()
+            for path in (log, status):
+                shutil.copy2(path, scratch / node.name)
+            yield node.name, scratch / node.name
 
 
 def forms_of(bundle, rotation_s, scratch, without=()):
