@@ -16,6 +16,7 @@ from ha_report.copies.states import latest_primary
 from ha_report.files.bundle_format import DATABASE_LAYOUT_FILE
 from ha_report.history.final_resources import final_resources
 from ha_report.history.nodes.database_samples import first_sample
+from ha_report.history.run_intervals import run_intervals_of
 
 LOCK_SYMPTOM = "pgsql-lock-file"
 
@@ -50,8 +51,16 @@ def is_lock_removed(data: ClusterData, resource: str, node: str) -> bool:
     return not is_running and collected_lock(data, resource, node) is False
 
 
+def has_logged_results(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether a log shows what `resource` did on `node`; otherwise only the statuses tell."""
+    return any(each.node == node for each in results_of(data, resource))
+
+
 def _has_left_lock(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether a node last ran as the primary, and either crashed or was replaced."""
+    if not has_logged_results(data, resource, node):
+        roles = [run.role for run in run_intervals_of(data, resource) if run.node == node]
+        return roles[-1:] == ["Promoted"] and latest_primary(data, resource) not in (node, None)
     results = ((each.operation, each.rc) for each in reversed(results_of(data, resource)) if each.node == node)
     since_start = [*takewhile(lambda result: result != ("start", OcfRc.OK), results)]
     if not {("promote", OcfRc.OK), ("demote", OcfRc.OK)}.intersection(since_start):

@@ -5,7 +5,7 @@ new data is held back before any step could start it.  The rest of its recipe fo
 back and the causes are repaired.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -13,12 +13,13 @@ from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import clone_of
 from ha_report.common.translation import Phrase
 from ha_report.copies.directories import erasure_of
-from ha_report.copies.lock_files import is_locked
+from ha_report.copies.lock_files import has_logged_results, is_locked, lock_file
 from ha_report.copies.postgresql_layout import layout_of
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import awaited_primary, has_server, source_for, successor
 from ha_report.copies.states import copy_at, copy_history
 from ha_report.diagnosis import advice
+from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.recipes import bundle_around, recipe_agent, steps_to_rejoin
 from ha_report.diagnosis.advice.save_copies import lets_rejoin
 from ha_report.history.last_state import cluster_nodes, is_node_up
@@ -27,7 +28,7 @@ from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.settings.folds import nodes_in_standby
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
-from ha_report.plan.before_starts import repairs_of_copy
+from ha_report.plan.before_starts import before_first_start, repairs_of_copy
 from ha_report.plan.holds import ban_removal, sparing_hold
 from ha_report.results.finding import Finding
 from ha_report.results.step import LOCK_NOTICE, Purpose, Rejoin, Step, StepKind, Steps, commands_in, without_void
@@ -97,7 +98,20 @@ class _Replica:
             recipe = replace(clean_up, rejoin=rejoin), *recipe
         end = self._end_of_repairs(steps)
         added = (step.with_purpose(Purpose.REJOIN) for step in recipe)
-        return *self._with_standby_adopted(steps[:end], rejoin), *added, *steps[end:]
+        steps = *self._with_standby_adopted(steps[:end], rejoin), *added, *steps[end:]
+        return before_first_start(self._data, steps, self._resource, self._node, self._look_for_lock())
+
+    def _look_for_lock(self) -> Iterator[Step]:
+        """Yield a check for the lock file, if the copy has failed and nothing shows whether it was the primary."""
+        place = self._data, self._resource, self._node
+        if self._has_failure() and is_locked(*place) is None and not has_logged_results(*place):
+            sentence = Phrase(
+                "Check whether {node} has the lock file of a former primary. If so, a clean-up only leads to a failed"
+                " start: copy the primary's data with pg_basebackup first, and then remove that file:",
+                node=self._node,
+            )
+            lock = lock_file(self._data, self._resource)
+            yield Step.run(sentence, databases.POSTGRESQL_LOCK.fill(lock=lock).on(self._node))
 
     def _need(self, steps: Steps) -> Rejoin | None:
         """Return the mildest means of rejoining that suffices, given `steps`, the findings and the copy's state."""

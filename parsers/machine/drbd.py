@@ -18,16 +18,16 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.shell_prompt import name_in_caption, parse_any_prompt
 
 _PROC = lazy_compile(
-    r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
+    r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/(?P<peer_role>\S+))?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
     r"(?P<suspended> +(?:[ABC] )?s[a-][p-][u-])?"
 )
 _TABLE = lazy_compile(
     r"^\s*(?P<device>\d+):(?:\?\?not-found\?\?|(?P<name>[\w.-]+))(?:[/^]\S*)?\s+(?P<state>[A-Z]\w+)"
-    r"\s+(?P<role>Primary|Secondary)/\w+\s+(?P<disk>\w+)/(?P<peer_disk>\w+)(?P<suspended> +(?:[ABC] +)?s[a-][p-][u-])?"
+    r"\s+(?P<role>Primary|Secondary)/(?P<peer_role>\w+)\s+(?P<disk>\w+)/(?P<peer_disk>\w+)(?P<suspended> +(?:[ABC] +)?s[a-][p-][u-])?"
 )
 _EVENT = lazy_compile(r"^exists (?P<object>resource|connection|device|peer-device) name:(?P<name>\S+) ")
 _RESOURCE = lazy_compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
-_PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
+_PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:(?P<role>\w+))")
 _FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum|(?:resync-)?suspended|replication):([\w,-]+)")
 _PROGRESS = lazy_compile(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
 _OUT_OF_SYNC = lazy_compile(r"\b(?:out-of-sync|oos):(\d{1,18})\b")
@@ -86,7 +86,8 @@ def _connections(lines: Sequence[str], file: str, names: dict[str, str]) -> list
             rows.append(row._replace(device=name, host=host))
         elif resource_index is not None and (match := _PEER.match(line)):
             peer = None if match["name"] == "peer" else match["name"]  # as DRBD 8.4 calls it
-            rows.append(rows[resource_index]._replace(state=match["state"] or "Connected", source=source, peer=peer))
+            row = rows[resource_index]._replace(state=match["state"] or "Connected", source=source)
+            rows.append(row._replace(peer=peer, peer_role=match["role"]))
         elif rows and line[:1].isspace():
             rows[-1] = _with_fields(rows[-1], line, source)
     return [row for row in rows if row.state]
@@ -111,7 +112,7 @@ def _connections_in_events(lines: Sequence[str], file: str) -> list[DrbdConnecti
             continue
         elif match["object"] == "connection":
             row = resource._replace(state=fields.get("connection", ""), source=source)
-            resources[-1][peer] = row._replace(peer=None if peer == "peer" else peer)
+            resources[-1][peer] = row._replace(peer=None if peer == "peer" else peer, peer_role=fields.get("role"))
         elif match["object"] == "device":
             resources[-1] = {name: _with_fields(row, line, source) for name, row in resources[-1].items()}
         elif peer in resources[-1]:
@@ -123,6 +124,7 @@ def _first_row(line: str, source: Source) -> DrbdConnection | None:
     """Return the row for a line that begins the status of a resource."""
     if match := _PROC.match(line) or _TABLE.match(line):
         row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source)
+        row = row._replace(peer_role=match["peer_role"])
         return row._replace(peer_disk=match["peer_disk"], suspended="yes" if match["suspended"] else None)
     if match := _RESOURCE.match(line):
         return _with_fields(

@@ -3,15 +3,19 @@
 Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in user/v9 of drbd-utils.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import agent_of, agent_type, configurations
+from ha_report.cluster.model.core import ResourceState
 from ha_report.cluster.nodes.drbd_status import STANDALONE, DrbdStatus, are_all_copies_known, drbd_statuses
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.drbd_health import cluster_resource_of, is_numbered
 from ha_report.copies.drbd_recovery import cannot_have_diverged, copy_to_discard
 from ha_report.diagnosis.advice.fixed_commands import storage
 from ha_report.diagnosis.advice.recipes import filled_recipe
+from ha_report.diagnosis.advice.resources import constraints_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Means, Place
 from ha_report.knowledge.recipes import recipe_for
@@ -29,6 +33,27 @@ def show_drbd(device: str) -> Command:
 def node_of(status: DrbdStatus) -> str:
     """Return the node of a status, or else where that status is."""
     return status.node or Phrase("the node of {file}", file=f"{status.source.file}:{status.source.line}")
+
+
+def steps_before_promotion(data: ClusterData, resource: str, instances: Sequence[ResourceState]) -> Iterator[Step]:
+    """Yield the look at what keeps the `instances` of `resource` from a promotion, if that is DRBD of unknown state.
+
+    A status does not name the agent of a clone, so the resource's name has to do.
+    """
+    is_drbd = "drbd" in (agent_type(agent_of(data, resource)) or resource).lower()
+    nodes = sorted({instance.node for instance in instances if instance.node})
+    if not is_drbd or not nodes or drbd_statuses(data):
+        return
+    sentence = Phrase(
+        "Check DRBD's disk on {nodes}. Unless it is UpToDate, bring back the node with the newer data; do not force a promotion:",
+        nodes=listed(nodes),
+    )
+    yield Step.search(sentence, storage.DRBD_DISKS.on(nodes))
+    if next(configurations(data), None) is None:
+        sentence = Phrase(
+            "Look for a constraint named drbd-fence-by-handler. Do not remove it: DRBD does so once the data is in sync:"
+        )
+        yield Step.search(sentence, constraints_of(data, instances[0].parent or resource))
 
 
 def steps_to_reconnect(data: ClusterData, device: str) -> Iterator[Step]:

@@ -20,6 +20,7 @@ from ha_report.diagnosis.advice.replicas import show_replication
 from ha_report.diagnosis.advice.save_copies import protecting_steps
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.blocked_replication import blocking_cause
+from ha_report.diagnosis.causes.misnamed_standbys import is_postgresql, misnaming_cause
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_replicas import trouble_of_gap
@@ -55,6 +56,13 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
     instruction = Phrase(
         "Keep {resource} running on {node}. Check the replication:", resource=gap.resource, node=gap.primary
     )
+    if is_postgresql(data, gap.resource):
+        instruction = Phrase(
+            "Keep {resource} running on {node}. Check the replication, which must list the application_name {replica}:",
+            resource=gap.resource,
+            node=gap.primary,
+            replica=gap.copy.node,
+        )
     draft = Finding(
         severity="warning",
         resource=None if gap.end_us else gap.resource,  # a past gap explains no outage by itself
@@ -69,9 +77,9 @@ def gap_finding(data: ClusterData, gap: ReplicationGap) -> Finding:
         ),
     )
     offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, clause)
-    if gap.end_us is None and (blocked := blocking_cause(data, gap)):
-        draft = draft._replace(steps=(*saving, *blocked.fix))
-        offer = blocked._replace(clause=with_reason(clause, blocked.clause), fix=())
+    if gap.end_us is None and (found := blocking_cause(data, gap) or misnaming_cause(data, gap)):
+        draft = draft._replace(steps=(*saving, *found.fix))
+        offer = found._replace(clause=with_reason(clause, found.clause), fix=())
     frame = FindingFrame(lambda why: with_reason(clause, why), before=saving)
     return decided_finding(data, trouble_of_gap(data, gap), draft, offer, frame=frame)
 

@@ -29,6 +29,7 @@ from ha_report.copies.agent_tables import HANA
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy, refused_copies
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, start, watch_attributes
+from ha_report.diagnosis.advice.drbd import steps_before_promotion
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.promotion_waits import wait_finding
@@ -231,7 +232,8 @@ def _cause_and_remedy(data: ClusterData, name: str, instances: list[ResourceStat
         resource=name,
     )
     check = Phrase("Check the promotion scores. If there are none, the agent's log shows why:")
-    return cause, (Step.search(check, show_scores(data), watch_attributes(data)),)
+    scores = Step.search(check, show_scores(data), watch_attributes(data))
+    return cause, (*steps_before_promotion(data, name, instances), scores)
 
 
 def _is_colocated_with_stopped(data: ClusterData, names: set[str], failed: set[str]) -> bool:

@@ -1,0 +1,47 @@
+"""Finds a PostgreSQL standby that streams under another name than its node's, so that the agent does not see it.
+
+Sources: control_slave_status() of heartbeat/pgsql; _check_locations() of PAF's script/pgsqlms.
+"""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.translation import Phrase
+from ha_report.copies.agent_tables import PGSQL, TABLES
+from ha_report.copies.model import ReplicationGap
+from ha_report.copies.pasted_standbys import listed_standbys
+from ha_report.copies.replicated import replicated_resources
+from ha_report.diagnosis.advice.database_clients import client_values
+from ha_report.diagnosis.advice.fixed_commands import databases
+from ha_report.diagnosis.cause import Cause, CauseKind
+from ha_report.history.last_state import cluster_nodes
+from ha_report.knowledge.confidence import LIKELY
+from ha_report.results.claim import Basis
+from ha_report.results.step import Step
+
+_BACKUP_TOOLS = ("pg_basebackup", "pg_receive", "barman")  # these stream, too, and are no standbys
+
+
+def is_postgresql(data: ClusterData, resource: str) -> bool:
+    """Say whether `resource` is replicated by one of the agents for PostgreSQL."""
+    return replicated_resources(data).get(resource) in (PGSQL, TABLES["pgsqlms"])
+
+
+def misnaming_cause(data: ClusterData, gap: ReplicationGap) -> Cause | None:
+    """Return the cause of `gap`, if the primary lists one standby under no node's name, and none under this node's."""
+    standbys = listed_standbys(data) if is_postgresql(data, gap.resource) else []
+    nodes, node = {name.lower() for name in cluster_nodes(data)}, gap.copy.node
+    streaming = (each for each in standbys if each.state == "streaming" and not each.name.startswith(_BACKUP_TOOLS))
+    strangers = [each for each in streaming if each.name.lower() not in nodes]
+    if len(strangers) != 1 or any(each.name.lower() == node.lower() for each in standbys):
+        return None
+    [standby] = strangers
+    words = {"node": node, "name": standby.name, "address": standby.address or None}
+    clause = Phrase("a standby streams as {name}, but the agent looks for the application_name {node}", **words)
+    sentence = Phrase(
+        "If {address|that standby} is {node}, set application_name={node} in its primary_conninfo, or remove the line that"
+        " overrides the agent's. Then reload PostgreSQL there; before version 13, have the cluster restart the standby:",
+        **words,
+    )
+    settings = databases.POSTGRESQL_SETTINGS.fill(**client_values(data, gap.resource)).on(node)
+    return Cause(
+        CauseKind.RULE, Basis.STATED, LIKELY, clause, evidence=(standby.line,), fix=(Step.run(sentence, settings),)
+    )
