@@ -13,6 +13,7 @@ present         states a ban, a running service, a headline or a cause that its 
 no-symptoms     gets no finding without the symptoms
 noise, blemishes    gives another answer in that form
 DISTRIBUTIONS   gives other conclusions as that distribution would have written it
+more-input      has a plan that lacks a restoring step which one log and the status give
 fewer-files     gives other incidents, or much vaguer ones, from a part of its files
 hindsight       is a series that is told differently in hindsight
 together        is a series whose bundles give other causes when they are read together
@@ -38,7 +39,7 @@ CHECKS = (
     *INVARIANTS,
     *DISTRIBUTIONS,
     *("label", "text", "proofreading", "views", "segments", "laws", "present", "no-symptoms", "noise", "blemishes"),
-    *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault", "silencing"),
+    *("fewer-files", "hindsight", "together", "share", "no-cibs", "scheduler", "fault", "silencing", "more-input"),
 )
 ANYTHING = "..."
 

@@ -360,6 +360,7 @@ class DrbdConnection(NamedTuple):
     out_of_sync_kib: int = 0
     is_peer_client: bool = False  # peer-client:yes, so the peer is diskless by design
     caption: str | None = None  # the name in a line above it, such as "On node01:"; it may be no node's
+    peer_role: str | None = None  # like `role`
 
 
 class DrbdResource(NamedTuple):
