@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, between, results_of
 from ha_report.cluster.model.changes import ADDED, Change, quoted, values_differ
-from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.core import OcfRc, has_name
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLUSTER_REACTION, RECENT_PAST
@@ -19,6 +19,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import end_of_moment
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Decision
+from ha_report.diagnosis.messages.deciding_line import is_stuck
 from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER
 from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.symptom_match import classify_message
@@ -233,8 +234,15 @@ def _cut_timeout(data: ClusterData, decision: Decision, failed_us: int) -> list[
         if change.name_text.split()[:2] == ["op", trouble.operation] and change.time_us <= failed_us:
             before_ms, after_ms = timeout_ms_of(change.before), timeout_ms_of(change.after)
             is_cut = after_ms is not None and after_ms < (before_ms or _DEFAULT_TIMEOUT_MS)
-            return [change] if is_cut and failed_us - change.time_us <= RECENT_PAST else []
+            is_new = failed_us - change.time_us <= RECENT_PAST and not _has_sufficed(data, trouble, change, failed_us)
+            return [change] if is_cut and is_new and not is_stuck(data, trouble) else []
     return []
+
+
+def _has_sufficed(data: ClusterData, trouble: Trouble, change: Change, failed_us: int) -> bool:
+    """Say whether the operation of `trouble` succeeded between the `change` of its timeout and `failed_us`."""
+    results = between(results_of(data, trouble.resource), change.time_us, failed_us)
+    return any(result.operation == trouble.operation and result.rc == OcfRc.OK for result in results)
 
 
 def clause_of_changes(changes: Sequence[Change], resource: str) -> Phrase:

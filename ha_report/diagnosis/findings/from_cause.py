@@ -103,10 +103,12 @@ def completed(
     peers: Sequence[Decision] = (),
     *,
     gist: Gist | None = None,
+    with_textbook: bool = True,
 ) -> Finding:
     """Complete a rule's draft.  `peers` are the decisions on the same trouble on other nodes.
 
-    A cause that is not the rule's own replaces the draft's explanation and open questions.
+    A cause that is not the rule's own replaces the draft's explanation and open questions.  The textbook is what a
+    known message usually means, with its other possible causes.
     """
     cause = decision.cause
     quotations = [*_quotations(data, decision, peers)]
@@ -134,7 +136,8 @@ def completed(
         draft = draft._replace(
             symptom=symptom.id, references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
         )
-    parts = (*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(data, decision))
+    supporting = [part for part in _supporting_parts(decision) if with_textbook or part.aspect is not Aspect.OPEN]
+    parts = (*quotations, *parts, *supporting, *_uncollected_files_note(data, decision))
     reasoning = claim.reasoning._replace(
         basis=cause.basis,
         paths=_paths_of(cause, parts),
@@ -153,7 +156,7 @@ def completed(
     ).reworded(
         title=title,
         gist=gist._replace(warns_of_data=cause.symptom is not None and cause.symptom.warns_of_data),
-        cause=cause.details,
+        cause=cause.details if with_textbook or cause.symptom is None or cause.symptom.warns_of_data else "",
         open_question=open_question_of(decision, names_change=bool(frame.occasion)),
         parts=parts,
     )

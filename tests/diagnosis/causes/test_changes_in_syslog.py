@@ -213,3 +213,21 @@ def test_the_log_of_a_silent_service_is_read_before_its_edit_is_undone(finding_i
 )
 def test_a_harmless_edit_nearby_is_not_blamed(finding_in, log):
     assert "edited" not in finding_in(log).headline
+
+
+def test_a_short_timeout_that_has_sufficed_is_not_blamed(finding_in):
+    log = sudo(0, "pcs resource update web op start timeout=5s") + start(2) + stop(600) + timed_out(610)
+    assert "ann" not in finding_in(log).headline
+
+
+def test_an_edit_precedes_a_parameter_that_the_error_does_not_name(finding_in):
+    finding = finding_in(restarted("vim /etc/tally/main.ini", "pcs resource update web color=red", said=MISSING))
+    assert finding.headline.endswith("after ann edited /etc/tally/main.ini")
+    assert {"color"} in [{*settings(choice)} for choice in finding.steps[0].alternatives]
+
+
+def test_the_usual_causes_of_a_message_give_way_to_the_change_that_it_names(finding_in):
+    said = "Couldn't mount device [/san/bd] as /srv"
+    assert "mount refused" in finding_in(restarted(said=said, program="Filesystem")).cause
+    log = restarted("pcs resource update web device=/san/bd", said=said, program="Filesystem")
+    assert "mount refused" not in finding_in(log).cause

@@ -32,5 +32,6 @@ class Trigger(NamedTuple):
     parent: Activity | None = None  # the job or package that was under way at that time
     touched_object: bool = True  # False if it is only typical of the error, or only near in time
     is_setting: bool = False  # it changed the service's own parameters, timeout or file
+    is_tied: bool = False  # the failure points to that setting, so the usual causes of its message do not apply
     edited_file: str | None = None  # that file
     later_line: Evidence | None = None  # a later line that may show what it did

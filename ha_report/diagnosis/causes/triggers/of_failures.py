@@ -68,15 +68,16 @@ def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger
     if suspects and suspects.is_tied:
         yield [_setting_trigger(suspects, trouble)]
     yield from _by_activity_on_node(data, decision)
-    if suspects and not cause.basis.names_cause:
-        yield [_setting_trigger(suspects, trouble)]
     if trouble.failure:
         yield own_file_triggers(data, decision)
+    if suspects and not cause.basis.names_cause:
+        yield [_setting_trigger(suspects, trouble)]
 
 
 def _setting_trigger(suspects: SuspectedChanges, trouble: Trouble) -> Trigger:
     change, clause = suspects.changes[-1], clause_of_changes(suspects.changes, trouble.resource)
-    return Trigger(Activity(change.subject, clause, change.time_us, change=change), is_setting=True)
+    activity = Activity(change.subject, clause, change.time_us, change=change)
+    return Trigger(activity, is_setting=True, is_tied=suspects.is_tied)
 
 
 def _by_activity_on_node(data: ClusterData, decision: Decision) -> Iterator[list[Trigger]]:
