@@ -111,7 +111,7 @@ class _Planner:
         leading = set(own[0].claim.outages) if own else set()
         services = down_services(data)
         if not self._shown:
-            services = [each for each in services if is_stopped_by_scheduler(data, each)]
+            services = [each for each in services if is_stopped_by_scheduler(data, each) or failure_bans(data, [each])]
         if only is not None:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))

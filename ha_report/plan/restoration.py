@@ -66,12 +66,12 @@ class Restoration:
         if waiting and not self.steps and self._state is None:
             self._take_way_around_losses(waiting)
         if self._state is None:
-            self._lift_requested_bans(waiting)
+            self._reopen_nodes(waiting)
 
-    def _lift_requested_bans(self, services: Sequence[ClientService]) -> None:
-        """Lift the bans that logged commands have set, for those of `services` that still have no way."""
+    def _reopen_nodes(self, services: Sequence[ClientService]) -> None:
+        """End a standby or a ban for those of `services` that still have no way."""
         for service in services[:_MAX_SEARCHES]:
-            if self.restored.isdisjoint(service.resources) and (way := self._finder([service]).by_requested_ban()):
+            if self.restored.isdisjoint(service.resources) and (way := self._finder([service]).best_reopening()):
                 self._take(way, [service])
 
     def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:

@@ -19,7 +19,7 @@ from ha_report.placement.reasons.reason import Reason, roots_of_reason
 from ha_report.placement.reasons.without_cib import obstacles_without_cib
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
-from ha_report.plan.closings import reasons_of_requested_bans, requested_bans
+from ha_report.plan.closings import reasons_of_requested_bans
 from ha_report.plan.lasting_causes import (
     damaged_data_warnings,
     is_fault_of_other_nodes,
@@ -108,10 +108,15 @@ class WayFinder:
             return [intact]
         return [node for node in nodes if node == intact or self._openings[node]]
 
-    def by_requested_ban(self) -> Way | None:
-        """Return the way that lifts a ban which only a logged command shows, for a service that no finding explains."""
-        bans = requested_bans(self._data, self._resources)
-        openings = (self._openings.get(ban.node) for ban in bans)
+    def best_reopening(self) -> Way | None:
+        """Return the best way that only ends a standby or a ban, for a service that no finding keeps down.
+
+        That can help only if each node has an obstacle: the cluster would already have used a free one.
+        """
+        if self._is_replicated or not all(self._obstacles.values()):
+            return None
+        nodes = [node for node in self._nearest if not any(map(is_after_failure, self._obstacles[node]))]
+        openings = (self._openings[node] for node in nodes)
         return self._best(self._way_of(removals) for removals in openings if removals)
 
     def _best(self, ways: Iterable[Way | None]) -> Way | None:

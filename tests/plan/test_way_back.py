@@ -5,7 +5,9 @@ import pytest
 from ha_report import demo
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Purpose, StepKind
-from tests.support.cluster_data import planned
+from tests.incidents.bundle_forms import logs_with_status
+from tests.support.all_cases import STAGED
+from tests.support.cluster_data import copied, planned, unpack_archives
 from tests.support.timed_logs import CONTROLLER, line, started, write
 
 STANDBY, BAN = "pcs node standby node01", "pcs resource ban shop"
@@ -107,3 +109,11 @@ def test_a_clean_up_that_only_searches_precede_demands_a_repair(tmp_path):
 def test_a_clean_up_that_follows_a_repair_demands_none():
     [clean_up] = [step for step in planned(demo.path("outage")) if step.is_clean_up]
     assert "Repair the cause first" not in clean_up.full_sentence
+
+
+def test_a_standby_is_ended_although_the_failure_that_closed_the_other_node_is_of_an_earlier_incident(tmp_path):
+    with copied(STAGED["incidents/old-fail-count-then-standby"]) as folder:
+        unpack_archives(folder)
+        [bundle] = {status.parent.parent for status in folder.rglob("crm_mon.txt")}
+        parts = dict(logs_with_status(bundle, tmp_path))
+    assert changes(planned(parts["node02"]), Purpose.RESTORE) == [(Verb.SET_NODE_ATTRIBUTE, "node02")]
