@@ -15,7 +15,7 @@ from reports.incident_list.entry_texts import labelled_service
 from reports.incident_list.model import IncidentEntry, UnnoticedEntry
 
 _WIDEST_SHARED_RANGE = 1.25  # of the upper bound to the lower one, for which one rounded figure is still true
-_WHOLE_MINUTES_FROM = 150 * SECOND
+_FEWEST_ROUNDED_MINUTES = 2.5  # rounding fewer would be off by more than a fifth
 
 
 class Downtime(NamedTuple):
@@ -81,6 +81,6 @@ def shared_length(downtimes: Sequence[Downtime]) -> str | None:
         return None
     middle_us = (least_us + most_us) / 2
     length = duration_text(middle_us / SECOND)
-    if middle_us >= _WHOLE_MINUTES_FROM:
+    if middle_us / MINUTE >= _FEWEST_ROUNDED_MINUTES:
         length = duration_text(round(middle_us / MINUTE) * MINUTE / SECOND)
     return Phrase("for about {length}", length=length)

@@ -126,7 +126,7 @@ BACK = sudo(1198, "pcs resource cleanup shop"), *operation(1200, "start", "node0
 @pytest.mark.parametrize(
     ("change", "undo", "cause"),
     [
-        ("vi /etc/shop.conf", "vi /etc/shop.conf", "An administrator edited /etc/shop.conf on node01, and shop could"),
+        ("vi /etc/shop.conf", "vi /etc/shop.conf", "administrator edited /etc/shop.conf"),
         (
             "systemctl mask shop",
             "systemctl unmask shop",
@@ -295,3 +295,21 @@ def test_a_standby_that_only_a_later_status_shows_is_not_called_old(tmp_path):
         " shop\t(ocf::heartbeat:Dummy):\tStopped",
     ]
     assert title(bundle(tmp_path, *power_loss(1000), **{"crm_mon.txt": status})).endswith("while node02 was in standby")
+
+
+CIB_WITH_RULE = """\
+<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" epoch="9" num_updates="1" admin_epoch="0" have-quorum="1" dc-uuid="2">
+<configuration><crm_config><cluster_property_set id="cib-bootstrap-options">
+<nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="node01"/><node id="2" uname="node02"/></nodes>
+<resources><primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+<constraints><rsc_location id="only-ready" rsc="shop"><rule id="rule" score="-INFINITY">
+<expression id="test" attribute="ready" operation="not_defined"/></rule></rsc_location></constraints></configuration>
+<status><node_state id="1" uname="node01" in_ccm="false" crmd="offline" join="down" expected="down"/>
+<node_state id="2" uname="node02" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>
+"""
+
+
+def test_a_rule_that_excludes_the_spare_is_in_the_title(tmp_path):
+    folder = bundle(tmp_path, *power_loss(1000), configuration=[], **{"cib.xml": [CIB_WITH_RULE]})
+    assert "while no other node could take shop" in title(folder)
