@@ -63,6 +63,7 @@ class ReadOptions(NamedTuple):
     on_read: OnRead = ignore_progress
     converts_journals: bool = True  # convert binary journals with journalctl
     sift: Sift | None = None  # looks for secrets in large logs
+    trusts_logs: bool = False  # do not work out the state in the scheduler inputs whose transitions the logs have
 
 
 _DEFAULT_OPTIONS = ReadOptions()
@@ -118,7 +119,7 @@ def read(
         [dated.events for dated in dates.files if dated.file.found.kind == OUTPUT],
         [dated.events for dated in dates.files if dated.file.found.kind != OUTPUT],
     )
-    _read_scheduler_inputs([file for file in files if file.is_scheduler_input])
+    _read_scheduler_inputs(dates.files, options)
     for rotated in _group_rotated(dates.files):
         duplicates = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
@@ -185,11 +186,12 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
         file.clues = clues_of(log)
 
 
-def _read_scheduler_inputs(files: list[BundleFile]) -> None:
-    if files:
-        from parsers.scheduler_inputs import read_scheduler_inputs  # noqa: PLC0415 - it loads the scheduler
+def _read_scheduler_inputs(files: Sequence[DatedFile], options: ReadOptions) -> None:
+    if inputs := [dated.file for dated in files if dated.file.is_scheduler_input]:
+        from parsers.scheduler_inputs import inputs_in_logs, read_scheduler_inputs  # noqa: PLC0415 - it loads the scheduler
 
-        read_scheduler_inputs(files)
+        events = [event for dated in files for event in dated.events] if options.trusts_logs else []
+        read_scheduler_inputs(inputs, settings_only=inputs_in_logs(inputs, events))
 
 
 def _section_to_read(file: BundleFile, window: ReadWindow) -> LogSection | None:

@@ -3,18 +3,19 @@
 They are read in order of time, since each repeats most of the one before.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import Snapshot
+from ha_report.cluster.model.core import SCHEDULER_INPUT, Event, Snapshot
 from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration import cib_configuration, cib_sections, cib_snapshot
-from parsers.configuration.cib_series import CibSeries
+from parsers.configuration.cib_series import CibSeries, read_settings
 from parsers.documents import ParsedDocument, content_of
 from parsers.file_kinds import BundleFile
 
 _EXECUTION_DATE = lazy_compile(r' execution-date="(\d{10})"')
+_NODE_STATE = lazy_compile(r'<node_state [^<>]*?\buname="([^"]*)"')
 
 
 class _Input(NamedTuple):
@@ -23,31 +24,64 @@ class _Input(NamedTuple):
     configuration: bytes  # its text, after a line end for each line above it
 
 
-def read_scheduler_inputs(files: Iterable[BundleFile]) -> None:
+def read_scheduler_inputs(files: Iterable[BundleFile], settings_only: Container[BundleFile] = ()) -> None:
     """Set the `document` of each of the scheduler inputs `files`, unless it is damaged or has no time.
 
-    Consecutive inputs with the same configuration share one `Configuration`, which cites the last of them.
+    Consecutive inputs with the same configuration share one `Configuration`, which cites the last of them.  The
+    snapshots of `settings_only` show no state, but all that may hold a secret.
     """
     for _, run in groupby(_inputs_by_time(files), lambda each: (each.file.found.folders, each.configuration)):
-        _read_run(run)
+        _read_run(run, settings_only)
+
+
+def inputs_in_logs(files: Iterable[BundleFile], events: Sequence[Event]) -> set[BundleFile]:
+    """Return the inputs among `files` whose transitions are among the `events`, so that the logs tell what they show.
+
+    The first and the last input of each node are left out, as they show what came before the logs and how all ended.
+    If a node has no log, the inputs alone show its results, so none counts.
+    """
+    writers = {event.writer for event in events}
+    calculated = (event for event in events if event.kind == "transition-calculated")
+    logged = {(event.writer, _input_name(event.text)) for event in calculated}
+    in_logs = set()
+    for _, in_folder in groupby(_by_time(files) if logged else (), lambda file: file.found.folders):
+        inputs = list(in_folder)
+        if writers >= _nodes_in(inputs[0]) | _nodes_in(inputs[-1]):
+            in_logs |= {file for file in inputs[1:-1] if (file.input.node, _input_name(file.found.path.name)) in logged}
+    return in_logs
+
+
+def _nodes_in(file: BundleFile) -> set[str]:
+    data, _ = content_of(file.found.path, file.input)
+    return set(_NODE_STATE.findall(data.decode(errors="replace")))
+
+
+def _input_name(text: str) -> str | None:
+    name = SCHEDULER_INPUT.search(text)
+    return name[0] if name else None
+
+
+def _by_time(files: Iterable[BundleFile]) -> list[BundleFile]:
+    times = {file: date[1] for file in files if (date := _EXECUTION_DATE.search(file.head))}
+    return sorted(times, key=lambda file: (file.found.folders, times[file], file.found.name))
 
 
 def _inputs_by_time(files: Iterable[BundleFile]) -> Iterator[_Input]:
-    times = {file: date[1] for file in files if (date := _EXECUTION_DATE.search(file.head))}
-    for file in sorted(times, key=lambda file: (file.found.folders, times[file], file.found.name)):
+    for file in _by_time(files):
         data, damage = content_of(file.found.path, file.input)
         if not damage and (span := cib_sections.configuration_span(data)):
             begin, end = span
             yield _Input(file, data, b"\n" * data.count(b"\n", 0, begin) + data[begin:end])
 
 
-def _read_run(inputs: Iterable[_Input]) -> None:
+def _read_run(inputs: Iterable[_Input], settings_only: Container[BundleFile]) -> None:
     """Read `inputs`, which all have the same configuration."""
     series = CibSeries()
     snapshots: dict[BundleFile, Snapshot] = {}
     last = None
     for file, data, _ in inputs:
-        if parsed := series.read(data, file.found.name):
+        read = read_settings if file in settings_only else series.read
+        if parsed := read(data, file.found.name):
             snapshots[file], last = parsed.snapshot, parsed
     if last is None:
         return

@@ -102,6 +102,7 @@ def lines(
                 jobs,
                 cluster=cluster,
                 on_read=progress.reading,
+                trusts_logs=choice is None and around is None,  # only these tell the story between the lines
             )
             data, problems = files.enter_context(reading)
         reader, zone = complete_log_reader(data), zone or data.zone

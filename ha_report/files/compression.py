@@ -29,7 +29,7 @@ _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
 _SMALL_BZIP2, _SMALL_CONTENT = 1 << 16, 1 << 21  # bytes of a file whose content is kept, and of that content
-_MAX_KEPT_BYTES = 96 << 20  # of all such files and their contents, which are compressed again
+_MAX_PLAIN_BYTES, _MAX_KEPT_BYTES = 24 << 20, 96 << 20  # of all such files and contents; beyond the first, packed
 _BUFFER = 1 << 15  # bytes; larger reads bypass the buffer
 _SEEK_CHUNK = 1 << 17  # bytes at a time
 DECODE_CHUNK = 1 << 16  # bytes per read of a standard decoder; a truncated file may lose up to this many
@@ -122,21 +122,19 @@ def _standard_decoder(kind: str, file: BinaryIO) -> Any:
 
 
 class _SmallBzip2Files:
-    """Keeps the contents of small bzip2 files, packed with zstd, which decodes twenty times as fast.
+    """Keeps the contents of small bzip2 files: the first as they are, the rest in zstd, which decodes ten times as fast.
 
     Each of thousands of scheduler inputs is opened four times, and bzip2 decodes a whole block to give its first byte.
     """
 
     def __init__(self) -> None:
-        self._repacked: dict[bytes, bytes] = {}
+        self._contents: dict[bytes, Callable[[], bytes]] = {}
         self._size = 0
 
     def content_of(self, data: bytes) -> bytes | None:
         """Return the content of `data`, if that is a single, sound stream; None for any other, or a large one."""
-        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - as above
-
-        if repacked := self._repacked.get(data):
-            return zstd.decompress(repacked)
+        if kept := self._contents.get(data):
+            return kept()
         decoder = bz2.BZ2Decompressor()
         try:
             content = decoder.decompress(data, _SMALL_CONTENT)
@@ -144,11 +142,21 @@ class _SmallBzip2Files:
             return None
         if not decoder.eof or decoder.unused_data:
             return None
-        if self._size > _MAX_KEPT_BYTES:
-            self._repacked, self._size = {}, 0
-        repacked = self._repacked[data] = zstd.compress(content, level=1)
-        self._size += len(data) + len(repacked)
+        self._keep(data, content)
         return content
+
+    def _keep(self, data: bytes, content: bytes) -> None:
+        if self._size > _MAX_KEPT_BYTES:
+            self._contents, self._size = {}, 0
+        if self._size < _MAX_PLAIN_BYTES:
+            self._contents[data] = lambda: content
+            self._size += len(data) + len(content)
+            return
+        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - as above
+
+        packed = zstd.compress(content, level=1)
+        self._contents[data] = lambda: zstd.decompress(packed)
+        self._size += len(data) + len(packed)
 
 
 _small_bzip2_files = _SmallBzip2Files()

@@ -79,6 +79,7 @@ def read_cluster_data(
     on_read: OnRead = ignore_progress,
     on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
     converts_journals: bool = True,
+    trusts_logs: bool = False,
 ) -> Iterator[tuple[ClusterData, list[str]]]:
     """Yield the cluster data in `sources`, and a message for each part that could not be read.
 
@@ -94,6 +95,7 @@ def read_cluster_data(
 
     If `on_open` is given, archives are unpacked completely, and it is called with the path and name prefix of each
     source.  If `converts_journals` is false, no external program is run, so binary journals are not read.
+    With `trusts_logs`, the scheduler inputs whose transitions are logged give only their settings, which is much faster.
     """
     problems: list[str] = []
     with _scratch(sources) as folder:
@@ -113,6 +115,7 @@ def read_cluster_data(
             on_read=on_read,
             converts_journals=converts_journals,
             sift=sifting_finder,
+            trusts_logs=trusts_logs,
         )
         asked = window
         readings, window = _read_window(named_roots, zone, asked, options)

@@ -135,6 +135,22 @@ class CibSeries:
         return ParsedCib(snapshot, root)
 
 
+def read_settings(data: bytes, file: str) -> ParsedCib | None:
+    """Return the time, revision and node attributes in `data`, the content of `file`; None if that is damaged."""
+    head, *lists = data.split(_LIST_START)
+    root, error = cib_sections.parse(b"".join([head, *(text.partition(_LIST_END)[2] for text in lists)]))
+    status = root.find("status") if root else None
+    if root is None or status is None or error:
+        return None
+    snapshot = Snapshot(
+        file, "cib", epoch_us(root.get("execution-date")), revision=cib_snapshot.revision_of(root, file)
+    )
+    for state in status.findall("node_state"):
+        pairs = {pair.attrib.get("name", ""): pair.attrib.get("value", "") for pair in state.iter("nvpair")}
+        snapshot.attributes[state.get("uname") or ""] = pairs
+    return ParsedCib(snapshot, root)
+
+
 def _layout_of(root: XmlElement, model: ClusterModel) -> _Layout | None:
     """Return the layout of the resources in `model`; None if their states may depend on more than their histories."""
     elements = (element for section in root.iter(*_SECTIONS_OF_MODEL) for element in section.iter())

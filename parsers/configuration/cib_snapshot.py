@@ -93,7 +93,7 @@ def read(
     names = {node.id: node.name for node in model.nodes}
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)
-    snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
+    snapshot.revision, snapshot.tickets = revision_of(root, file), tuple(_tickets(root, file))
     snapshot.is_cut_off = cib_tree.is_cut_off(root)
     nodes_with_state = {state.get("uname") for state in root.iter("node_state") if not state.is_cut_off}
     if snapshot.is_cut_off or not nodes_with_state:
@@ -115,7 +115,8 @@ def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
     return snapshot
 
 
-def _revision(root: XmlElement, file: str) -> Revision | None:
+def revision_of(root: XmlElement, file: str) -> Revision | None:
+    """Return what the CIB `root` in `file` says of the last change of its configuration."""
     epoch = whole_number(root.get("epoch"))
     if epoch is None or root.find("configuration") is None:
         return None

@@ -5,6 +5,7 @@ from dataclasses import asdict
 import pytest
 
 from ha_report.cluster.config.lookups import resource_of
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.configuration import cib_snapshot
 from parsers.configuration.cib_series import CibSeries
 from parsers.text import xml_tree
@@ -73,3 +74,30 @@ def test_a_resource_is_cited_from_the_latest_input_that_has_it(tmp_path):
     texts.append(scheduler_input(primitive("db"), node("red"), node("blue"), after_s=4000))
     with data_of(write_inputs(tmp_path, texts)) as data:
         assert [resource_of(data, name).source.file for name in ("web", "db")] == ["pe-input-2.bz2", "pe-input-4.bz2"]
+
+
+def logged_transitions(count, *other_nodes):
+    messages = [
+        f"Calculated transition {number}, saving inputs in /p/pe-input-{number}.bz2" for number in range(count + 1)
+    ]
+    lines = [f"red pacemaker-schedulerd[9]: notice: {message}" for message in messages]
+    lines += [f"{name} pacemaker-controld[8]: notice: Node red state is now member" for name in other_nodes]
+    return "".join(f"2026-04-24T03:20:00+00:00 {line}\n" for line in lines)
+
+
+@pytest.mark.parametrize(
+    ("log", "has_state"),
+    [
+        (logged_transitions(4, "blue"), [True, False, False, True]),
+        (logged_transitions(2, "blue"), [True, False, True, True]),
+        (logged_transitions(4), [True, True, True, True]),
+    ],
+    ids=["all logged", "the log ends early", "a node has no log"],
+)
+def test_trusted_logs_replace_the_state_of_inputs_but_not_their_attributes(tmp_path, log, has_state):
+    blue = node("blue", STORE, attributes=[("token", "quince")])
+    write_inputs(tmp_path / "red", [scheduler_input(RESOURCES, RED, blue, after_s=900 + number) for number in range(4)])
+    (tmp_path / "red" / "messages").write_text(log)
+    with read_cluster_data([str(tmp_path)], None, print, trusts_logs=True) as (data, _):
+        assert [snapshot.shows_state for snapshot in data.snapshots] == has_state
+        assert [snapshot.attributes["blue"]["token"] for snapshot in data.snapshots] == ["quince"] * 4
