@@ -29,6 +29,7 @@ from collectors.redaction.originals import original_names, original_secrets
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.typed_commands import TYPED_ARGUMENTS
 from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
+from collectors.redaction.repeated_elements import RepeatedElements, is_scheduler_input
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
 from collectors.redaction.shared_renaming import SharedRenaming, shared_renaming
@@ -57,6 +58,7 @@ class BundleCleaner:
     read_form: FormReader = field(default=lambda _path, _into: None)  # by default, all files are taken for plain text
     jobs: int = 1  # processes that may share the work
     checks_names: bool = True  # `share` replaces more words afterwards, and checks then
+    is_interim: bool = False  # the copy is rewritten, so zstd stands in for bzip2, which is a hundred times as slow
     searched_bytes: int = 0  # how much text has been searched for names
     real_names: NameSearch | None = None  # what the check has searched the copy for
     check: FinalCheck = field(default_factory=FinalCheck)
@@ -72,6 +74,8 @@ class BundleCleaner:
     _without_secrets: set[Path] = field(default_factory=set)  # files without secrets by name or pattern
     _name_search: Workers[bytes, FoundNames] = field(default_factory=lambda: Workers(names_in, 1))
     _renaming: SharedRenaming | None = None
+    _searched_elements: RepeatedElements = field(default_factory=RepeatedElements)  # of scheduler inputs, for names
+    _meant_for_bzip2: set[Path] = field(default_factory=set)  # in an interim copy
 
     def clean(self, source: Path, into: Path, before_writing: Callable[[], object] = lambda: None) -> None:
         """Copy `source`, a directory or a single file, into the directory `into` with secrets masked.
@@ -290,6 +294,10 @@ class BundleCleaner:
         with self.recording_read_errors(path, file), open_decompressed(path) as plain:
             head = text = plain.read(SCANNED_BYTES)
             sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
+            if is_scheduler_input(file):
+                whole = text + plain.read(BLOCK)
+                text = self._searched_elements.without_repeats(whole)
+                self.searched_bytes += len(whole) - len(text)  # the later passes read all
             while text:
                 text += plain.readline(BLOCK)  # complete the last line
                 spans = sections.within(text.decode("latin-1")) if sections else ()
@@ -407,6 +415,9 @@ class BundleCleaner:
     def _copy_compressed(self, read: Read, target: Path, file: str, mtime: float, *, has_secrets: bool) -> Counter[str]:
         with closing(BlockStore(self.scratch)) as store:
             received = compressed_files.receive(self.redactor, store, file, read, mtime, needs_search=has_secrets)
+            if self.is_interim and self.pseudonyms and received.compression == "bzip2" and not self._nested:
+                received.compression = "zstd"
+                self._meant_for_bzip2.add(target)
             if self._renaming and received.plain.size <= BLOCK:  # such as a scheduler's input
                 plain = reader(received.plain.take())
                 text = b"".join(self.redactor.last_pass(file, plain, received.redacted, _renamed_later))
@@ -416,6 +427,10 @@ class BundleCleaner:
         if received.problem:
             self.left_out[file] = f"a part: {received.problem}"
         return received.redacted
+
+    def final_compression(self, copy: Path) -> str | None:
+        """Return the compression that the file `copy`, which this cleaner has written, must have in the end."""
+        return "bzip2" if copy in self._meant_for_bzip2 else compression_of(_head(copy))
 
     def _renaming_here(self) -> Callable[[bytes], bytes] | None:
         """Return the function that puts pseudonyms into a file in this process, rather than in the workers.

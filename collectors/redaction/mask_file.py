@@ -5,6 +5,7 @@ all files are there: every remembered value is masked in all files.  A service's
 pass: the names that the bundle knows stay in it, and these must be the same for all nodes.
 """
 
+import hashlib
 from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
@@ -55,6 +56,7 @@ POSITIONAL_KINDS = (
 )
 MARKED_FROM_AFAR = (CALL_ARGUMENTS, LOGGED_LOGIN, REJECTED_SETTING)  # a truncated line may lack their marker
 MAX_EXCERPTS = 10_000  # entries learnt from whole files
+MAX_KEPT_SECRETS = 200_000  # whose places in CIBs are kept
 
 Spans = Callable[[bytes], list[Secret]]
 Read = Callable[[int], bytes]
@@ -70,6 +72,8 @@ class Redactor:
         self.finder = SecretFinder(patterns)
         self.settings = SettingsMask(self.finder, uses_run_id=uses_run_id)
         self._damaged_files: set[str] = set()
+        self._secrets_of_cibs: dict[tuple[bytes, int], list[Secret]] = {}
+        self._kept_secrets = 0
 
     @cached_property
     def digests(self) -> "ExposingDigests":
@@ -129,15 +133,28 @@ class Redactor:
 
     def find_and_remember(self, text: bytes) -> list[Secret]:
         """Find and remember the secrets in a text, by name, pattern or position."""
-        if CIB.search(text, 0, HEAD_BYTES):
+        secrets = self._find_in_cib(text) if CIB.search(text, 0, HEAD_BYTES) else self._find(text)
+        self.remember(text, secrets)
+        return self.settings.number_command_masks(text, secrets)
+
+    def _find_in_cib(self, text: bytes) -> list[Secret]:
+        """Search a CIB once: each node has a copy, and a file is searched again when its masked copy is written."""
+        key = hashlib.sha256(text).digest(), len(self.finder.cluster_names)
+        if (secrets := self._secrets_of_cibs.get(key)) is None:
             self.known.learn_common(text)
+            secrets = self._find(text)
+            if self._kept_secrets < MAX_KEPT_SECRETS:
+                self._secrets_of_cibs[key] = secrets
+                self._kept_secrets += 1 + len(secrets)
+        return list(secrets)
+
+    def _find(self, text: bytes) -> list[Secret]:
         secrets = self.finder.find(text)
         if parsed := xml_secrets(text, self.finder.is_secret_name):
             parsed_spans = {(secret.begin, secret.end) for secret in parsed}
             others = [secret for secret in secrets if (secret.begin, secret.end) not in parsed_spans]
             secrets = sorted([*parsed, *others])
-        self.remember(text, secrets)
-        return self.settings.number_command_masks(text, secrets)
+        return secrets
 
     def remember(self, text: bytes, secrets: Sequence[Secret]) -> None:
         """Remember the secrets that were found in `text`, to mask them elsewhere."""

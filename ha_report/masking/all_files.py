@@ -8,15 +8,12 @@ from pathlib import Path, PurePath
 
 from collectors.redaction.block_reader import reader
 from collectors.redaction.mask_file import BLOCK, Redactor
+from collectors.redaction.repeated_elements import RepeatedElements, is_scheduler_input
 from collectors.redaction.settings.sections import has_configuration
 from ha_report.cluster.cluster_data import SecretSource
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.masking.log_sieve import sift_file
-from ha_report.masking.repeated_elements import RepeatedElements
 from parsers.logs.parallel import MIN_SIFTED_SIZE
-
-_SCHEDULER_INPUT = lazy_compile(r"pe-(?:input|warn|error)-\d+(?:\.\w+)?")
 
 
 def learn_files(redactor: Redactor, sources: Iterable[SecretSource]) -> None:
@@ -53,7 +50,7 @@ def _learn_file(redactor: Redactor, source: SecretSource, passages: list[bytes],
         passages += sift_file(source.path, source.jobs)
         return
     with open_decompressed(source.path) as file:
-        if _SCHEDULER_INPUT.fullmatch(PurePath(source.name).name):
+        if is_scheduler_input(source.name):
             first = repeated.without_repeats(file.read(BLOCK))
             redactor.learn_file(source.name, reader(chain([first], iter(lambda: file.read(BLOCK), b""))))
         else:

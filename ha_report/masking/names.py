@@ -34,10 +34,8 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
     )
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
-    for entry in data.inputs:
-        lines = data.quotes.line_range(entry.path, 1, FIRST_LINES + 1)
-        text = encoded("\n".join(line.text for line in lines))
-        pseudonyms.learn(entry.path, text)
+    for file, text in _beginnings(data):
+        pseudonyms.learn(file, text)
         pseudonyms.learn_anywhere(text)
     for file in data.facts_of_all_times:
         if isinstance(file.facts, NetworkFacts):
@@ -53,6 +51,16 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
             config_lines = [line.text for config in file.facts.config_files for line in config.lines]
             config_lines += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
             pseudonyms.learn_configuration(encoded("\n".join(config_lines)))
+
+
+def _beginnings(data: ClusterData) -> Iterator[tuple[str, bytes]]:
+    """Yield each file in `data` with its first lines; only the first, if a CIB goes on like the file before it."""
+    previous: list[str] = []
+    for entry in data.inputs:
+        lines = [line.text for line in data.quotes.line_range(entry.path, 1, FIRST_LINES + 1)]
+        is_repeat = entry.format == "cib" and lines[1:] == previous[1:]
+        yield entry.path, encoded("\n".join(lines[:1] if is_repeat else lines))
+        previous = lines if entry.format == "cib" else []
 
 
 def _learn_resources(pseudonyms: Pseudonyms, data: ClusterData) -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
+from collectors.redaction.repeated_elements import RepeatedElements
 from ha_report.masking.mask import Mask
-from ha_report.masking.repeated_elements import RepeatedElements
 
 DATABASE = b'<primitive id="db"><nvpair value="first" name="password"/></primitive>'
 HISTORY = b'<lrm_resource id="db"><lrm_rsc_op id="db_last_0"/></lrm_resource>'

@@ -26,6 +26,7 @@ _JSON_START = lazy_compile(rb'(?:\xef\xbb\xbf)?\s*(?:\{\s*"|\[\s*[\[{"])')
 _SETTINGS_NAME = lazy_compile(r"\.(ya?ml|toml)(?:\.(?:gz|bz2|xz|zst))?$")
 _PLAIN_NAME = lazy_compile(rb"[\w.-]*")
 _UP_TO_VALUE = lazy_compile(rb'<\w[\w-]*(?: [\w-]+="[^"]*")* [\w-]+="[^"]*')
+_PLAIN_VALUE = lazy_compile(rb'"[^"<>&\x00-\x1f\x7f-\xff]*"')
 _MAX_NAME_BYTES, _MAX_TAG_BYTES = 200, 2000
 _UTF_8_CHARACTER = rb"[\xc0-\xff][\x80-\xbf]{1,3}"
 
@@ -46,11 +47,22 @@ def mask_document(name: str, text: bytes, secrets: Sequence[Secret], counts: Cou
     """Mask the `secrets` of a text from the file `name`; a document, or a line of JSON, keeps its structure."""
     if not secrets:
         return MaskedText(text)
+    if text.startswith(b"<cib ") and all(_is_plain_value(text, secret) for secret in secrets):
+        return MaskedText(apply_masks(text, secrets, counts))  # parsing it twice would take ten times as long
     for syntax in _possible_syntaxes(name, text):
         if (outline := syntax.outline(text)) is not None:
             masked = apply_masks(text, _fitted(syntax, text, secrets), counts)
             return MaskedText(masked, is_damaged=syntax.outline(masked) != outline)
     return MaskedText(apply_masks(text, [*_fitted_to_json_lines(text, secrets)], counts))
+
+
+def _is_plain_value(text: bytes, secret: Secret) -> bool:
+    """Say whether `secret` lies in an attribute's value that has no escapes, so that a mask cannot damage the XML `text`."""
+    quote = text.rfind(b'"', max(0, secret.begin - _MAX_TAG_BYTES), secret.begin)
+    value = _PLAIN_VALUE.match(text, quote) if quote >= 0 else None
+    if value is None or value.end() <= secret.end or not _is_in_attribute(text, secret.begin):
+        return False
+    return bool(text[secret.begin : secret.end].strip()) and _PLAIN_VALUE.fullmatch(b'"%b"' % secret.mask) is not None
 
 
 def outside_markup(text: bytes, names: Iterable[tuple[int, int, bytes]]) -> list[tuple[int, int, bytes]]:

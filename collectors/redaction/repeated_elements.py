@@ -6,8 +6,16 @@ from xml.parsers import expat
 from ha_report.common.safe_regex import lazy_compile
 
 # Such an element holds both a secret and whatever marks it as one.
-_START_TAG = lazy_compile(rb'<(configuration|constraints|primitive|lrm_resource)(?: [\w-]+="[^"<]*")*>')
+_START_TAG = lazy_compile(
+    rb'<(configuration|constraints|primitive|node_state|lrm_resources|lrm_resource)(?: [\w-]+="[^"<]*")*>'
+)
 _MAX_REMEMBERED_BYTES = 16 << 20
+_SCHEDULER_INPUT = lazy_compile(r"pe-(?:input|warn|error)-\d+(?:\.\w+)?")
+
+
+def is_scheduler_input(file: str) -> bool:
+    """Say whether the path `file` has the name of a scheduler input."""
+    return _SCHEDULER_INPUT.fullmatch(file.rpartition("/")[2]) is not None
 
 
 class RepeatedElements:
