@@ -116,10 +116,15 @@ def _state_lines(data: ClusterData, choice: Choice, causes: Causes, state: Servi
         is_sure=not _may_not_serve(data, fault.finding),
         has_logs=has_logs(data),
         headline_incident=incident,
-        is_about_present=choice.is_about_present or bool(fault.finding and fault.finding.claim.at_end.is_live_warning),
+        is_about_present=choice.is_about_present or _is_going_on(fault.finding),
     )
     caveats = [StateLine("caveat", None, caveat) for caveat in data.caveats]
     return *lines, *caveats
+
+
+def _is_going_on(finding: Finding | None) -> bool:
+    """Say whether `finding` is about the present, so that the outages of other incidents are beside the point."""
+    return finding is not None and (finding.claim.at_end.is_live_warning or finding.claim.at_end.is_pending)
 
 
 def _risk_lines(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState) -> tuple[StateLine, ...]:

@@ -185,6 +185,15 @@ def test_a_start_without_a_configuration_ends_in_a_ban_by_default(tmp_path):
     )
 
 
+def test_a_timeout_on_another_node_shows_the_limit(tmp_path):
+    failed = logged(
+        "10:03:58",
+        "pacemaker-schedulerd[8]:  warning: Unexpected result (error: Resource agent did not complete within 60s)"
+        " was recorded for start of db on blue at May  4 10:03:58 2026",
+    )
+    assert "the start of db times out at 10:05:00" in screen_on_log(tmp_path, failed + request("start"), "Starting")
+
+
 def test_fencing_is_not_promised_if_the_status_shows_no_device(tmp_path):
     status = STATUS.format(now="10:04:25", role="Stopping")
     (tmp_path / "crm_mon.txt").write_text("".join(line for line in status.splitlines(True) if "stonith" not in line))

@@ -6,13 +6,15 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.event_lookups import events_about
 from ha_report.cluster.model.changes import Change
-from ha_report.cluster.model.core import TIMED_OUT
+from ha_report.cluster.model.core import TIMED_OUT, base_name
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import microseconds
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_in
 
 # As pcs and crmsh write an operation: "stop interval=0s timeout=60s".
 _OPERATION = lazy_compile(r"\b(?P<name>[a-z_]+)(?: [\w-]+=\S+){0,8} timeout=(?P<timeout>\w+)")
+_LIMIT_IN_REASON = lazy_compile(r"Resource agent did not complete within \S+")
 
 
 def logged_timeout_ms(data: ClusterData, resource: str, operation: str, time_us: int) -> int | None:
@@ -30,6 +32,11 @@ def _timeouts_reached(data: ClusterData, resource: str, operation: str) -> Itera
         has_timed_out = result.operation == operation and result.status == TIMED_OUT
         if has_timed_out and result.time_us and (timeout_ms := timeout_ms_in(result.text)):
             yield result.time_us, timeout_ms
+    for failed in data.failed_operations:  # the DC's log and a status also have those of other nodes
+        is_same = (base_name(failed.resource), failed.operation) == (resource, operation)
+        limit = _LIMIT_IN_REASON.search(failed.exit_reason or "") if is_same else None
+        if limit and failed.time:
+            yield microseconds(failed.time), timeout_ms_in(limit[0])
 
 
 def _timeouts_set(data: ClusterData, resource: str, operation: str) -> Iterator[tuple[int, int | None]]:
