@@ -120,7 +120,7 @@ def differences(folder, name, heading, own, other):
         (status("drw-r-----"), status(), "is a directory, but a file on node02"),
         (status(), status("drw-r-----"), "is a file, but a directory on node02"),
         (status("-rw-------"), status(), "is root:root 600; on node02: root:root 640"),
-        (status(size=0, changed=2000), status(), "is empty, but not on node02 (changed at 00:33:20)"),
+        (status(size=0, changed=2000), status(), "is empty, but not on node02 (changed on node01 at 00:33:20)"),
         (status(content="utf-16"), status(), "holds utf-16 data; on node02: text"),
         (status(size=5, checksum="bb"), status(), "(5 bytes) differs from the copy on node02 (9 bytes)"),
         (

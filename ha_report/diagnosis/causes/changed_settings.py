@@ -25,6 +25,7 @@ from ha_report.diagnosis.probes.can_start import start_faults
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.entered_settings import entered_settings, parameter_of, redefinition_in, values_at_last_start
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.files.sudo_arguments import LEFT_OUT
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.changes.net_changes import net_changes
 from ha_report.history.failure_onset import onset_of
@@ -123,7 +124,8 @@ def _with_earlier_value(data: ClusterData, change: Change) -> Change:
     same = [each for each in entered_settings(data, change.subject) if each.name == change.name]
     earlier = [each.after for each in same if run and each.time_us <= run.begin_us]
     logged = values_at_last_start(data, change.subject, change.time_us).get(parameter_of(change) or "")
-    return change._replace(before=logged or (earlier[-1] if earlier else None))
+    typed = next((value for value in earlier[-1:] if value and LEFT_OUT not in value), None)
+    return change._replace(before=logged or typed)
 
 
 def _messages(decision: Decision) -> list[str]:

@@ -231,3 +231,8 @@ def test_the_usual_causes_of_a_message_give_way_to_the_change_that_it_names(find
     assert "mount refused" in finding_in(restarted(said=said, program="Filesystem")).cause
     log = restarted("pcs resource update web device=/san/bd", said=said, program="Filesystem")
     assert "mount refused" not in finding_in(log).cause
+
+
+def test_a_value_that_was_left_out_as_private_is_not_set_again(finding_in):
+    log = sudo(0, "pcs resource update web color=aB3xK9mQ2z") + restarted("pcs resource update web color=tael")
+    assert settings(finding_in(log).steps[0]) == {"color": "VALUE"}

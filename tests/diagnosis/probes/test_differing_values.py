@@ -14,12 +14,18 @@ BEFORE_ALL, AFTER_LAST_START = 1, 1795399380  # node01 started books at 02:01:30
 def examined(tmp_path):
     """Return the finding for a line on node01, where the service ran, and its counterpart on node02."""
 
-    def finding(said, lines=("root = /srv/web", "root = /srv/www"), *, edited=BEFORE_ALL, rows=(), **more):
+    examine = examiner(tmp_path)
+
+    def finding(
+        said, lines=("root = /srv/web", "root = /srv/www"), *, edited=BEFORE_ALL, own_edit=BEFORE_ALL, rows=(), **more
+    ):
         texts = tuple(f"# ha-report: service-config\n==> {FILE}\nname = books\n{line}\n\n" for line in lines)
         listed = paths("/srv drwxr-xr-x root", "/srv/www", *(rows or ["/srv/web drwxr-xr-x root"]))
         file = "-rw-r--r--\tuid=0(root)\tgid=0(root)\t{0}\t{0}\t5\t-\t" + FILE + "\n"
-        statuses = listed + file.format(edited), listed + file.format(BEFORE_ALL)
-        return examiner(tmp_path)(said, service_config=texts, paths=statuses, **more)
+        statuses = listed + file.format(edited), listed + file.format(own_edit)
+        found = examine(said, service_config=texts, paths=statuses, **more)
+        finding.differs = examine.differs
+        return found
 
     return finding
 
@@ -77,3 +83,8 @@ def test_a_host_in_a_url_is_corrected_without_its_password(examined):
 )
 def test_another_difference_does_not_hide_the_missing_path(examined, case):
     assert examined(MISSING, **case).headline.startswith("/srv/www is missing")
+
+
+def test_a_difference_says_on_which_node_the_file_changed(examined):
+    examined(f"{FILE}: it sulks", ("workers = 4", "workers = 8"), own_edit=AFTER_LAST_START)
+    assert "on node01: “workers = 4” (changed on node02 at 02:03:00)" in str(examined.differs)
