@@ -67,7 +67,8 @@ class FaultyChange(NamedTuple):
     user: str | None
     correction: DatedStatement | None = None  # the next change of the same object, after which the service was back
     is_confirmed: bool = False  # the correction of this setting is what ended the outage
-    is_in_place: bool = False  # it is a setting, and has not been changed since
+    is_setting: bool = False  # of the configuration, all of whose changes are on record
+    successor: DatedStatement | None = None  # the next change of the same object, if that was no `correction`
 
     def is_named_in(self, text: str) -> bool:
         """Say whether `text`, the title or headline of the fault, already tells this change."""

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, RESOURCE, SETTING, Change
-from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.cluster.time_tolerances import ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
@@ -48,10 +48,17 @@ def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccoun
             continue
         fact = fact_with_id(data, link.statement.facts[0])
         if can_alter(data, fact):
-            settings = [each for each in _objects_of(data, fact) if each.kind == SETTING]
-            is_in_place = any(_changes_by_object(data)[each][-1] == fact for each in settings)
-            return _described(data, fact)._replace(is_in_place=is_in_place)
+            successor = _successor_of(data, fact)
+            is_setting = fact.change_kind == SETTING
+            return _described(data, fact)._replace(is_setting=is_setting, successor=successor and dated(successor))
     return None
+
+
+def _successor_of(data: ClusterData, change: Fact) -> Fact | None:
+    """Return the next change of an object of `change`.  The same edit on several nodes counts as one."""
+    after_us = order_of(change) + SLOW_COMMAND
+    same = (fact for each in _objects_of(data, change) for fact in _changes_by_object(data)[each])
+    return min((fact for fact in same if order_of(fact) > after_us), key=order_of, default=None)
 
 
 def _undone_request(data: ClusterData, account: IncidentAccount) -> FaultyChange | None:

@@ -104,9 +104,11 @@ def _state_of_hindrance(data: ClusterData, hindrance: Hindrance) -> _State:
 
 
 def _state_of_change(data: ClusterData, change: FaultyChange | None) -> _State | None:
-    if change and change.correction:
-        return _State(stands=False, text=_dated_text(data, change.correction.statement.text, change.correction.time))
-    if change and change.is_in_place:
+    if change is None:
+        return None
+    if undo := change.correction or (change.successor if change.is_setting else None):
+        return _State(stands=False, text=_dated_text(data, undo.statement.text, undo.time))
+    if change.is_setting:
         return _State(stands=True, text=Phrase("the setting has not been changed since"))
     return None
 
@@ -124,7 +126,7 @@ def _state_of_fault(data: ClusterData, entry: IncidentEntry, fault: AccountLink,
         if not repair and entry.is_uncorrected:
             words = {"resource": failures[0].resource, "node": listed(str(fact.node) for fact in failures)}
             return _State(stands=True, text=Phrase("{resource} has not started on {node} since", **words))
-    return _State(stands=None, text=repair or Phrase("the files show no repair"))
+    return _State(stands=None, text=repair or Phrase("no repair was found in these files"))
 
 
 def _later_start(data: ClusterData, failures: Sequence[Fact]) -> str | None:

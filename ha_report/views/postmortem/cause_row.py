@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.circumstances import HindranceKind
 from ha_report.results.claim import Basis, Topic
@@ -55,16 +56,25 @@ def _fault_texts(review: Review) -> Iterator[str]:
     effect = full_headline(fault) if fault else review.entry and review.entry.full_title
     if effect and review.circumstances.replaces(fault.headline if fault else effect):
         yield labelled(Phrase("Effect"), effect)
-    else:
-        yield from explanation(fault, Aspect.CAUSE)
-        if fault and fault.is_explained and fault.wording.gist.failure:
-            yield labelled(Phrase("Effect"), fault.wording.gist.failure)
+    elif fault:
+        yield from _explained_fault_texts(fault)
     if change and change.correction:
         when = when_phrase(change.correction.time, review.clock)
         if change.is_confirmed:
-            yield Phrase("Changing that again {when|} ended the outage", when=when)
+            yield Phrase("Correcting that change {when|} ended the outage", when=when)
         else:
             yield Phrase("The outage ended after {name} was changed again {when|}", name=change.subject, when=when)
+
+
+def _explained_fault_texts(fault: Finding) -> Iterator[str]:
+    gist = fault.wording.gist
+    failure = gist.failure if fault.is_explained else None
+    if failure and gist.has_effects and gist.with_failure is None:  # the headline is a change, and this is how it hurt
+        yield capitalised(failure)
+        failure = None
+    yield from explanation(fault, Aspect.CAUSE)
+    if failure:
+        yield labelled(Phrase("Effect"), failure)
 
 
 def _later_trouble_texts(review: Review) -> Iterator[str]:

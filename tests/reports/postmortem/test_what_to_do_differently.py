@@ -147,7 +147,7 @@ def test_a_correction_that_ended_the_outage_points_to_the_change(tmp_path, chang
     text = postmortem(folder)
     assert cause in text.splitlines()[0]
     assert "To be completed" not in form_row(text, "Cause")
-    assert "again at 00:19:50" in form_row(text, "Cause")
+    assert "at 00:19:50" in form_row(text, "Cause")
     [row] = review(folder)
     assert "Gone: mara" in row
 
@@ -227,7 +227,7 @@ def test_the_review_links_incidents_with_the_same_cause(tmp_path):
         (operation(1008, "start", "node02"), "Still stands: shop has not started on node01 since"),
         (
             [*operation(1008, "start", "node02"), sudo(2000, "vi /etc/motd")],
-            "May still stand: the files show no repair",
+            "May still stand: no repair was found",
         ),
     ],
 )
@@ -263,7 +263,7 @@ def test_a_parameter_that_was_put_right_is_certainly_the_cause(tmp_path):
     outage = *parameter_edit(999, 5, "/nowhere"), *failed_restart(1000), *FAILED_ON_SPARE
     folder = bundle(tmp_path, *outage, *parameter_edit(1199, 6, "/run/shop"), *operation(1200, "start", "node01"))
     assert "state=/nowhere" in title(folder)
-    assert "Changing that again at 00:19:59 ended the outage" in form_row(postmortem(folder), "Cause (certain)")
+    assert "Correcting that change at 00:19:59 ended the outage" in form_row(postmortem(folder), "Cause (certain)")
 
 
 def test_a_parameter_that_nobody_put_right_still_stands(tmp_path):
@@ -313,3 +313,9 @@ CIB_WITH_RULE = """\
 def test_a_rule_that_excludes_the_spare_is_in_the_title(tmp_path):
     folder = bundle(tmp_path, *power_loss(1000), configuration=[], **{"cib.xml": [CIB_WITH_RULE]})
     assert "while no other node could take shop" in title(folder)
+
+
+def test_a_setting_that_was_put_right_after_a_failover_is_gone(tmp_path):
+    outage = *parameter_edit(999, 5, "/nowhere"), *failed_restart(1000), *operation(1006, "start", "node02")
+    [row] = review(bundle(tmp_path, *outage, *parameter_edit(3000, 6, "/run/shop")))
+    assert "Gone: Someone set state=/run/shop" in row
