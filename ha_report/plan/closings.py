@@ -12,6 +12,7 @@ from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import ModeCause
 from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import BanCause
 from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.client_services import has_configuration, top_of
@@ -129,8 +130,9 @@ def requested_bans(data: ClusterData, resources: Sequence[str]) -> list[Closing]
         elif action.verb is not Verb.BAN:
             lifting = action._replace(verb=Verb.CLEAR_BANS)  # a move to a node lifts the ban from there, too
             bans = {key: ban for key, ban in bans.items() if not ban.is_ended_by(lifting)}
-        elif node := action.node or _node_at(runs, change.time_us):
-            bans[action.resource, node] = Closing(node, action.resource, at(change.time_us), change.user)
+        else:
+            for node in [action.node] if action.node else _nodes_left_at(data, runs, change.time_us):
+                bans[action.resource, node] = Closing(node, action.resource, at(change.time_us), change.user)
     return [ban for ban in bans.values() if not _has_started_since(runs, ban)]
 
 
@@ -146,9 +148,13 @@ def _requests(data: ClusterData) -> list[_Request]:
     return requests
 
 
-def _node_at(runs: Sequence[Fact], time_us: int) -> str | None:
-    nodes = {run.node for run in runs if run.span[0] <= time_us <= run.span[1]}
-    return nodes.pop() if len(nodes) == 1 else None
+def _nodes_left_at(data: ClusterData, runs: Sequence[Fact], time_us: int) -> list[str]:
+    """Return where a ban without a node applies: where the `runs` were at `time_us`, or else wherever none began later."""
+    current = {run.node for run in runs if run.span[0] <= time_us <= run.span[1]}
+    if len(current) == 1:
+        return list(filter(None, current))
+    later = {run.node for run in runs if run.span[0] > time_us}
+    return [node for node in cluster_nodes(data) if node not in later]
 
 
 def _has_started_since(runs: Sequence[Fact], ban: Closing) -> bool:

@@ -80,6 +80,10 @@ def test_a_ban_that_a_later_command_has_lifted_gets_no_step(tmp_path, lifting):
     assert (Verb.CLEAR_BANS, "node01") not in changes(plan, Purpose.RESTORE)
 
 
+def test_a_ban_without_a_node_is_lifted_although_the_log_lacks_the_run_that_it_ended(tmp_path):
+    assert changes(outage(tmp_path, BAN, before=[]), Purpose.RESTORE) == [(Verb.CLEAR_BANS, "node01")]
+
+
 def test_a_service_is_not_said_to_have_run_on_a_node_that_only_stood_by(tmp_path):
     first, *_ = outage(tmp_path, STANDBY, before=[])
     assert first.sentence.endswith("mira set the standby at 01:00:00:")
