@@ -110,7 +110,7 @@ def _files_on_one_node_only(service: SpareComparison) -> Iterator[str]:
     active_paths, spare_paths = (
         {row.path for row in rows} for rows in (service.on_active.digests, service.on_spare.digests)
     )
-    for path in active_paths ^ spare_paths:
+    for path in sorted(active_paths ^ spare_paths):
         is_on_both = all(tests.ownership(path) for tests in (service.active, service.spare))
         if not (is_on_both or service.active.is_provided(path) or any(node in path for node in service.nodes.values())):
             yield path

@@ -72,8 +72,6 @@ class _Renumberer:
         if value is None or isinstance(value, (str, int)):
             return value
         if isinstance(value, tuple):
-            if not hasattr(value, "_fields"):
-                return tuple(map(self.renumbered, value))
             if id(value) not in self._rows:
                 self._rows[id(value)] = self._renumbered_row(value)
             return self._rows[id(value)]
@@ -87,6 +85,8 @@ class _Renumberer:
         return value
 
     def _renumbered_row(self, value: Any) -> Any:
+        if not hasattr(value, "_fields"):
+            return tuple(map(self.renumbered, value))
         if isinstance(getattr(value, "file", None), tuple):  # a table, with a column in each field
             return value._replace(line=tuple(map(self._original, value.file, value.line)))
         row = type(value)(*map(self.renumbered, value))

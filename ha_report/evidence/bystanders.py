@@ -71,7 +71,7 @@ class Bystanders:
         """Those of the service, and of the resources that it needs."""
         resource = self._trouble.resource
         needed = {name for kind in ("order", "colocation") for name in linked_resources(self._data, kind, resource)}
-        return [voice_of(self._data, self._trouble), *(voice_of_resource(self._data, name) for name in needed)]
+        return [voice_of(self._data, self._trouble), *(voice_of_resource(self._data, name) for name in sorted(needed))]
 
     @cached_property
     def _troubled(self) -> list[TimeRange]:

@@ -135,9 +135,8 @@ def _presence_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_Prese
             elif status.is_cib or any(instance.runs or instance.disabled for instance in instances):
                 yield change._replace(resource=name)
         if _lists_all_resources(status):
-            yield from (
-                change._replace(resource=name, is_removed=True) for name in known_names - shown.keys() - lost.keys()
-            )
+            missing = sorted(known_names - shown.keys() - lost.keys())
+            yield from (change._replace(resource=name, is_removed=True) for name in missing)
 
 
 @per_cluster

@@ -113,7 +113,8 @@ def linked_resources(data: ClusterData, kind: str, name: str) -> Iterator[str]:
     edges, seen = _adjacency(data, kind), set()
     pending = members_in(data, base_name(name))
     for current in pending:
-        for needed in (other for alias in name_and_parent_names(data, current) for other in edges.get(alias, ())):
+        aliases = sorted(name_and_parent_names(data, current))
+        for needed in (other for alias in aliases for other in edges.get(alias, ())):
             if needed not in seen:
                 new = [member for member in members_in(data, needed) if member not in seen]
                 seen.update(new)

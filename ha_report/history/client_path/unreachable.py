@@ -52,7 +52,7 @@ def with_whole_groups(data: ClusterData, unreachable: Collection[str]) -> Iterat
     by_group = grouped(present_paths(data) if unreachable else (), lambda path: _group_id(data, path.resource))
     lost = {group for group, paths in by_group.items() if all(path.resource in unreachable for path in paths)}
     yield from unreachable
-    members = (name for group in lost if group for name in primitives_in(data, group))
+    members = (name for group in sorted(filter(None, lost)) for name in primitives_in(data, group))
     yield from (name for name in members if final_resources(data).is_down(name) is False)
 
 

@@ -170,7 +170,7 @@ def _fail_counts_of(data: ClusterData) -> dict[tuple[str, str], list[FailCount]]
 def _fail_count_reasons(data: ClusterData, name: str, node: str) -> Iterator[Reason]:
     for count in (
         entry
-        for ancestor in name_and_parent_names(data, name)
+        for ancestor in sorted(name_and_parent_names(data, name))
         for entry in _fail_counts_of(data).get((ancestor, node), ())
     ):
         reaches_threshold = score_of(count.value) >= (score_of(count.threshold) or INFINITY)

@@ -153,7 +153,8 @@ def _finding(
     if watchdog := _watchdog_clause_and_line(data, problem):
         names["watchdog"] = watchdog[0]
         evidence += watchdog[1:]
-    resources, blocked = tuple(named_resources(data) & set(problem.names.values())), _blocked_resources(data, problem)
+    resources = tuple(sorted(named_resources(data) & set(problem.names.values())))
+    blocked = _blocked_resources(data, problem)
     context = _context(data, problem, (*resources, *blocked), lasts=over_us is None)
     trouble = trouble_of_reports(data, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names, context=context)
     card = card_fault(data, trouble, problem.node) if symptom.needs_network else None

@@ -380,4 +380,4 @@ def test_only_agent_type(data: ClusterData, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
     devices = [device] if device else fence_devices(data)
     types = {agent_type(agent_of(data, name)) for name in devices}
-    return next(iter(types), None) if types and types <= TEST_ONLY_AGENTS else None
+    return min(types, key=str) if types and types <= TEST_ONLY_AGENTS else None
