@@ -15,6 +15,7 @@ from ha_report.cluster.requested_window import empty_window_caveats
 from ha_report.cluster.time_order import follows_within, untimed_first
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.times import microseconds, unknown_zone
+from ha_report.errors import UserError
 from ha_report.files.rotation import file_order
 from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.history.final_status import as_counted, final_node_states, final_resource_states, last_status
@@ -40,6 +41,7 @@ _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
 _PROGRAM_BY_START_MESSAGE = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
 _DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed", "action-requested"}
+_MAX_FAILED_RESOURCES = 2_000  # a report on so many takes about half a minute and 500 MB
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> ClusterData:
@@ -66,6 +68,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
                 agents[instance.id] = instance.agent
     records = corrected_records(readings.records, readings.events)
     failed = with_ends_of_timeouts(failed_operations(records, agents, recovery_times(events_by_time)), snapshots)
+    _refuse_too_many(failed)
     views = views_of_cluster(snapshots)
     data = ClusterData(
         sources=sources,
@@ -189,6 +192,15 @@ def covered_period(inputs: list[InputFile], failed: list[FailedOperation]) -> tu
     if not first_times:
         first_times = last_times = [microseconds(operation.time) for operation in failed if operation.time is not None]
     return min(first_times, default=None), max(last_times, default=None)
+
+
+def _refuse_too_many(failed: Sequence[FailedOperation]) -> None:
+    count = len({operation.resource for operation in failed})
+    if count > _MAX_FAILED_RESOURCES:
+        raise UserError(
+            f"The files show failures of {count:,} resources, and the limit is {_MAX_FAILED_RESOURCES:,}."
+            "\nGive the files of one cluster, or a part of them."
+        )
 
 
 def _leave_out_private_arguments(readings: Readings) -> None:

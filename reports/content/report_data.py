@@ -27,6 +27,7 @@ from ha_report.results.finding import Finding
 from ha_report.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
+from reports.findings.plan_references import PlanReferences
 from reports.incident_list.model import IncidentEntry, Overview
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
@@ -307,6 +308,11 @@ class Report(Summary):
         """The other incidents that are over, if there are several.  The state and the findings tell those that last."""
         others = (entry for entry in self.incidents if entry.number != self.answer.incident and entry.end_us)
         return tuple(others) if self.incident_count > 1 else ()
+
+    @cached_property
+    def plan_references(self) -> PlanReferences:
+        """The index of the answer's plan by finding."""
+        return PlanReferences(self.answer)
 
     @property
     def headlines(self) -> tuple[Finding, ...]:

@@ -1,7 +1,9 @@
 """Finds the steps of the one plan that deal with a finding.  Only a finding without any has advice of its own."""
 
+from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.knowledge.actions import Verb
@@ -10,7 +12,7 @@ from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
 from reports.findings.remedy_steps import labelled_commands
 from reports.summary.answer_data import Answer
 
-_MAX_REPEATED_COMMANDS = 20  # with more, the findings on many resources would each list the clean-ups of all
+_MAX_REPEATED = 20  # commands or steps: with more, the findings on many resources would each list those of all
 _VAGUE_VERBS = (
     Verb.CHANGE_MACHINE,
     Verb.CHANGE_CLUSTER,
@@ -44,51 +46,92 @@ def paste_safe_lines(steps: Iterable[Step]) -> tuple[str, ...]:
     return tuple(filter(None, lines))
 
 
+@dataclass(eq=False)
+class _Goal:
+    """The steps towards the same services or nodes."""
+
+    restores: frozenset[str]
+    numbers: list[int]
+
+    @property
+    def is_joint(self) -> bool:
+        """Whether it gathers the steps of many resources."""
+        return min(len(self.restores), len(self.numbers)) > _MAX_REPEATED
+
+
 class PlanReferences:
     """Looks up findings in the plan of an answer."""
 
     def __init__(self, answer: Answer) -> None:
-        self._plan = answer.plan
-        self._work = [set(_work_in(step)) for step in answer.plan]
-        self._clean_ups = {number for number, step in enumerate(answer.plan, 1) if step.is_clean_up}
+        self._answer, self._plan = answer, answer.plan
+        self._work = {number: set(_work_in(step)) for number, step in enumerate(answer.plan, 1)}
         self._blocks = {block.headline.finding.number: block for block in answer.blocks if block.headline.finding}
+        self._clean_ups = {number for number, step in enumerate(answer.plan, 1) if step.is_clean_up}
+        self._with_actions = {number for number, step in enumerate(answer.plan, 1) if step.actions}
+        self._saving = {number for number, step in enumerate(answer.plan, 1) if step.purpose is Purpose.PROTECT}
+        self._by_work: dict[Hashable, list[int]] = defaultdict(list)
+        self._goals: dict[int, _Goal] = {}
+        goals: dict[Hashable, _Goal] = {}
+        for number, step in enumerate(answer.plan, 1):
+            for work in self._work[number]:
+                self._by_work[work].append(number)
+            if (key := _goal_of(step)) is not None:
+                self._goals[number] = goals.get(key) or goals.setdefault(key, _Goal(frozenset(step.restores), []))
+                self._goals[number].numbers.append(number)
+        self._distinct_goals = [*goals.values()]
 
     def steps_for(self, finding: Finding) -> FindingSteps:
         """Return the plan's steps for `finding`, or else its advice.  A headline has the steps of its block."""
-        block = self._blocks.get(finding.number)
-        steps = block.steps if block else self._with_prerequisites(self._matching(finding))
-        if not (block or steps):
+        if block := self._blocks.get(finding.number):
+            own = set(block.steps)
+            return FindingSteps(tuple(number for number, step in enumerate(self._plan, 1) if step in own), block.steps)
+        numbers = tuple(sorted(self._numbers_for(finding)))
+        if not numbers:
             return FindingSteps((), advice_of(finding))
-        numbers = tuple(number for number, step in enumerate(self._plan, 1) if step in steps)
-        return FindingSteps(numbers, steps if block else tuple(self._share_of(finding, number) for number in numbers))
+        return FindingSteps(numbers, tuple(self._share_of(finding, number) for number in numbers))
 
     def _share_of(self, finding: Finding, number: int) -> Step:
         """Return the plan's step `number`; of a clean-up of many resources, only the part that `finding` asks for."""
         step = self._plan[number - 1]
-        if len(step.commands) > _MAX_REPEATED_COMMANDS and number in self._clean_ups:
+        if len(step.commands) > _MAX_REPEATED and number in self._clean_ups:
             for own in finding.steps:
-                if own.is_clean_up and self._work[number - 1].issuperset(_work_in(own)):
+                if own.is_clean_up and self._work[number].issuperset(_work_in(own)):
                     return own.in_place_of(step)
         return step
 
-    def _matching(self, finding: Finding) -> list[Step]:
-        """Return the steps that do what `finding` asks for, or that restore what it keeps down."""
-        asked = {work for step in finding.steps if step.purpose is not Purpose.PROTECT for work in _work_in(step)}
-        return [
-            step
-            for step, work in zip(self._plan, self._work, strict=True)
-            if not (asked.isdisjoint(work) and set(finding.claim.outages).isdisjoint(step.restores))
-        ]
+    def _numbers_for(self, finding: Finding) -> set[int]:
+        """Return the steps that do what `finding` asks for or restore what it keeps down, with their prerequisites.
 
-    def _with_prerequisites(self, matching: list[Step]) -> Steps:
-        """Add to `matching` the saving of data, and the other steps towards the same service or node."""
-        goals = {_goal_of(step) for step in matching} - {None}
-        changes = any(step.actions for step in matching)
-        return tuple(
-            step
-            for step in self._plan
-            if step in matching or _goal_of(step) in goals or (changes and step.purpose is Purpose.PROTECT)
-        )
+        These are the saving of data, and the other steps towards the same service or node.
+        """
+        numbers = {number for work in _asked_by(finding) for number in self._steps_doing(work)}
+        for goal in self._distinct_goals:
+            if not goal.restores.isdisjoint(finding.claim.outages):
+                numbers.update(self._common_steps(goal))
+        goals = {self._goals[number] for number in numbers if number in self._goals}
+        saving = () if numbers.isdisjoint(self._with_actions) else self._saving
+        return numbers.union(saving, *map(self._common_steps, goals))
+
+    def _steps_doing(self, work: Hashable) -> list[int]:
+        """Return the steps that do `work`, unless it is repeated for each of many resources."""
+        numbers = self._by_work.get(work, [])
+        is_repeated = len(numbers) > _MAX_REPEATED and numbers[-1] in self._goals and self._goals[numbers[-1]].is_joint
+        return [] if is_repeated else numbers
+
+    def _common_steps(self, goal: _Goal) -> list[int]:
+        """Return the steps towards `goal`; if it joins many resources, only those that are no finding's own."""
+        return self._unasked[goal] if goal.is_joint else goal.numbers
+
+    @cached_property
+    def _unasked(self) -> dict[_Goal, list[int]]:
+        asked = {work for finding in self._answer.findings for work in _asked_by(finding)}
+        return {
+            goal: [each for each in goal.numbers if asked.isdisjoint(self._work[each])] for goal in self._distinct_goals
+        }
+
+
+def _asked_by(finding: Finding) -> set[Hashable]:
+    return {work for step in finding.steps if step.purpose is not Purpose.PROTECT for work in _work_in(step)}
 
 
 def advice_of(finding: Finding) -> Steps:

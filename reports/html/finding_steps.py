@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from ha_report.results.finding import Finding
 from reports.content.report_data import Report
-from reports.findings.plan_references import PlanReferences
 from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.html.panels import Panel
 
@@ -31,7 +30,7 @@ class PageSteps:
 
     def advice_of(self, finding: Finding) -> list[RemedyStep]:
         """Return the steps of `finding`, unless the plan deals with it."""
-        steps = PlanReferences(self.view_of(finding).answer).steps_for(finding)
+        steps = self.view_of(finding).plan_references.steps_for(finding)
         return [] if steps.numbers else numbered(steps.steps)
 
     def links_of(self, finding: Finding) -> list[StepLink]:
@@ -39,7 +38,7 @@ class PageSteps:
         answer = self.view_of(finding).answer
         panels = [panel for panel in self._panels if panel.view.answer.plan == answer.plan]
         links = []
-        for number in PlanReferences(answer).steps_for(finding).numbers:
+        for number in self.view_of(finding).plan_references.steps_for(finding).numbers:
             step = answer.plan[number - 1]
             if panel := next((each for each in panels if step in each.block.steps), None):
                 links.append(StepLink(panel.key, panel.block.steps.index(step) + 1, step.sentence))

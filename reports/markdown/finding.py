@@ -12,7 +12,7 @@ from ha_report.results.finding_wording import Aspect, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
-from reports.findings.plan_references import FindingSteps, PlanReferences
+from reports.findings.plan_references import FindingSteps
 from reports.findings.remedy_steps import RemedyStep, group_under_headings, numbered, scripts_in
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
 from reports.findings.step_layout import StepItem, step_items
@@ -43,7 +43,7 @@ def finding_lines(
     lines = report.proof(finding.evidence)
     shown = lines.first if is_short else (*lines.first, *lines.rest)
     yield from proof_block(shown)
-    yield from _step_lines(PlanReferences(report.answer).steps_for(finding), say, printed, is_short=is_short)
+    yield from _step_lines(report.plan_references.steps_for(finding), say, printed, is_short=is_short)
     yield from reference_lines(finding, say)
 
 

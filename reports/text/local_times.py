@@ -26,17 +26,19 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
     def converted_word(word: str) -> str:
         return _dated(word, zone, day).in_zone(zone) if isinstance(word, TimeWord) else word
 
+    def converted_tuple(value: tuple[Any, ...]) -> Any:
+        return type(value)(*map(converted, value)) if hasattr(value, "_fields") else tuple(map(converted, value))
+
     def converted(value: Any) -> Any:
         if type(value) in _TYPES_WITHOUT_TIMES:
             return value
         if isinstance(value, datetime):
             return _with_fixed_offset(value.astimezone(zone))
-        if isinstance(value, str):
-            return with_words(value, converted_word)
-        if isinstance(value, tuple):
+        if isinstance(value, (str, tuple)):
             if id(value) not in rows:
-                is_row = hasattr(value, "_fields")
-                rows[id(value)] = type(value)(*map(converted, value)) if is_row else tuple(map(converted, value))
+                rows[id(value)] = (
+                    with_words(value, converted_word) if isinstance(value, str) else converted_tuple(value)
+                )
             return rows[id(value)]
         if isinstance(value, Mapping):
             return {converted(key): converted(item) for key, item in value.items()}

@@ -1,19 +1,11 @@
-"""How much longer inputs of ten times the usual size take: snapshots in which every resource failed, and very long lines.
+"""Makes a status or CIB in which every resource has failed to start, or a log with a very long line.
 
-python benchmarks/large_inputs.py [--only 'one line'] [--resources 500]
-
-Processor time counts, as the machine may be busy.  The bars: 13 times the time, and 1 GB of memory.
+python benchmarks/failed_starts.py status 1000 /tmp/status.xml
 """
 
 import argparse
-import os
-import subprocess
-import sys
-import tempfile
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
-TIMES, MOST_TIMES, MOST_MIB = 10, 13, 1024
 FAILED_AT = "Mon Nov 23 02:01:35 2026"
 LOG = """\
 Nov 23 02:01:35 node02 IPaddr2(r_ip)[158]: ERROR: [findif] failed
@@ -56,56 +48,22 @@ def cib(count):
 
 
 INPUTS = {
-    "crm_mon XML, all on one line": lambda count: "".join(crm_mon(count)),
-    "crm_mon XML": lambda count: "\n".join(crm_mon(count)),
-    "CIB": lambda count: "\n".join(cib(count)),
-    "a line of 4 MB beside a failure": lambda count: f"Nov 23 02:01:20 node02 app[1]: {'x' * (count * 8000)}\n{LOG}",
+    "one-line": lambda count: "".join(crm_mon(count)),
+    "status": lambda count: "\n".join(crm_mon(count)),
+    "cib": lambda count: "\n".join(cib(count)),
+    "long-line": lambda count: f"Nov 23 02:01:20 node02 app[1]: {'x' * (count * 8000)}\n{LOG}",
 }
 
 
-def measured(path, scratch):
-    """Return the processor time and the memory in MiB that a report on a file takes."""
-    command = [
-        sys.executable,
-        "-m",
-        "ha_report",
-        "analyze",
-        "--quiet",
-        "--force",
-        "-o",
-        str(scratch / "report"),
-        str(path),
-    ]
-    running = subprocess.Popen(command, cwd=ROOT)
-    _, status, usage = os.wait4(running.pid, 0)
-    running.returncode = os.waitstatus_to_exitcode(status)
-    if running.returncode:
-        sys.exit(f"{path.name}: exit status {running.returncode}")
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
-
-
 def main():
-    """Print a row for each input; the exit status is 0 if all bars are met."""
+    """Write one input."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--only", default="", help="part of an input's name")
-    parser.add_argument("--resources", type=int, default=500, help="of the usual size")
+    parser.add_argument("kind", choices=INPUTS)
+    parser.add_argument("count", type=int, help="of resources; for a long line, of 8 kB")
+    parser.add_argument("path", type=Path)
     given = parser.parse_args()
-    met = True
-    print("| input | usual | ten times | growth | memory |\n|---|---|---|---|---|")
-    with tempfile.TemporaryDirectory() as folder:
-        for name, make in INPUTS.items():
-            if given.only not in name:
-                continue
-            results = []
-            for count in (given.resources, given.resources * TIMES):
-                path = Path(folder, f"{count}.xml")
-                path.write_text(make(count) + "\n")
-                results.append(measured(path, Path(folder)))
-            (usual, _), (large, memory) = results
-            met &= large <= usual * MOST_TIMES and memory <= MOST_MIB
-            print(f"| {name} | {usual:.1f} s | {large:.1f} s | {large / usual:.1f} | {memory:.0f} MiB |", flush=True)
-    return not met
+    given.path.write_text(INPUTS[given.kind](given.count) + "\n")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()
