@@ -16,6 +16,8 @@ from measure import ROOT, environment
 
 MB, GB = 10**6, 10**9
 HERE = "this version"
+NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit
+DEMO = ROOT / "ha_report/demo/nic"
 PACKAGES = ("ha_report", "parsers", "collectors", "reports")
 PROGRAM = "import sys; sys.modules.update(dict.fromkeys({})); from ha_report.__main__ import main; main()"
 PACK = """
@@ -71,6 +73,8 @@ class Table:
     """The checkouts and the inputs; prints each row once it is measured."""
 
     def __init__(self, folder, commits, *, inputs, scale=1, seconds=inf):
+        self.seed = 1  # of the generated clusters
+        self.commands = None  # the only ones to measure, in the parts that have a row for each
         self.folder, self.inputs, self.scale, self.seconds = folder, inputs, scale, seconds
         self.output = folder / "report"
         self.roots = {HERE: ROOT} | {name: self._checkout(name, number) for number, name in enumerate(commits)}
@@ -98,6 +102,10 @@ class Table:
     def scaled(self, number):
         """Return how large an input is at this scale."""
         return max(round(number * self.scale), 1)
+
+    def chosen(self, commands):
+        """Return those of `commands` that are to be measured."""
+        return [name for name in commands if self.commands is None or name in self.commands]
 
     def named(self, size):
         """Return the size of an input at this scale, in words."""
@@ -180,7 +188,10 @@ class Table:
         ratios = {name: f"{median(map(truediv, here, other)):.2f}" for name, other in figures.items()}
         of_commits = [ratios.pop(name, "") for name in self.roots if name != HERE]
         others = ", ".join(f"{ratio} × {name}" for name, ratio in ratios.items())
-        print_row(work, f"{own:.0f} MB" if field == "megabytes" else f"{own:.1f} s", *of_commits, others, wanted)
+        figure = f"{own:.0f} MB" if field == "megabytes" else f"{own:.{1 if own >= 1 else 3}f} s"
+        if field == "seconds" and (peak := max(cost.megabytes for cost in costs[HERE])):
+            figure += f", {peak:.0f} MB"
+        print_row(work, figure, *of_commits, others, wanted)
 
 
 def print_row(*cells):

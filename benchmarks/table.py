@@ -3,6 +3,7 @@
 python benchmarks/table.py 545354531
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
+python benchmarks/table.py HEAD --only large_inputs --commands show,share --seed 2
 python benchmarks/table.py 9e9783c3 --only plans  against the last release without rehearsed plans
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
 python benchmarks/table.py HEAD --scale 0.005 --seconds 0    tiny inputs and one round, to see that it works
@@ -21,15 +22,14 @@ import tempfile
 from math import inf
 from pathlib import Path
 
-from checkouts import GB, HERE, MB, PACKAGES, PACKED, PROGRAM, Table, print_row, python
+from checkouts import DEMO, GB, HERE, MB, NO_SLOWER, PACKAGES, PACKED, PROGRAM, Table, print_row, python
+from every_command import failed_starts, interfaces, large_inputs, small_inputs
 from measure import ROOT
 
-DEMO = ROOT / "ha_report/demo/nic"
 NIGHT = ROOT / "tests/data/field/night/15-whole-period/in"
 BUSY = ROOT / "tests/data/field/busy/05-four-at-once-and-whole-period/in"
 FAST = ("ahocorasick_rs", "hyperscan", "indexed_bzip2", "isal")
 ANCHORS = "from parsers.logs.message_matching import pattern_table; print(b'\\n'.join(pattern_table()[0]).decode())"
-NO_SLOWER = "1.05"  # the goal, as a ratio to the earlier commit
 WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--timezone", "UTC")
 
 
@@ -108,16 +108,12 @@ def debug(table):
     table.row("the same, peak memory", "250 MB", costs, "megabytes")
 
 
-def failures(table: Table) -> None:
-    """Many failures, of one resource and in separate incidents."""
-    beside_a_tenth(table, "failures", 10_000, "failures of one resource")
-    beside_a_tenth(table, "incidents", 3000, "incidents")
-
-
-def growth(table: Table) -> None:
-    """Many inputs of the scheduler, and many nodes."""
-    beside_a_tenth(table, "inputs", 4000, "inputs of the scheduler")
-    beside_a_tenth(table, "nodes", 32, "nodes")
+def incidents(table: Table) -> None:
+    """Many failures in separate incidents, beside a tenth as many."""
+    many = max(table.scaled(3000), 10)
+    few = {"a tenth": table.report(table.bundle("incidents", many // 10))}
+    costs = table.measure(table.report(table.bundle("incidents", many)), 3, few)
+    table.row(f"{many:,} incidents", f"{NO_SLOWER}; 11 × a tenth", costs)
 
 
 def plans(table: Table) -> None:
@@ -125,14 +121,6 @@ def plans(table: Table) -> None:
     resources = max(table.scaled(400), 10)
     costs = table.measure(table.shown(table.bundle("resources", resources)), 3)
     table.row(f"ten failed services among {resources} resources on 32 nodes, `show`", "2 × 9e9783c3", costs)
-
-
-def beside_a_tenth(table: Table, kind: str, number: int, words: str) -> None:
-    """Print the row for a bundle of growing.py, compared with one a tenth of its size."""
-    many = max(table.scaled(number), 10)
-    few = {f"{many // 10:,}": table.report(table.bundle(kind, many // 10))}
-    costs = table.measure(table.report(table.bundle(kind, many)), 3, few)
-    table.row(f"{many:,} {words}", f"{NO_SLOWER}; 11 × a tenth", costs)
 
 
 def machine_logs(table):
@@ -227,13 +215,16 @@ def packages(table):
         )
 
 
-QUICK = (small, night, syslog, dense, failures)
+QUICK = (small, night, syslog, dense, incidents)
 USUAL = (
     *QUICK,
     read_only,
     short_outputs,
     debug,
-    growth,
+    small_inputs,
+    large_inputs,
+    failed_starts,
+    interfaces,
     plans,
     machine_logs,
     month,
@@ -260,6 +251,8 @@ def main():
     parser.add_argument("--scale", type=float, default=1, help="of the inputs")
     parser.add_argument("--inputs", type=Path, help="a folder that keeps the generated inputs for later runs")
     parser.add_argument("--seconds", type=float, default=inf, help="after which a row starts no further round")
+    parser.add_argument("--seed", type=int, default=1, help="of the clusters in large_inputs and interfaces")
+    parser.add_argument("--commands", type=lambda text: text.split(","), help="of small_inputs and large_inputs")
     parser.add_argument("--quick", action="store_true", help="the main rows, with a tenth of the input")
     if parser.parse_args().quick:
         parser.set_defaults(only=[part.__name__ for part in QUICK], scale=0.1, seconds=15)
@@ -270,6 +263,7 @@ def main():
         inputs = Path(given.inputs or folder).resolve()
         inputs.mkdir(parents=True, exist_ok=True)
         table = Table(Path(folder), given.commits, inputs=inputs, scale=given.scale, seconds=given.seconds)
+        table.seed, table.commands = given.seed, given.commands
         python("-m", "compileall", "-q", *PACKAGES)
         table.measure(table.report(DEMO), 1)  # compiles the templates
         print(
