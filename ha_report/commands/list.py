@@ -12,7 +12,6 @@ from ha_report.answer.data_at_risk import final_loss_warnings
 from ha_report.answer.double_promotions import double_promotion_warnings
 from ha_report.answer.file_gaps import bears_on
 from ha_report.cluster.cluster_data import ClusterData, Window
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.requested_window import AskedWindow, misses_files
 from ha_report.commands import options, screen
@@ -22,12 +21,12 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.login_options import Login, with_login
 from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
-from ha_report.common.times import instant, microseconds
+from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.gaps import gaps_in_window, repaired_us
-from ha_report.copies.model import ReplicationGap
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NotANode
+from ha_report.evidence.troubles.from_replicas import trouble_of_gap
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.incidents.all_incidents import incidents_of
@@ -153,7 +152,9 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
     others = [each for each in findings_by_number(data, findings).get(None, ()) if _deserves_note(data, each)]
     incidents = incident_entries(data, findings)
     gaps = gaps_in_window(data)
-    notes = [finding.title for finding in others if not _has_row(finding, gaps)]
+    gap_troubles = {trouble_of_gap(data, gap).id for gap in gaps}
+    on_gaps = [finding for finding in findings if finding.claim.reasoning.trouble_id in gap_troubles]
+    notes = [finding.title for finding in others if not _has_row(finding, on_gaps)]
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     return IncidentList(
@@ -170,13 +171,13 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
     )
 
 
-def _has_row(finding: Finding, gaps: Sequence[ReplicationGap]) -> bool:
-    """Say whether a table tells `finding`: as an unnoticed outage, or as one of the `gaps` of a replica."""
-    claim = finding.claim
-    is_on_replica = claim.scope.is_about_replicas or claim.at_end.is_live_warning
-    time_us = microseconds(finding.time) if finding.time else END_OF_TIME
-    own = (gap for gap in gaps if (gap.resource, gap.copy.node) == (finding.resource, finding.node))
-    return claim.scope.has_own_row or (is_on_replica and any(time_us <= (gap.end_us or END_OF_TIME) for gap in own))
+def _has_row(finding: Finding, on_gaps: Sequence[Finding]) -> bool:
+    """Say whether a table tells `finding`: as an unnoticed outage, or as the cause of one of the findings `on_gaps`."""
+    if finding.claim.scope.has_own_row:
+        return True
+    is_on_replica = finding.claim.scope.is_about_replicas or finding.claim.at_end.is_live_warning
+    quoted = {line for each in on_gaps if each.node == finding.node for line in each.evidence}
+    return is_on_replica and not quoted.isdisjoint(finding.evidence)
 
 
 def _deserves_note(data: ClusterData, finding: Finding) -> bool:

@@ -2,9 +2,13 @@
 
 from datetime import timezone
 
+import pytest
+
 from reports.content.replication_data import GapEntry
 from reports.incident_list.model import IncidentList, Overview
 from reports.incident_list.sections import sections_of
+from tests.support.outputs import wide_list
+from tests.support.outside import outside_files
 from tests.support.timed_logs import at
 
 
@@ -35,3 +39,11 @@ def test_a_restart_of_a_replica_that_stays_behind_begins_no_row():
 
 def test_a_replica_that_caught_up_in_between_and_another_replica_have_their_own_rows():
     assert durations([gap(0, 20), gap(30, 50), gap(30, 50, "node03")], [20, 50, 50]) == ["20 s"] * 3
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("bundle", outside_files("field/replicated/redis-stale-takeover", "in/bundle.tar.xz"))
+def test_no_note_repeats_the_row_of_a_replica(bundle):
+    text = wide_list(bundle)
+    assert "redis on node01 is out of sync" in text
+    assert "redis runs on node01, but" not in text
