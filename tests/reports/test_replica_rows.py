@@ -11,6 +11,10 @@ from tests.support.outputs import wide_list
 from tests.support.outside import outside_files
 from tests.support.timed_logs import at
 
+BUNDLES = [
+    path for path in outside_files("field/replicated", "in/bundle.tar.xz") if "redis-stale-takeover" in path.parts
+]
+
 
 def gap(begin_s, end_s, node="node02"):
     return GapEntry(
@@ -42,7 +46,7 @@ def test_a_replica_that_caught_up_in_between_and_another_replica_have_their_own_
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("bundle", outside_files("field/replicated/redis-stale-takeover", "in/bundle.tar.xz"))
+@pytest.mark.parametrize("bundle", BUNDLES)
 def test_no_note_repeats_the_row_of_a_replica(bundle):
     text = wide_list(bundle)
     assert "redis on node01 is out of sync" in text
