@@ -64,14 +64,13 @@ def test_another_wording_is_the_same_conclusion():
         {"confidence": "likely"},
         {"resource": "db"},
         {"node": "blue"},
-        {"title": "web could not start on red: port 8080 is in use"},
-        {"cause": "nginx listens on 192.0.2.10."},
-        {"cause": "apache listens on 192.0.2.1."},
-        {"parts": (Part(Aspect.RULED_OUT, FINDING.cause),)},
+        {"wording": FINDING.wording._replace(title="web could not start on red: port 8080 is in use")},
+        {"wording": FINDING.wording._replace(cause="nginx listens on 192.0.2.10.")},
+        {"wording": FINDING.wording._replace(cause="apache listens on 192.0.2.1.")},
+        {"wording": FINDING.wording._replace(parts=(Part(Aspect.RULED_OUT, FINDING.cause),))},
         {"evidence": FINDING.evidence[1:]},
         {"steps": ()},
     ],
-    ids=str,
 )
 def test_another_conclusion_is_noticed(change):
     assert differences(parsed(EXPECTED), [FINDING._replace(**change)])
