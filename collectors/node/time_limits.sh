@@ -43,7 +43,8 @@ wake_later() {
 wait_or_end() {
     local wait_gone
     wait_gone=0
-    while woken=''; wait "$1"; rc=$?; [ $rc -gt 128 ] && [ -n "$woken" ]; do
+    # An earlier signal can interrupt the `wait` of bash, without running the trap again.
+    while woken=''; wait "$1"; rc=$?; [ $rc -gt 128 ] && { [ -n "$woken" ] || kill -0 "$1"; }; do
         stamp
         # The next `wait` has the status of a process that is gone, unless bash has missed its end.
         if ! kill -0 "$1"; then

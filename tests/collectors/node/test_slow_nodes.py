@@ -60,6 +60,13 @@ def test_a_command_that_waits_gets_more_time_on_a_slow_node_and_on_request(setti
     assert statuses(came) == {"a.txt": status}
 
 
+def test_a_wait_that_an_earlier_signal_interrupts_loses_no_item(run):
+    # The first call in each shell returns at once, as bash does for a signal whose trap has already run.
+    wait = 'wait() { [ $((waits += 1)) = 1 ] || { command wait "$@"; return; }; return 138; }'
+    came, _ = run(["bash"], taking(Item("a.txt", "sleep 1; echo done"), before=f"{FAST}; lanes=1; {wait}"))
+    assert (statuses(came), came["out", "a.txt"]) == ({"a.txt": "0"}, b"done\n")
+
+
 def test_node_speed_is_measured_by_process_start_time(run):
     came, _ = run(["dash"], taking(Item("a.txt", "cat() { sleep 0.1; }; measure_pace; echo $pace"), before=":"))
     assert came["out", "a.txt"] == b"6\n"
