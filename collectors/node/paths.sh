@@ -13,7 +13,7 @@
 # Prints the absolute paths among the words of standard input, each after the text $1; $2 has more characters of paths.
 paths_among() { path_words "${2-}" | paths_of_words "$1"; }
 
-path_words() { tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$1\\200-\\377-" '\n'; }
+path_words() { exec tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$1\\200-\\377-" '\n'; }
 
 paths_of_words() {
     local word_read

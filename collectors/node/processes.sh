@@ -99,14 +99,16 @@ expect_strays() {
 
 # Kills the processes marked with HA_REPORT_STRAY, which may have daemonised.  Only new PIDs are checked.
 end_strays() {
-    local strays_from strays_to stray
+    local strays_from strays_to stray collectors
+    # shellcheck disable=SC2034  # for is_of_collector
+    collectors=" $$ "  # the other lanes start most of the new processes; a stray has lost its parent
     read -r strays_from <"$work/strays" || return 0
     read -r _ _ _ _ strays_to </proc/loadavg
     for stray in /proc/[0-9]*; do
         stray=${stray#/proc/}
         # PIDs may have wrapped around.
         [ $(((stray > strays_from) + (stray <= strays_to) + (strays_to < strays_from))) -ge 2 ] || continue
-        [ -e "/proc/$stray/exe" ] || continue
+        if [ ! -e "/proc/$stray/exe" ] || is_of_collector "$stray"; then continue; fi
         case $(tr '\0' ' ' <"/proc/$stray/environ") in *"HA_REPORT_STRAY=$work "*) kill_family "$stray" ;; esac
     done
     : >"$work/strays"

@@ -126,7 +126,7 @@ text_of_log() {
     print_ranges
 }
 
-last_of() { tail -n "$1"; }
+last_of() { exec tail -n "$1"; }
 
 # Like `last_of`, for lines that go into the bundle: it notes a gap if there were more.
 newest_of() {

@@ -105,6 +105,6 @@ choose_compressor() {
 
 compress() {
     case $compressor in
-    zstd) zstd -1 -q -c ;; gzip) gzip -1 -c ;; *) cat ;;
+    zstd) exec zstd -1 -q -c ;; gzip) exec gzip -1 -c ;; *) exec cat ;;
     esac
 }
