@@ -150,7 +150,12 @@ def share(
             window = asked.for_logs(data.window_us, data.zone)
             pseudonyms = pseudonyms_for(data, hidden_words, kept_words)
             cleaner = BundleCleaner(
-                redactor_for(data, secrets), pseudonyms, scratch, jobs=jobs or cores(), checks_names=False
+                redactor_for(data, secrets),
+                pseudonyms,
+                scratch,
+                jobs=jobs or cores(),
+                checks_names=False,
+                is_interim=True,
             )
             copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle)
         progress.writing()

@@ -21,7 +21,6 @@ from collectors.redaction.vocabulary.words import software_words
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources, known_nodes
 from ha_report.common.workers import Workers
-from ha_report.files.compression import MAGIC_BYTES, compression_of
 from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.manifest_updates import note_changes
 from ha_report.reporting.sharing.misspellings import misspelt_stand_ins
@@ -151,8 +150,7 @@ def write_public_copy(copy: Path, into: Path, names: PublicNames) -> None:
                 target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 target.symlink_to(names.of_path(str(path.readlink())))
                 continue
-            with path.open("rb") as file:
-                compression = compression_of(file.read(MAGIC_BYTES))
+            compression = names.cleaner.final_compression(path)
             append = new_file(target, path.stat().st_mtime)
             for block in blocks_of(path):  # all formats of compression allow several streams in a file
                 workers.put((block, compression), len(block), append)

@@ -47,6 +47,7 @@ class ReportSubject(NamedTuple):
     time: str | None  # of its incident, as --incident takes it; the number may be another in the copy
     names: frozenset[str] = frozenset()  # its resources and nodes, as other incidents may begin at the same time
     proof: tuple[str, ...] = ()  # the lines that its headline quotes
+    is_default: bool = False  # no incident was asked for
 
     def renamed(self, pseudonym: Callable[[str], str]) -> "ReportSubject":
         """Return the subject as it is known in the anonymous copy."""
@@ -80,7 +81,9 @@ def subject_of(data: ClusterData, chosen: Incident | None) -> ReportSubject:
     proof = tuple(line.text for line in (headline.finding or headline).evidence)
     if incident is None or not incident.begin.time_us:
         return ReportSubject(verdict, None, proof=proof)
-    return ReportSubject(verdict, instant(incident.begin.time_us).isoformat(), _names_in(incident), proof)
+    return ReportSubject(
+        verdict, instant(incident.begin.time_us).isoformat(), _names_in(incident), proof, is_default=chosen is None
+    )
 
 
 def _names_in(incident: Incident) -> frozenset[str]:
@@ -97,8 +100,16 @@ def incident_in_copy(data: ClusterData, subject: ReportSubject) -> Incident | No
         return None
     simultaneous = (each for each in incidents_of(data) if each.begin.time_us == nearest.begin.time_us)
     incident = min(simultaneous, key=lambda each: len(_names_in(each) ^ subject.names))
-    default, chosen = (subject_of(data, each)._replace(proof=()) for each in (None, incident))
-    return None if default == chosen else incident
+    default = subject_of(data, None)
+    is_about_incident = (default.time, default.names) == (subject.time, _names_in(incident))
+    if subject.is_default and is_about_incident and default.verdict.cause == subject.verdict.cause:
+        return None  # a second diagnosis would take a sixth of the time of `share`
+    chosen = subject_of(data, incident)
+    return (
+        None
+        if (default.verdict, default.time, default.names) == (chosen.verdict, chosen.time, chosen.names)
+        else incident
+    )
 
 
 def periods_to_try(data: ClusterData, window: Window, incident: Incident | None) -> Iterator[Window]:
