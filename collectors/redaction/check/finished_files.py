@@ -2,7 +2,7 @@
 
 import tempfile
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -68,13 +68,13 @@ class FinalCheck:
         for name, path in files.items():
             self.note_names(name, path, names, markup)
 
-    def note_names(self, name: str, path: Path, names: NameSearch, markup: Collection[bytes]) -> None:
+    def note_names(self, name: str, path: Path, names: NameSearch, markup: Container[bytes]) -> None:
         """Note the words of a file that have one of the `names`, except those of its `markup`."""
         if any(names.spans_in(path.name.encode("utf-8", "replace"))):
             self.staying_names[path.name] = "the name of a file"
         self.note_words(name, _finds_in(path, names.spans_in), markup)
 
-    def note_words(self, name: str, finds: Iterable[tuple[int, bytes]], markup: Collection[bytes]) -> None:
+    def note_words(self, name: str, finds: Iterable[tuple[int, bytes]], markup: Container[bytes]) -> None:
         """Note words with a real name, which are given with their lines."""
         for line, word in finds:
             if len(self.staying_names) >= _MAX_WORDS:

@@ -4,6 +4,7 @@ import base64
 import gzip
 import re
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from pathlib import Path
 
 from collectors.redaction.check.finished_files import FinalCheck, finds_in_blocks, with_masks
@@ -38,8 +39,7 @@ def check_page(check: FinalCheck, path: Path, secrets: SecretSearch) -> None:
 def note_names_in_reports(check: FinalCheck, page: Path, texts: Iterable[Path], names: NameSearch) -> None:
     """Note the `names` in a page and in the texts of the same report, except in words of the page's code and markup."""
     pieces = list(_pieces(page.read_bytes()))
-    markup = {word for tag, piece in pieces for word in _WORD_WITHOUT_DIGITS.findall(_markup_of(tag, piece))}
-    markup |= {word.capitalize() for word in markup}  # headings
+    markup = _MarkupWords(pieces)
     line = 1
     for tag, piece in pieces:
         if not _is_code(tag):
@@ -47,6 +47,21 @@ def note_names_in_reports(check: FinalCheck, page: Path, texts: Iterable[Path], 
         line += piece.count(b"\n")
     for path in texts:
         check.note_names(path.name, path, names, markup)
+
+
+class _MarkupWords:
+    """The words of a page's code and markup.  They are collected only if a name is found, which is rare."""
+
+    def __init__(self, pieces: list[tuple[bytes, bytes]]) -> None:
+        self._pieces = pieces
+
+    @cached_property
+    def _words(self) -> set[bytes]:
+        words = {word for tag, piece in self._pieces for word in _WORD_WITHOUT_DIGITS.findall(_markup_of(tag, piece))}
+        return words | {word.capitalize() for word in words}  # headings
+
+    def __contains__(self, word: object) -> bool:
+        return word in self._words
 
 
 def _markup_of(tag: bytes, piece: bytes) -> bytes:
