@@ -124,11 +124,8 @@ measure_room_for_copy() {
 # Stops unless the new copy, of $copy_kb kB, fits.  $1 kB are still to be saved.
 check_room_for_copy() {
     measure_room_for_copy "$1"
-    case $copy_kb in
-    '' | *[!0-9]*)
+    say "$copy_kb" | grep -qx '[0-9][0-9]*' ||
         stop "The size of the data on $primary is not known. Run du -skL $data there, and set copy_kb in this script."
-        ;;
-    esac
     [ "$copy_kb" -lt "$room_kb" ] && return
     stop "The data of $primary needs $copy_kb kB, and $data would have $room_kb kB." \
         "Make room, or set saved_in in this script."
