@@ -77,6 +77,7 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     told = {(line.file, line.line) for part in finding.wording.parts if part.is_trigger for line in part.proof}
     if finding.claim.topic is Topic.HELD_BACK:
         related = [change for change in related if told.isdisjoint(change.sources)]
+    related = [change for change in related if told.isdisjoint(change.sources[:1])]
     groups = grouped(related, attrgetter("kind", "effect", "subject", "name", "user", "command")).values()
     last = sorted(groups, key=lambda group: group[-1].time_us)[-_MAX_REPORTED:]
     return finding.reworded(parts=(*finding.wording.parts, *_new_parts(data, finding, trouble, last, end_us)))
