@@ -10,7 +10,8 @@ from parsers.text.forms.model import lines_in
 
 _XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 _MARKED_ENCODINGS = ("utf-16", "utf-32")  # these begin with a byte-order mark
-_WIDE_ENCODINGS = (*_MARKED_ENCODINGS, "utf-16-le", "utf-16-be")  # these write ASCII with NULs
+_BYTE_ORDER_MARKS = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE)
+_UNMARKED_ENCODINGS = ("utf-16-le", "utf-16-be")  # these write ASCII with NULs
 _MIN_ASCII_RATIO = 1 / 3  # of the characters in a cluster's text, in whatever language
 _CODE_PAGES = ("cp932", "euc_jis_2004", "cp949", "gb18030", "cp1250", "cp1251", "cp1252", "cp1254", "koi8_r")
 _LATIN_LETTERS = lazy_compile(rb"[A-Za-z]{2}")  # one alone may be the second byte of a kanji
@@ -48,13 +49,16 @@ def encoding_of(head: bytes) -> str | None:
 
 def _wide_encoding(head: bytes) -> str | None:
     """Return the form of UTF-16 or UTF-32 that `head` is written in; None if it is in neither."""
-    encoding = _detect(head, _WIDE_ENCODINGS)
-    if encoding is None or encoding in _MARKED_ENCODINGS:
-        return encoding
     # Almost any binary data decodes as UTF-16, to Chinese characters in which no name could be found and replaced.
-    text = head.decode(encoding, "replace")
-    ascii_count = sum(" " <= character <= "~" for character in text)
-    return encoding if ascii_count >= len(text) * _MIN_ASCII_RATIO else None
+    unmarked = [encoding for encoding in _UNMARKED_ENCODINGS if _has_enough_ascii(head.decode(encoding, "replace"))]
+    if not (unmarked or head.startswith(_BYTE_ORDER_MARKS)):
+        return None
+    encoding = _detect(head, (*_MARKED_ENCODINGS, *_UNMARKED_ENCODINGS))
+    return encoding if encoding in (*_MARKED_ENCODINGS, *unmarked) else None
+
+
+def _has_enough_ascii(text: str) -> bool:
+    return sum(" " <= character <= "~" for character in text) >= len(text) * _MIN_ASCII_RATIO
 
 
 def _detect(data: bytes, encodings: tuple[str, ...]) -> str | None:
