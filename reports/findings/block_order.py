@@ -1,6 +1,7 @@
 """Arranges the blocks and the plan of an answer as one text, for the terminal and the ticket."""
 
 from collections.abc import Sequence
+from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.results.step import Purpose
@@ -25,9 +26,9 @@ def divided_plan(blocks: Sequence[Block], plan: Sequence[RemedyStep]) -> Divided
     placed_count = max(urgent_numbers, default=0)  # the steps up to the last urgent one stand below the blocks
     by_block: list[list[RemedyStep]] = [[] for _ in blocks]
     position = 0  # it never decreases, so that the steps keep their order
-    for step in plan[:placed_count]:
-        position = max([position, *(positions.get(name, 0) for name in step.restores)])
-        by_block[position].append(step)
+    for restores, steps in groupby(plan[:placed_count], lambda step: step.restores):
+        position = max([position, *(positions.get(name, 0) for name in restores)])
+        by_block[position] += steps
     # If the plan restores the first block last, those steps become closing steps: they do not belong below another cause.
     last_steps = by_block[position]
     if position > 0 and not any(step.restores for step in by_block[0]):
