@@ -115,6 +115,14 @@ def _rewritten(element: Element, is_target: _Test, change: Callable[[Element], E
     return copy_with(element, (each for each in inner if each is not None))
 
 
+def _rewritten_at(element: Element, path: tuple[str, ...], change: Callable[[Element], Element]) -> Element:
+    """Apply `change` to the descendant of `element` at `path`, if there is one."""
+    if not path:
+        return change(element)
+    inner = [_rewritten_at(each, path[1:], change) if each.tag == path[0] else each for each in element.children]
+    return element if all(map(is_, inner, element.children)) else copy_with(element, inner)
+
+
 def _without(element: Element, is_target: _Test) -> Element:
     return _rewritten(element, is_target, lambda _element: None)
 
@@ -177,11 +185,19 @@ def _clear_bans(root: Element, cluster: ClusterModel, action: Action) -> Element
     bans = {f"cli-ban-{action.resource}-on-{node}" for node in nodes}
     if action.node is None:
         bans |= {f"cli-prefer-{action.resource}", f"cli-standby-{action.resource}"}
-    return _without(root, _having(("rsc_location",), "id", *bans))
+    return _without_constraints(root, bans)
 
 
 def _remove_constraint(root: Element, _cluster: ClusterModel, action: Action) -> Element:
-    return _without(root, _having(("rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"), "id", action.name))
+    return _without_constraints(root, {action.name})
+
+
+def _without_constraints(root: Element, ids: Collection[str | None]) -> Element:
+    def change(section: Element) -> Element:
+        kept = [each for each in section.children if each.attrib.get("id", "") not in ids]
+        return section if len(kept) == len(section.children) else copy_with(section, kept)
+
+    return _rewritten_at(root, ("configuration", "constraints"), change)
 
 
 def _set_constraint_node(root: Element, cluster: ClusterModel, action: Action) -> Element | None:

@@ -179,7 +179,7 @@ class SettledCluster:
         return self._settled_whole(root)
 
     def _cluster_to_edit(self, actions: Sequence[Action]) -> ClusterModel:
-        if self.known_parts is None or any(map(needs_whole_cluster, actions)):
+        if any(map(needs_whole_cluster, actions)):
             return self.cluster
         return self.result_for(action.resource for action in actions if action.resource).cluster
 
