@@ -23,8 +23,8 @@ from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.reboot_causes import boot_ends
 from ha_report.history.periods import history_of
-from ha_report.history.settings.folds import cluster_maintenance, fold_of
-from ha_report.history.settings.model import Kind
+from ha_report.history.settings.folds import cluster_maintenance, fold_of, periods_of
+from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
@@ -267,6 +267,15 @@ def maintenances(data: ClusterData) -> list[Fact]:
         for period in cluster_maintenance(data)
     )
     return sorted_with_ids([*cluster_wide, *_mode_facts(data, FactKind.MAINTENANCE, Kind.MAINTENANCE)])
+
+
+def shows_beginning(data: ClusterData, period: Fact) -> bool:
+    """Say whether the files show `period` begin.  For a maintenance, an earlier start or stop is not enough."""
+    if period.kind is FactKind.MAINTENANCE:
+        key = SettingKey(Kind.MAINTENANCE, node=period.node or "")
+        if any(first.is_begin_inferred and first.begin == period.begin for first in periods_of(data, key)[:1]):
+            return False
+    return bool(period.begin.earliest_us)
 
 
 def _mode_facts(data: ClusterData, kind: FactKind, mode: Kind) -> Iterator[Fact]:

@@ -14,6 +14,7 @@ from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.of_nodes import shows_beginning
 from ha_report.facts.specifics import HoldCause, ModeCause, StopCause
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.nodes.absences import Onset
@@ -32,7 +33,7 @@ from ha_report.incidents.typed_requests import actions_of, moves_off
 def planned_periods(data: ClusterData) -> list[Fact]:
     """Return the requested periods of maintenance, standby and shutdown whose beginning the files show."""
     periods = facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
-    return [fact for fact in periods if fact.begin.earliest_us and _is_requested(fact)]
+    return [fact for fact in periods if shows_beginning(data, fact) and _is_requested(fact)]
 
 
 def _is_requested(period: Fact) -> bool:

@@ -4,15 +4,15 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import properties_of, property_source
-from ha_report.cluster.model.core import FALSE, Source
+from ha_report.cluster.config.lookups import property_source
+from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.bundles import bundle_implying
 from ha_report.diagnosis.advice.nodes import node_command, set_property
 from ha_report.diagnosis.advice.resources import manage, set_default, set_meta, show_meta
 from ha_report.history.settings.lineage import lineage_of
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, UNMANAGED_BY_DEFAULT, Kind, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step
@@ -56,10 +56,10 @@ def maintenance_checks(data: ClusterData, *resources: str) -> tuple[Step, ...]:
 
 
 def _cluster_holds(data: ClusterData) -> Iterator[Hold]:
-    clause, properties = Phrase("the cluster is in maintenance"), properties_of(data)
-    if present_state(data).settings.is_on(CLUSTER_MAINTENANCE):
+    clause, settings = Phrase("the cluster is in maintenance"), present_state(data).settings
+    if settings.is_on(CLUSTER_MAINTENANCE):
         yield Hold(clause, set_property(data, "maintenance-mode", "false"), property_source(data, "maintenance-mode"))
-    if properties.get("is-managed-default", "").lower() in FALSE:
+    if settings.is_on(UNMANAGED_BY_DEFAULT):
         yield Hold(
             clause, set_property(data, "is-managed-default", "true"), property_source(data, "is-managed-default")
         )

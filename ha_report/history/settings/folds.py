@@ -8,12 +8,14 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.history.settings import from_configuration, from_logs, from_statuses
 from ha_report.history.settings.constraints import constraint_records
 from ha_report.history.settings.fold import Fold
 from ha_report.history.settings.from_commands import requests_of
 from ha_report.history.settings.model import (
     CLUSTER_MAINTENANCE,
+    UNMANAGED_BY_DEFAULT,
     Kind,
     Period,
     Position,
@@ -23,7 +25,7 @@ from ha_report.history.settings.model import (
 )
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
 from ha_report.history.settings.order import AFTER_ALL
-from ha_report.history.time_bounds import is_later, is_same_or_later
+from ha_report.history.time_bounds import is_later, is_same_or_later, within
 
 
 @per_cluster
@@ -32,7 +34,22 @@ def fold_of(data: ClusterData, kind: Kind) -> Fold:
     records = [*requests_of(data, kind), *_reported(data, kind)]
     if kind in (Kind.STANDBY, Kind.DISABLED):
         records += from_logs.signs_in_starts(data, {record.key for record in records if record.value})
-    return Fold(records)
+    fold = Fold(records)
+    if kind is Kind.MAINTENANCE:
+        for key, periods in fold.periods.items():
+            periods[:1] = [_after_last_action(data, key, first) for first in periods[:1]]
+    return fold
+
+
+def _after_last_action(data: ClusterData, key: SettingKey, period: Period) -> Period:
+    """Bound the unknown beginning of a maintenance `period`: the cluster starts and stops nothing during one."""
+    begun_by_us = period.begin.latest_us or (period.end.earliest_us if period.end else END_OF_TIME)
+    if period.begin.earliest_us is not None or begun_by_us is None:
+        return period
+    action_us = from_logs.last_action_us(data, key.node, begun_by_us)
+    if action_us is None:
+        return period
+    return period._replace(begin=within(action_us + 1, period.begin.latest_us), is_begin_inferred=True)
 
 
 def _reported(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
@@ -41,11 +58,15 @@ def _reported(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
     elif kind in (Kind.STANDBY, Kind.MAINTENANCE):
         yield from from_logs.node_mode_records(data, kind)
         yield from from_statuses.node_mode_records(data, kind)
+    elif kind is Kind.UNMANAGED_BY_DEFAULT:
+        yield from from_logs.property_records(data, UNMANAGED_BY_DEFAULT)
+        yield from from_configuration.property_records(data, UNMANAGED_BY_DEFAULT)
     else:
         yield from from_configuration.meta_records(data, kind)
     if kind is Kind.MAINTENANCE:
-        for source in (from_logs, from_statuses, from_configuration):
-            yield from source.cluster_maintenance_records(data)
+        yield from from_logs.property_records(data, CLUSTER_MAINTENANCE)
+        yield from from_statuses.cluster_maintenance_records(data)
+        yield from from_configuration.property_records(data, CLUSTER_MAINTENANCE)
     elif kind is Kind.DISABLED:
         yield from from_logs.disabled_records(data)
         yield from from_statuses.disabled_records(data)

@@ -10,9 +10,9 @@ from ha_report.cluster.config.lookups import (
     property_source,
     resource_and_parents,
 )
-from ha_report.cluster.model.core import TRUE, Source
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Holder, Kind, Origin, SettingKey, SettingRecord
-from ha_report.history.settings.of_actions import META_SETTINGS
+from ha_report.cluster.model.core import Source
+from ha_report.history.settings.model import Holder, Kind, Origin, SettingKey, SettingRecord
+from ha_report.history.settings.of_actions import META_SETTINGS, PROPERTY_SETTINGS
 from ha_report.history.settings.order import AFTER_ALL, position_in_session
 from ha_report.history.statuses import shown_resources, statuses
 from ha_report.history.time_bounds import Bounds
@@ -27,12 +27,13 @@ def configured(data: ClusterData, key: SettingKey, source: Source | None, *, val
     return SettingRecord(key, value, AFTER_ALL, origin, Bounds(None, data.window_us[1]), source)
 
 
-def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield the property maintenance-mode, if `data` has the cluster's properties."""
+def property_records(data: ClusterData, key: SettingKey) -> Iterator[SettingRecord]:
+    """Yield the property that sets `key`, if `data` has the cluster's properties."""
+    name, values = PROPERTY_SETTINGS[key]
     if properties := properties_of(data):
-        source = property_source(data, "maintenance-mode")
-        is_on = properties.get("maintenance-mode", "").lower() in TRUE
-        record = configured(data, CLUSTER_MAINTENANCE, source or property_source(data, *properties), value=is_on)
+        source = property_source(data, name)
+        is_on = properties.get(name, "").lower() in values
+        record = configured(data, key, source or property_source(data, *properties), value=is_on)
         yield record._replace(source=source)
 
 

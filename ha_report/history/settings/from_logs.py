@@ -9,7 +9,6 @@ from ha_report.cluster.model.core import ACTIVE_NODE_STATES, TRUE, Source
 from ha_report.history.changes.of_settings import changes_of_setting, node_with_id
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import (
-    CLUSTER_MAINTENANCE,
     UNTIL_REBOOT,
     Holder,
     Kind,
@@ -17,7 +16,7 @@ from ha_report.history.settings.model import (
     SettingKey,
     SettingRecord,
 )
-from ha_report.history.settings.of_actions import META_SETTINGS
+from ha_report.history.settings.of_actions import META_SETTINGS, PROPERTY_SETTINGS
 from ha_report.history.settings.order import logged
 from ha_report.history.time_bounds import Bounds, at, within
 
@@ -49,10 +48,10 @@ def node_mode_records(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
             yield record._replace(suspects=suspects) if record.value else record
 
 
-def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield the changes of the property maintenance-mode in `data`."""
-    changes = changes_of_setting(data, "property maintenance-mode").get("", ())
-    return _records_of_changes(CLUSTER_MAINTENANCE, changes, TRUE)
+def property_records(data: ClusterData, key: SettingKey) -> Iterator[SettingRecord]:
+    """Yield the changes in `data` of the property that sets `key`."""
+    name, values = PROPERTY_SETTINGS[key]
+    return _records_of_changes(key, changes_of_setting(data, f"property {name}").get("", ()), values)
 
 
 def unmanaged_records(data: ClusterData) -> Iterator[SettingRecord]:
@@ -76,6 +75,14 @@ def disabled_records(data: ClusterData) -> Iterator[SettingRecord]:
                 SettingKey(Kind.DISABLED, name), at(event.time_us), Source(event.file, event.line), value=is_stop
             )
             yield record._replace(holders=(Holder(event.resource, "target-role"),) if is_stop else ())
+
+
+def last_action_us(data: ClusterData, node: str | None, before_us: int) -> int | None:
+    """Return when the cluster last started or stopped a resource before `before_us`, on `node` if one is given."""
+    for event in reversed(timed_events_of(data, "operation-result", "action-requested")):
+        if event.time_us < before_us and event.operation in ("start", "stop") and (not node or event.node == node):
+            return event.time_us
+    return None
 
 
 def signs_in_starts(data: ClusterData, keys: Collection[SettingKey]) -> Iterator[SettingRecord]:

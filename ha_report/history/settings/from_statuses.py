@@ -123,15 +123,15 @@ def unmanaged_records(data: ClusterData, is_in_maintenance: Callable[[Position],
     for placed in placed_statuses(data):
         status, snapshot = placed.status, placed.status.snapshot
         are_flags_telling = not (snapshot.input_name or is_in_maintenance(placed.position))
-        for name, rows in shown_resources(status).items() if are_flags_telling or placed is last_cib else ():
+        if not are_flags_telling and placed is not last_cib:
+            continue
+        for name, rows in shown_resources(status).items():
             key = SettingKey(Kind.UNMANAGED, name)
-            if placed is last_cib and configured_holders(data, Kind.UNMANAGED, name):
+            is_configured = placed is last_cib and configured_holders(data, Kind.UNMANAGED, name)
+            is_flagged = any(_is_unmanaged_by_itself(row, status.node_states.get(row.node or "", "")) for row in rows)
+            if is_configured or (are_flags_telling and is_flagged):
                 yield _with_unmanaging_holders(data, _record(placed, key, value=True), snapshot, name)
-            elif not are_flags_telling:
-                continue
-            elif any(_is_unmanaged_by_itself(row, status.node_states.get(row.node or "", "")) for row in rows):
-                yield _with_unmanaging_holders(data, _record(placed, key, value=True), snapshot, name)
-            elif all(row.managed for row in rows):
+            elif are_flags_telling and all(row.managed for row in rows):
                 yield _record(placed, key, value=False)
 
 

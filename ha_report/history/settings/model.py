@@ -18,6 +18,7 @@ class Kind(Enum):
     DISABLED = "disabled"  # resource: a primitive
     DEMOTED = "demoted"  # resource: a primitive that target-role keeps from being promoted
     UNMANAGED = "unmanaged"  # resource: a primitive, by its own or its parents' meta attributes
+    UNMANAGED_BY_DEFAULT = "unmanaged by default"  # none: the property is-managed-default of Pacemaker 1 is false
     BAN = "ban"  # resource, node, name: of the constraint; node and name are empty if they are not known
     PREFERENCE = "preference"  # likewise, for the constraint that a move to a node leaves
     FAILURE = "failure"  # resource, node, name: of the operation, or empty for a fail count
@@ -46,6 +47,7 @@ class SettingKey(NamedTuple):
 
 
 CLUSTER_MAINTENANCE = SettingKey(Kind.MAINTENANCE)
+UNMANAGED_BY_DEFAULT = SettingKey(Kind.UNMANAGED_BY_DEFAULT)
 
 
 class Holder(NamedTuple):
@@ -136,3 +138,4 @@ class Period(NamedTuple):
     sources: tuple[Source, ...]
     first: SettingRecord  # that turned it on; if nothing shows the beginning, the one that turned it off
     ended_at: Position | None = None
+    is_begin_inferred: bool = False  # no record bounds its beginning from below, only what the cluster did before

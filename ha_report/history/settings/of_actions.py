@@ -11,6 +11,7 @@ from ha_report.history.settings.lineage import Lineage
 from ha_report.history.settings.model import (
     CLUSTER_MAINTENANCE,
     LEFT_BY_MOVE,
+    UNMANAGED_BY_DEFAULT,
     UNTIL_REBOOT,
     WRITTEN,
     Holder,
@@ -30,6 +31,11 @@ META_SETTINGS = (
     (Kind.UNMANAGED, "is-managed", FALSE),
     (Kind.UNMANAGED, "maintenance", TRUE),
 )
+# Likewise for the cluster's properties.
+PROPERTY_SETTINGS = {
+    CLUSTER_MAINTENANCE: ("maintenance-mode", TRUE),
+    UNMANAGED_BY_DEFAULT: ("is-managed-default", FALSE),
+}
 CONSTRAINT_KINDS = (Kind.BAN, Kind.PREFERENCE)
 
 
@@ -38,8 +44,8 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
     match action.verb:
         case Verb.SET_NODE_ATTRIBUTE | Verb.SET_TRANSIENT_ATTRIBUTE | Verb.DELETE_TRANSIENT_ATTRIBUTE:
             return list(_node_requests(action))
-        case Verb.SET_PROPERTY if action.name == "maintenance-mode":
-            return [_request(CLUSTER_MAINTENANCE, value=(action.value or "").lower() in TRUE)]
+        case Verb.SET_PROPERTY:
+            return list(_property_requests(action))
         case Verb.SET_META | Verb.SET_META_OF_MEMBERS if action.resource:
             return list(_meta_requests(action, action.resource, lineage))
         case Verb.CLEAR_FAILURES | Verb.REPROBE:
@@ -47,7 +53,8 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
         case Verb.STOP_NODE | Verb.FENCE if action.node:
             return list(_ended_with_cluster(action.node))
         case Verb.UNKNOWN | Verb.SITE_COMMAND:
-            kinds = (*NODE_MODES.values(), Kind.DISABLED, Kind.DEMOTED, Kind.UNMANAGED, *CONSTRAINT_KINDS)
+            of_resources = Kind.DISABLED, Kind.DEMOTED, Kind.UNMANAGED, Kind.UNMANAGED_BY_DEFAULT
+            kinds = (*NODE_MODES.values(), *of_resources, *CONSTRAINT_KINDS)
             return [_request(SettingKey(kind, None, None, None), value=None) for kind in kinds]
     return list(_constraint_requests(action))
 
@@ -66,6 +73,12 @@ def holder_of_constraint(name: str) -> Holder:
 
 def _request(key: SettingKey, *holders: Holder, value: bool | None) -> SettingRecord:
     return SettingRecord(key, value, Position(0), Origin.REQUEST, holders=holders)
+
+
+def _property_requests(action: Action) -> Iterator[SettingRecord]:
+    for key, (name, values) in PROPERTY_SETTINGS.items():
+        if action.name == name:
+            yield _request(key, value=(action.value or "").lower() in values)
 
 
 def _node_requests(action: Action) -> Iterator[SettingRecord]:

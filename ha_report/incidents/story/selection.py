@@ -9,6 +9,7 @@ from ha_report.cluster.time_tolerances import LASTING_STATE, ROUNDING
 from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.of_nodes import shows_beginning
 from ha_report.facts.specifics import DeviceAnswer, HoldCause, PingLoss, StopCause
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
@@ -121,7 +122,7 @@ def _mode_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     statuses = {snapshot.file for snapshot in data.snapshots}
     for fact in facts_of(data, FactKind.STANDBY, FactKind.MAINTENANCE):
         is_logged = bool(fact.sources) and fact.sources[0].file not in statuses
-        has_known_begin = is_logged or fact.begin.earliest_us  # a single status only shows that it was on
+        has_known_begin = is_logged or shows_beginning(data, fact)  # a single status only shows that it was on
         if has_known_begin and fact.time_us not in change_times:
             yield FactBoundary(fact)
         if fact.end and fact.end.time_us not in change_times:

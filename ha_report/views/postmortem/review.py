@@ -12,6 +12,7 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
+from ha_report.facts.of_nodes import shows_beginning
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.account.of_lapses import rests_on, services_named_by
@@ -163,7 +164,9 @@ class Review:
         if self.fault is None:
             return None
         facts = (fact_with_id(self.data, each) for each in (*self.fault.claim.facts, *self.fault.claim.stated))
-        begins = [fact.begin for fact in facts if fact.kind is FactKind.MAINTENANCE and fact.begin.earliest_us]
+        begins = [
+            fact.begin for fact in facts if fact.kind is FactKind.MAINTENANCE and shows_beginning(self.data, fact)
+        ]
         return min(known_times(begins), default=None)
 
     @property

@@ -6,10 +6,10 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import properties_of, property_source
+from ha_report.cluster.config.lookups import property_source
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Configuration
-from ha_report.cluster.model.core import FALSE, TRUE, Evidence
+from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
@@ -24,7 +24,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
-from ha_report.history.settings.model import Kind, SettingKey
+from ha_report.history.settings.model import UNMANAGED_BY_DEFAULT, Kind, SettingKey
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
@@ -112,7 +112,7 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
     """Report that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
     nodes = [node.name for node in data.nodes if node.is_in_maintenance]
     is_cluster_wide = is_cluster_in_maintenance(data)
-    is_unmanaged_by_default = properties_of(data).get("is-managed-default", "true").lower() in FALSE
+    is_unmanaged_by_default = present_state(data).settings.is_on(UNMANAGED_BY_DEFAULT)
     if not nodes and not is_cluster_wide and not is_unmanaged_by_default:
         return
     if is_cluster_wide:
@@ -125,7 +125,7 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
     end_commands = set_property(data, *setting) if setting else tuple(node_commands)
     if lasting_unwatched_stops(data) and not stopped:  # the finding on that stop names the maintenance
         return
-    source = property_source(data, "maintenance-mode", "is-managed-default")
+    source = property_source(data, setting[0]) if setting else None
     down = stopped if is_cluster_wide or is_unmanaged_by_default else []
     if down:
         title = with_reason(not_started_clause(data, down), Phrase("the whole cluster is in maintenance"))
