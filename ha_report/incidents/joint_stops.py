@@ -6,6 +6,7 @@ Such a link needs an orderly stop: two failures are never joined only because th
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import longest_stop_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
@@ -56,7 +57,8 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
     latest: dict[str | None, int] = {}
     for position, piece in sorted(enumerate(pieces), key=lambda each: (order_of(each[1].first_fact), each[0] in stops)):
         fact = piece.first_fact
-        if fact.resource is None or is_intended(piece):
+        is_on_unknown_node = fact.node is None and len(known_nodes(data)) > 1
+        if fact.resource is None or is_intended(piece) or is_on_unknown_node:
             continue
         before = latest.get(fact.node)
         latest[fact.node] = position
