@@ -125,10 +125,12 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     runs_now = final_resources(data).location(failure.resource).runs and not may_still_run(data, failure)
     latest_us = failures_of_resource(data, failure.resource)[-1].time_us
     has_failed_again = bool(recovered_us and latest_us and recovered_us < latest_us)
-    if not (runs_now or has_failed_again or _was_lost_with_node(data, failure.resource, failed_us)):
-        return None
     start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None
+    if started_us is not None and failure.operation == "start":  # whatever has stopped the resource since
+        return started_us
+    if not (runs_now or has_failed_again or _was_lost_with_node(data, failure.resource, failed_us)):
+        return None
     if started_us is None and was_cleared_in_session(data, failure):
         runs_there = failure.node in final_resources(data).location(failure.resource).running
         started_us = data.window_us[1] if runs_there else None

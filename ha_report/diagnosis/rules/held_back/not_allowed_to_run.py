@@ -78,8 +78,9 @@ from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
-from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.folded_failures import Failure, failures
 from ha_report.history.periods import history_of
+from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.history.waiting_resources import blocking_roots, waiting_for_disabled
 from ha_report.incidents.present_state import present_state
@@ -208,15 +209,23 @@ def _fences_last_node(data: ClusterData, name: str) -> bool:
 
 def _stopped_without_failure(data: ClusterData) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
-    failed = {failure.resource for failure in failures(data) if not failure.is_probe}
+    present = present_state(data)
+    if not present.stopped:
+        return []
+    failed = {failure.resource for failure in _unresolved_failures(data) if not failure.is_probe}
     # A failure is not the reason if a setting would keep the resource down anyway.
     failed = {name for name in failed if is_blocked_by_lost_quorum(data) or not is_held_by_setting(data, name)}
     failed = {name for name in failed if not _is_left_stopped(data, name)}
     failed.update(name for name, _ in unnoticed_failed_starts(data))
-    present = present_state(data)
     names = [name for name in present.stopped if name not in failed and present.is_stopped(name)]
     unintended = (name for name in names if name not in present.stopped_as_configured)
     return sorted(unintended, key=lambda name: not is_user_service(data, name))
+
+
+def _unresolved_failures(data: ClusterData) -> list[Failure]:
+    """Return the latest failure of each resource on each node, unless the resource has recovered from that failure."""
+    latest = {(failure.resource, failure.node, failure.is_probe): failure for failure in failures(data)}
+    return [failure for failure in latest.values() if end_of_failures(data, [failure]) is None]
 
 
 def _is_left_stopped(data: ClusterData, name: str) -> bool:
@@ -333,9 +342,10 @@ def _unexplained_stop_findings(data: ClusterData, stopped: list[str]) -> Iterato
     if without_dc := list(offline_dc_findings(data, stopped)):
         yield from without_dc
         return
-    # Any failure may be the reason, unless the status gives another.
-    may_follow_failure = failures(data) and not (stopped and status_line_of(data, stopped[0], "LOCKED"))
-    if refused and not failures(data):
+    # Any failure that is not over may be the reason, unless the status gives another.
+    unresolved = _unresolved_failures(data) if stopped else []
+    may_follow_failure = unresolved and not status_line_of(data, stopped[0], "LOCKED")
+    if refused and not unresolved:
         yield from refused
     if refused or may_follow_failure or pcs_no_device_warning(data) or any(nodes_without_ping(data)):
         return
