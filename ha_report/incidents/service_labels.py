@@ -4,6 +4,7 @@ from collections import Counter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.model.configuration import Description
 from ha_report.incidents.client_services import ClientService, is_supporting, services_of
 
 _LONGEST_LABEL = 60  # characters; a longer description is a comment, and no name
@@ -27,4 +28,4 @@ def _label_of(data: ClusterData, service: ClientService) -> str | None:
 def _description(data: ClusterData, name: str) -> str | None:
     resource = resource_of(data, name)
     text = " ".join((resource.description or "").split()).removesuffix(".") if resource else ""
-    return text if 0 < len(text) <= _LONGEST_LABEL else None
+    return Description(text) if 0 < len(text) <= _LONGEST_LABEL else None

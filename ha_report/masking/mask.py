@@ -92,6 +92,8 @@ class Mask:
             from ha_report.masking.names import description_pseudonyms, with_pseudonyms  # noqa: PLC0415 - as above
 
             new = with_pseudonyms(self._pseudonyms, new)
+            descriptions = old.get(TextKind.DESCRIPTION, ())
+            new[TextKind.DESCRIPTION] = [*map(self._pseudonyms.descriptions.pseudonym_of, descriptions)]
             values |= description_pseudonyms(self._pseudonyms, walker.named)
         changed = {
             text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old

@@ -14,6 +14,7 @@ from operator import attrgetter, is_, is_not, itemgetter
 from types import NoneType
 from typing import Any, TypeVar, cast
 
+from ha_report.cluster.model.configuration import Description
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase, with_words, words_in
@@ -33,6 +34,7 @@ class TextKind(Enum):
     COMMAND = "a command to paste"
     SOURCE = "what the user gave to be read"
     VERSION = "a version, which may look like an address"
+    DESCRIPTION = "the description of a resource"
     KEYWORD = "a word of ha-report that outputs compare or look up, whatever a password or a host is called"
     OTHER = "a name, or words in a sentence"
 
@@ -143,6 +145,8 @@ class TextWalker:
         """Process a subclass of str: the arguments of a Phrase, or the text and attributes of another."""
         if isinstance(text, Phrase):
             return with_words(text, self._walk_word)
+        if isinstance(text, Description):
+            text_kind = TextKind.DESCRIPTION
         names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
         new = [self._walk_strings(old[:1], text_kind)[0], *map(self._walk_value, names, old[1:])]

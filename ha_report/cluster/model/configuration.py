@@ -11,6 +11,12 @@ from ha_report.cluster.model.firewall import PacketFilter
 from ha_report.cluster.model.node_system import OutgoingBlock, Setting
 
 
+class Description(str):
+    """The description of a resource in an output.  It often names a customer, so --anonymize replaces all of it."""
+
+    __slots__ = ()
+
+
 class Interface(NamedTuple):
     """A network interface of a node."""
 

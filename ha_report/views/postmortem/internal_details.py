@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.configuration import Description
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_words
@@ -20,6 +21,8 @@ def without_user_names(data: ClusterData, text: str) -> str:
     accounts = _personal_accounts(data)
 
     def impersonal(word: str) -> str:
+        if isinstance(word, Description):  # masking must still recognise it
+            return word
         word = _without_sudo_line(word)
         if "/home/" not in word:
             return word
