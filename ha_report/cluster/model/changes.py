@@ -14,7 +14,10 @@ CONFIGURATION_KINDS = frozenset({SETTING, RESOURCE, CONSTRAINT, OBJECT})
 NODE_KINDS = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
 ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 TYPED = "typed"  # the effect of a command in a pasted session
+EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
 
+# Their earlier arguments are sources, or a script that may look like a path.
+_WRITE_LAST_ARGUMENT = frozenset({"cp", "install", "ln", "rsync", "scp", "sed"})
 _MASK = lazy_compile(r"\*{4,}")  # as collectors write it in place of a secret
 # Characters of a value in a sentence.  A longer one is left out, as a cut could hide that it is a secret.
 _MAX_VALUE_LENGTH = 300
@@ -82,6 +85,20 @@ class Change(NamedTuple):
     def command_text(self) -> str:
         """The command as a text to search or split; empty if it is not known."""
         return self.command or ""
+
+    @property
+    def written_paths(self) -> list[str]:
+        """The absolute paths among the arguments of the command, without those that the command only reads."""
+        words = [word.strip("'\";>") for word in self.command_text.split()[1:]]
+        if self.subject in _WRITE_LAST_ARGUMENT:
+            words = words[-1:]
+        return [word for word in words if word.startswith("/") and not word.startswith("/dev/")]
+
+    @property
+    def raises_timeout(self) -> bool:
+        """Whether an operation got more time, and nothing else changed."""
+        seconds = _changed_timeout(self)
+        return seconds is not None and seconds[0] < seconds[1]
 
     @property
     def is_unspecified(self) -> bool:
@@ -162,19 +179,25 @@ def _mode_sentence(change: Change) -> Phrase | None:
     return None
 
 
-def _timeout_sentence(change: Change) -> Phrase | None:
-    """Return the change of an operation of which only the timeout differs."""
-    if change.before is None or change.after is None:
-        return None
-    keyword, _, operation = change.name_text.partition(" ")
-    before, after = _TIMEOUT.fullmatch(change.before), _TIMEOUT.fullmatch(change.after)
-    if keyword != "op" or not before or not after:
+def _changed_timeout(change: Change) -> tuple[int, int] | None:
+    """Return the seconds before and after `change`, if that altered only the timeout of an operation."""
+    before, after = _TIMEOUT.fullmatch(change.before or ""), _TIMEOUT.fullmatch(change.after or "")
+    if not (change.name_text.startswith("op ") and before and after):
         return None
     if before.group("head", "tail") != after.group("head", "tail"):  # more than the timeout has changed
         return None
-    arguments = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
-    arguments |= {"before": before["seconds"], "after": after["seconds"]}
-    if int(after["seconds"]) < int(before["seconds"]):
+    return int(before["seconds"]), int(after["seconds"])
+
+
+def _timeout_sentence(change: Change) -> Phrase | None:
+    """Return the change of an operation of which only the timeout differs."""
+    seconds = _changed_timeout(change)
+    if seconds is None:
+        return None
+    before, after = seconds
+    arguments = {"user": change.user, "subject": change.subject, "operation": change.name_text.split(" ")[1]}
+    arguments |= {"before": str(before), "after": str(after)}
+    if after < before:
         return Phrase("{user|Someone} cut {subject}'s {operation} timeout from {before} s to {after} s", **arguments)
     return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **arguments)
 

@@ -39,6 +39,10 @@ from ha_report.logs.lines.named_things import Error, Message
 _ADDRESS_PARAMETERS = ("ip", "ipv6addr", "cidr_netmask", "nic")
 _TIMEOUT = lazy_compile(r"(?:^| )timeout=(\w+)")
 _DEFAULT_TIMEOUT_MS = 20_000  # Pacemaker's
+# A message has these by chance, as an exit status or a level.
+_COMMON_VALUE = lazy_compile(r"(?i)\d|true|false|yes|no|on|off|none|all|error|warn(?:ing)?|info|debug|start|stop")
+# A parameter explains these only if the message names its value.
+_ERRORS_OF_NODE = frozenset({Error.NO_SPACE, Error.READ_ONLY, Error.LIBRARY})
 
 
 class SuspectedChanges(NamedTuple):
@@ -148,8 +152,11 @@ def _is_named(data: ClusterData, decision: Decision, change: Change) -> bool:
     """Say whether the message or the fault of `decision` points to the value of `change`, or to its parameter."""
     name, value = parameter_of(change) or "", change.after
     is_distinctive = value is None or "_" in name  # such names as "user" and "port" are ordinary words
-    if any(_has_value(words, value) or (is_distinctive and has_name(words, name)) for words in _messages(decision)):
-        return True
+    for words in _messages(decision):
+        if is_distinctive and has_name(words, name):
+            return True
+        if _has_value(words, value) and (has_name(words, name) or not _COMMON_VALUE.fullmatch(value or "")):
+            return True
     if ACCOUNT_PARAMETER.search(name) and (decision.cause.culprit or "").startswith("/"):
         return True  # the files are as the earlier account needs them
     return value is not None and is_faulty_everywhere(data, decision, name, value)
@@ -197,6 +204,8 @@ def _unnamed_suspects(
 ) -> SuspectedChanges | None:
     """Return the recent `changes` before a failed start that names none of them, unless another cause is proved."""
     trouble = decision.trouble
+    if any(classify_message(words).errors & _ERRORS_OF_NODE for words in _messages(decision)):
+        return None
     if not changes:
         onset_us = _onset_us(data, trouble.resource, failed_us)
         changes = [*_unknown_change(data, trouble.resource, TimeRange(onset_us - 2 * CLUSTER_REACTION, onset_us))]

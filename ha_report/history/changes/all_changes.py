@@ -13,6 +13,7 @@ from ha_report.cluster.model.changes import (
     COMMAND,
     CONFIGURATION_KINDS,
     CONSTRAINT,
+    EDITORS,
     FILE,
     KERNEL,
     PACKAGE,
@@ -34,7 +35,6 @@ _PACKAGE_TOOLS = frozenset("apt apt-get aptitude dpkg dnf yum rpm zypper".split(
 _BOOT_TOOLS = frozenset({"reboot", "shutdown"})
 # These leave the content of a file alone.
 _ATTRIBUTE_TOOLS = frozenset("chown chgrp chmod chattr chcon setfacl restorecon".split())
-EDITORS = frozenset("vi vim vim.basic vim.tiny nvim nano pico emacs ed joe mcedit editor sudoedit visudo".split())
 _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 

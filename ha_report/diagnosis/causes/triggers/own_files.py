@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.changes import COMMAND, FILE, Change
+from ha_report.cluster.model.changes import COMMAND, EDITORS, FILE, Change
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_volatile
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import RECENT_PAST
@@ -20,7 +20,6 @@ from ha_report.diagnosis.cause import Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.activities import Activity, changes_on_node
-from ha_report.history.changes.all_changes import EDITORS
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.logs.lines.named_things import Error
@@ -60,7 +59,7 @@ def _may_lie_in_file(decision: Decision) -> bool:
 
 
 def _edited_paths(change: Change) -> Iterator[str]:
-    paths = [word for word in change.command_text.split()[1:] if word.startswith("/")]
+    paths = change.written_paths
     if (change.kind, change.effect) == (FILE, "modified") and change.user:
         yield change.subject
     elif change.kind == COMMAND and change.subject in _COPY_TOOLS:
