@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import CONSTRAINT
-from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING, SLOW_COMMAND
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
@@ -251,7 +251,7 @@ def _obstacle_links(
             link = link._replace(time=fact.begin, row_text=describe_start([fact], None).text)
         if not holds:
             link = _without_repeated_time(_past_obstacle_link(data, link, fact, fault_us), fact)
-            if incident.troubles and _is_earlier_constraint(fact, link):
+            if _is_earlier_constraint(fact, link, ROUNDING if incident.troubles else SLOW_COMMAND):
                 text = Phrase("An earlier change still applied: {what}", what=statement.text)
                 link = link._replace(statement=statement._replace(text=text))
         yield link._replace(holds=holds, states_time=True)
@@ -276,12 +276,12 @@ def _without_repeated_time(link: AccountLink, obstacle: Fact) -> AccountLink:
     return link._replace(row_text=describe_start([obstacle], None).text)
 
 
-def _is_earlier_constraint(obstacle: Fact, link: AccountLink) -> bool:
-    """Say whether `obstacle` is a constraint created well before the time of `link`, when the service got stuck."""
+def _is_earlier_constraint(obstacle: Fact, link: AccountLink, margin_us: int) -> bool:
+    """Say whether `obstacle` is a constraint created over `margin_us` before `link`, when the service got stuck."""
     is_constraint = obstacle.change_kind == CONSTRAINT or obstacle.constraint is not None
     if not is_constraint or obstacle.begin.earliest_us is None:
         return False
-    return is_later(link.time.time_us, order_of(obstacle) + ROUNDING)
+    return is_later(link.time.time_us, order_of(obstacle) + margin_us)
 
 
 def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:

@@ -69,10 +69,17 @@ class FaultyChange(NamedTuple):
     is_confirmed: bool = False  # the correction of this setting is what ended the outage
     is_setting: bool = False  # of the configuration, all of whose changes are on record
     successor: DatedStatement | None = None  # the next change of the same object, if that was no `correction`
+    is_one_off: bool = False  # a command that leaves nothing to undo, such as `systemctl stop`
+
+    @property
+    def is_file_left_as_edited(self) -> bool:
+        """Whether the change is to a file, and the records show no later one."""
+        return self.subject.startswith("/") and not (self.correction or self.successor)
 
     def is_named_in(self, text: str) -> bool:
         """Say whether `text`, the title or headline of the fault, already tells this change."""
-        return (self.user or self.subject) in values_in(text)
+        names = {value.partition("=")[0] for value in values_in(text)}  # a parameter may come with its value
+        return (self.user or self.subject) in names
 
 
 class Circumstances(NamedTuple):

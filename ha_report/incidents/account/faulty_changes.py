@@ -5,7 +5,17 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
-from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, RESOURCE, SETTING, Change
+from ha_report.cluster.model.changes import (
+    COMMAND,
+    CONFIGURATION_KINDS,
+    EDITORS,
+    FILE,
+    PACKAGE,
+    RESOURCE,
+    SETTING,
+    Change,
+)
+from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.time_tolerances import ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -13,7 +23,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.incidents.account.circumstances import FaultyChange, dated
-from ha_report.incidents.account.commands import is_cluster_command
+from ha_report.incidents.account.commands import is_cluster_command, starts_cluster
 from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
 from ha_report.incidents.action_targets import targets_of
 from ha_report.incidents.model import Incident
@@ -21,10 +31,16 @@ from ha_report.incidents.typed_requests import actions_of
 from ha_report.knowledge.actions import Verb
 
 # These only say where and whether a resource runs.  They uncover a fault, and cause none.
-_REQUESTS = ("target-role", "is-managed", "maintenance", "standby", "maintenance-mode")
-_EDITING_PROGRAMS = ("sed", "tee", "vi", "vim", "nano", "emacs", "editor", "sudoedit", "echo", "printf")
+_REQUESTS = (
+    *("target-role", "is-managed", "maintenance", "standby", "maintenance-mode"),
+    *("priority", "resource-stickiness", "migration-threshold", "failure-timeout", "description"),
+)
+_EDITING_PROGRAMS = (*EDITORS, "sed", "tee", "echo", "printf")
+_FOR_PEOPLE = ("/etc/motd", "/etc/motd.d", "/etc/issue", "/etc/issue.net")  # no service depends on these
 # Commands that switch something off or on without a path.  The last word that each matches is its name.
 _SWITCH = lazy_compile(r"(?:systemctl (?:--now )?(?:un)?mask|if(?:up|down)|ip link set(?: dev)?) (\w[\w.@-]*)")
+# Commands that end a process, and leave nothing behind that could keep it from starting again.
+_ONE_OFF = lazy_compile(r"(?:systemctl (?:stop|restart|kill)|p?kill|killall) |service \S+ (?:stop|restart)$")
 
 
 class _Object(NamedTuple):
@@ -47,7 +63,7 @@ def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccoun
         if (link.role, link.kind, link.tie) != (LinkRole.TRIGGER, FactKind.CHANGED, Tie.OBJECT):
             continue
         fact = fact_with_id(data, link.statement.facts[0])
-        if can_alter(data, fact):
+        if can_alter(data, fact) and not change_of(data, fact).raises_timeout:
             successor = _successor_of(data, fact)
             is_setting = fact.change_kind == SETTING
             return _described(data, fact)._replace(is_setting=is_setting, successor=successor and dated(successor))
@@ -95,6 +111,9 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
     changes = facts_during(data, (order_of(failures[-1]) + 1, back_us), FactKind.CHANGED)
     corrections = [(fact, each) for fact in changes for each in _objects_of(data, fact)]
     touched = {each for _, each in corrections}
+    has_other_repair = any(
+        can_alter(data, fact) and not (_objects_of(data, fact) or starts_cluster(data, fact)) for fact in changes
+    )
     repairs = {link.statement.facts[0] for link in account.links if link.role is LinkRole.REPAIR}
     for correction, changed in reversed(corrections):
         if changed.kind == SETTING:
@@ -103,7 +122,8 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
             concerns_fault = correction.id in repairs or len(touched) == 1
         if concerns_fault and (cause := _untried_change(data, changed, fault)):
             # After a repair of anything else, the files do not tell which of them helped.
-            is_confirmed = changed.kind == SETTING and all(each.resource == changed.resource for each in touched)
+            is_only_repair = not has_other_repair and all(each.resource == changed.resource for each in touched)
+            is_confirmed = changed.kind == SETTING and is_only_repair
             described = _described(data, cause, changed)
             return described._replace(correction=dated(correction), is_confirmed=is_confirmed)
     return None
@@ -112,7 +132,9 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
 def _untried_change(data: ClusterData, changed: _Object, fault: Fact) -> Fact | None:
     """Return the last change of `changed` before `fault`, unless the resource has started on that node since."""
     earlier = [fact for fact in _changes_by_object(data)[changed] if order_of(fact) <= order_of(fault) + ROUNDING]
-    if not earlier:
+    is_on_all_nodes = changed.kind == SETTING or is_below(changed.name, *cluster_mounts(data))
+    earlier = [fact for fact in earlier if is_on_all_nodes or fact.node in (None, fault.node)]
+    if not earlier or change_of(data, earlier[-1]).raises_timeout:
         return None
     starts = facts_during(data, (order_of(earlier[-1]), order_of(fault)), FactKind.RAN)
     for run in starts:
@@ -135,7 +157,7 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
     """Return the settings, files or other objects that the change `fact` was made to."""
     change = change_of(data, fact)
     if change.kind in (FILE, PACKAGE):
-        return [_Object(change.kind, change.subject)]
+        return [] if is_below(change.subject, *_FOR_PEOPLE) else [_Object(change.kind, change.subject)]
     if change.kind == SETTING:
         name = change.name_text.partition(" ")[2]
         return [_Object(SETTING, name, change.subject)] if name not in _REQUESTS else []
@@ -143,9 +165,9 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
         return []
     if switch := _SWITCH.match(change.command_text):
         return [_Object(COMMAND, switch[1])]
-    words = [word.strip("'\";>") for word in change.command_text.split()[1:]]
     if not is_cluster_command(data, fact):
-        return [_Object(FILE, word) for word in words if word.startswith("/") and not word.startswith("/dev/")]
+        return [_Object(FILE, path) for path in change.written_paths if not is_below(path, *_FOR_PEOPLE)]
+    words = [word.strip("'\"") for word in change.command_text.split()[1:]]
     names = [word.partition("=")[0] for word in words if "=" in word and not word.startswith("-")]
     settings = [action.name for action in actions_of(data, fact) if action.verb is Verb.SET_PARAMETER]
     resources = sorted(targets_of(data, fact))
@@ -157,8 +179,13 @@ def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) ->
     change, made = change_of(data, fact), dated(fact)
     clause = made.statement.text
     if change.kind == COMMAND and change.subject in _EDITING_PROGRAMS and (paths := _objects_of(data, fact)):
-        clause = _path_clause(change, (changed or paths[-1]).name)
-    return FaultyChange(made, clause, changed.name if changed else change.subject, change.user)
+        changed = changed or paths[-1]
+        clause = _path_clause(change, changed.name)
+    is_one_off = change.kind == COMMAND and _ONE_OFF.match(change.command_text) is not None
+    subject = changed.name if changed else change.subject
+    if change.name_text.startswith("params "):  # every title has the resource, so that does not tell the change
+        subject = change.name_text.removeprefix("params ")
+    return FaultyChange(made, clause, subject, change.user, is_one_off=is_one_off)
 
 
 def _path_clause(command: Change, path: str) -> str:

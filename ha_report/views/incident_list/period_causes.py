@@ -19,8 +19,9 @@ from ha_report.incidents.account.faulty_changes import can_alter
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.model import of_kind
 from ha_report.logs.lines.message_form import without_varying_numbers
-from ha_report.results.claim import Basis
+from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
+from ha_report.wording.statements import describe_end
 from ha_report.wording.times import time_formatter, when_phrase
 from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, PeriodCause
@@ -69,6 +70,8 @@ def _occurrences(
         text = _fault_text(finding) if finding else link.statement.text
         text = circumstances._replace(change=change, hindrances=()).around(text)
         state = _state_of_change(data, change) or _state_of_fault(data, entry, link, finding)
+        if state.stands is False and change and change.is_file_left_as_edited:  # a workaround may have let it start
+            state = _State(stands=None, text=Phrase("no later edit of {path} was found", path=change.subject))
         key = change.made.statement.facts if change else _key_of(finding) or (entry.number, link.statement.facts)
         yield _Occurrence(key, PeriodCause(text, numbers, *state, proof=link.proof))
     for hindrance in circumstances.without_second_failures.hindrances:
@@ -110,6 +113,8 @@ def _state_of_change(data: ClusterData, change: FaultyChange | None) -> _State |
         return _State(stands=False, text=_dated_text(data, undo.statement.text, undo.time))
     if change.is_setting:
         return _State(stands=True, text=Phrase("the setting has not been changed since"))
+    if change.is_one_off:
+        return _State(stands=False, text=Phrase("the command left nothing to undo"))
     return None
 
 
@@ -119,7 +124,10 @@ def _state_of_fault(data: ClusterData, entry: IncidentEntry, fault: AccountLink,
         return _State(stands=True, text=Phrase("{names} cannot run", names=abbreviated_list(finding.claim.outages)))
     repairs = [link for link in entry.account if _is_correction(data, link)]
     repair = _dated_text(data, repairs[-1].statement.text, repairs[-1].time) if repairs else ""
-    failures = of_kind((fact_with_id(data, each) for each in fault.statement.facts), FactKind.FAILED)
+    facts = [fact_with_id(data, each) for each in fault.statement.facts]
+    if state := _state_of_lost_nodes(data, of_kind(facts, FactKind.ABSENT), finding):
+        return state
+    failures = of_kind(facts, FactKind.FAILED)
     if failures and failures[0].operation is Operation.START:
         if start := _later_start(data, failures):
             return _State(stands=False, text=Phrase.joined([repair, start], "; "))
@@ -127,6 +135,16 @@ def _state_of_fault(data: ClusterData, entry: IncidentEntry, fault: AccountLink,
             words = {"resource": failures[0].resource, "node": listed(str(fact.node) for fact in failures)}
             return _State(stands=True, text=Phrase("{resource} has not started on {node} since", **words))
     return _State(stands=None, text=repair or Phrase("no repair was found in these files"))
+
+
+def _state_of_lost_nodes(data: ClusterData, absences: Sequence[Fact], finding: Finding | None) -> _State | None:
+    """Judge the loss of nodes by their return.  That says nothing about a known cause, such as a firewall's rule."""
+    if not absences or finding is None or finding.claim.topic is not Topic.LOST_NODE or finding.is_explained:
+        return None
+    if away := [str(fact.node) for fact in absences if fact.lasts]:
+        return _State(stands=True, text=Phrase("{names} did not rejoin the cluster", names=abbreviated_list(away)))
+    rejoined = describe_end(absences[-1:], time_formatter(data))
+    return _State(stands=False, text=rejoined.text) if rejoined else None
 
 
 def _later_start(data: ClusterData, failures: Sequence[Fact]) -> str | None:

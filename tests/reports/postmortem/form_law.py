@@ -2,10 +2,13 @@
 
 import re
 
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.wording.times import for_how_long
 
 LABELS = ("Impact", "Just before", "Cause", "What the cluster did", "Repair", "Open at")
+SECONDS = {"s": 1, "min": 60, "h": 3600, "days": 86400}
+MAX_ROUNDING = 1.4  # the figures may differ by a quarter, and their middle is rounded to whole minutes
 
 
 def differences_from_list(report):
@@ -46,8 +49,12 @@ def differences_from_row(draft, entry):
         headline = headline.replace(re.escape(login), ".+")
     if not (re.match(headline, cause) and re.search(headline, draft.title)):
         yield f"the list has {entry.cause!r}, the postmortem {cause!r}"
-    if re.match(r"[^.]+ were down for about ", impact):  # one rounded figure stands for nearly equal ones
+    if shared := re.match(r"[^.]+ were down for about ([\d.]+) (s|min|h|days)", impact):  # of nearly equal figures
         yield from (f"the postmortem lacks {name}" for name in entry.services if name not in impact)
+        shared_us = float(shared[1]) * SECONDS[shared[2]] * SECOND
+        for service, (least_us, most_us) in entry.downtimes[:1]:
+            if not least_us / MAX_ROUNDING <= shared_us <= most_us * MAX_ROUNDING:
+                yield f"the list has {service} {least_us}-{most_us} us, the postmortem {impact!r}"
         return
     for service, length in entry.downtimes[:1]:
         figure = for_how_long(length)
