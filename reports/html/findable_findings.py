@@ -28,6 +28,7 @@ def findable_findings(report: Report, embedded: Mapping[str, Collection[int]]) -
             clues = {name: clues_in_page(part, printed) for name, part in observed.parts.items()}
             observed = observed._replace(**clues)  # type: ignore[arg-type]  # the parts are named after their fields
         parts = tuple(part._replace(proof=findable(part.proof)) for part in finding.wording.parts)
-        return finding._replace(observed=observed).reworded(parts=parts)
+        finding = finding._replace(observed=observed)
+        return finding.reworded(parts=parts)
 
     return [*map(trimmed, report.findings)]

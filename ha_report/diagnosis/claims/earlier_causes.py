@@ -102,7 +102,7 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         parts.append(Part(Aspect.CAUSE, Phrase("This is from the bundle of {time}.", time=time)))
     cited = data.series.citing_kept_files
     finding = _with_fitting_steps(data, finding, earlier)
-    return earlier._replace(
+    decided = earlier._replace(
         severity=finding.severity,
         time=finding.time,
         steps=finding.steps,
@@ -110,7 +110,8 @@ def _with_cause_of(data: ClusterData, finding: Finding, position: int, earlier: 
         evidence=cited(earlier.evidence),
         claim=finding.claim._replace(depth=earlier.claim.depth, reasoning=reasoning),
         links=finding.links,
-    ).reworded(
+    )
+    return decided.reworded(
         outcome=finding.wording.outcome,
         gist=cited(earlier.wording.gist),
         parts=(*map(cited, parts), *(part for part in finding.wording.parts if part.aspect in _CONSEQUENCES)),

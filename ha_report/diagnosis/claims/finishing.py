@@ -171,7 +171,8 @@ def _with_monitor(data: ClusterData, start: Finding, monitor: Finding | None) ->
         reasoning=start.claim.reasoning._replace(trouble_id=monitor.claim.reasoning.trouble_id),
         failures=(*start.claim.failures, *monitor.claim.failures),
     )
-    return start._replace(time=monitor.time, claim=claim).reworded(parts=(part, *start.wording.parts))
+    start = start._replace(time=monitor.time, claim=claim)
+    return start.reworded(parts=(part, *start.wording.parts))
 
 
 def _with_mention_of(cause: Finding, effect: Finding, rule: Rule) -> Finding:
@@ -206,7 +207,8 @@ def _with_card_fault(data: ClusterData, finding: Finding) -> Finding | None:
         "The kernel on {node|the node} reports a likely cause: {fault}.", node=card.node, fault=card.fault
     )
     parts = (*finding.wording.parts, Part(Aspect.CAUSE, sentence, tuple(card.lines)))
-    return finding._replace(steps=(*finding.steps, *card.remedy)).reworded(parts=parts)
+    finding = finding._replace(steps=(*finding.steps, *card.remedy))
+    return finding.reworded(parts=parts)
 
 
 def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
@@ -221,9 +223,8 @@ def _with_fence_race(data: ClusterData, finding: Finding) -> Finding | None:
         nodes=listed(rivals),
     )
     parts = [Part(Aspect.MEANING, sentence)] if rivals else []
-    return finding._replace(evidence=(*finding.evidence, *quotes(data, planned.values()))).reworded(
-        parts=(*finding.wording.parts, *parts)
-    )
+    finding = finding._replace(evidence=(*finding.evidence, *quotes(data, planned.values())))
+    return finding.reworded(parts=(*finding.wording.parts, *parts))
 
 
 def _with_lost_quorum(data: ClusterData, finding: Finding) -> Finding | None:
@@ -253,4 +254,5 @@ def with_misspelt_node(data: ClusterData, finding: Finding) -> Finding:
     )
     part = Part(Aspect.CAUSE, sentence, quotes(data, [constraint.source]))
     others = (step for step in finding.steps if step.key != typo.step.key)
-    return finding._replace(steps=(typo.step, *others)).reworded(parts=(part, *finding.wording.parts))
+    finding = finding._replace(steps=(typo.step, *others))
+    return finding.reworded(parts=(part, *finding.wording.parts))

@@ -110,12 +110,13 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
         return finding
     if FailureMode.TIMED_OUT in modes and _may_be_slow_again(finding):
         return finding
+    without_steps = finding._replace(steps=(), checks=())
     if is_outdated_attempt(data, finding) and not finding.claim.over_us:
-        return finding._replace(steps=(), checks=()).reworded(outcome=Phrase("a later attempt failed differently"))
+        return without_steps.reworded(outcome=Phrase("a later attempt failed differently"))
     if is_reconfigured_since(data, finding) and not finding.claim.over_us:
-        return finding._replace(steps=(), checks=()).reworded(outcome=Phrase("its parameters have since been changed"))
+        return without_steps.reworded(outcome=Phrase("its parameters have since been changed"))
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
-        return finding._replace(steps=(), checks=())
+        return without_steps
     if all(is_lapse_of_fence_device(data, fact) for fact in facts):
         return finding.reworded(
             cause=Phrase("The device worked again within seconds, so the fault was temporary."),

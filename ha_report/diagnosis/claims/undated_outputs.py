@@ -33,9 +33,8 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     )
     again = Step(Phrase("Take this output again, and give it to ha-report without the old one."), kind=StepKind.SEARCH)
     looks = (replace(step, alternatives=()) for step in finding.steps if step.commands and not step.actions)
-    aged = finding._replace(steps=(*looks, again)).reworded(
-        outcome=Phrase("of unknown age"), parts=(Part(Aspect.CAUSE, sentence), *finding.wording.parts)
-    )
+    aged = finding._replace(steps=(*looks, again))
+    aged = aged.reworded(outcome=Phrase("of unknown age"), parts=(Part(Aspect.CAUSE, sentence), *finding.wording.parts))
     if not is_of_cluster:
         return aged
     return aged._replace(confidence=POSSIBLE, severity="warning" if finding.severity == "error" else finding.severity)

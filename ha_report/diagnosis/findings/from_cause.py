@@ -147,13 +147,14 @@ def completed(
     )
     told = _messages_in_cause(without_message(decision), parts)
     gist = with_messages(gist or gist_of_trouble(decision, frame), decision, parts, told)
-    return draft._replace(
+    finding = draft._replace(
         confidence=decision.confidence,
         evidence=tuple(evidence),
         steps=with_entered_values(data, decision, remedy_for(data, decision, frame, draft, peers)),
         checks=checks,
         claim=claim._replace(reasoning=reasoning, repair=claim.repair._replace(cure=cause.cure)),
-    ).reworded(
+    )
+    return finding.reworded(
         title=title,
         gist=gist._replace(warns_of_data=cause.symptom is not None and cause.symptom.warns_of_data),
         cause=cause.details if with_textbook or cause.symptom is None or cause.symptom.warns_of_data else "",

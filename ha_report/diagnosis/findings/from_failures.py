@@ -237,7 +237,8 @@ def _finding_of(
     frame, with_textbook = _frame(data, failures, decision.cause), not (trigger and trigger.is_tied)
     finding = completed(data, draft, decision, frame, title, peers, gist=gist, with_textbook=with_textbook)
     if trigger:
-        finding = finding._replace(steps=with_trigger_step(data, finding.steps, trigger, decision)).reworded(
+        finding = finding._replace(steps=with_trigger_step(data, finding.steps, trigger, decision))
+        finding = finding.reworded(
             parts=(*finding.wording.parts, *trigger_parts(data, trigger, decision.trouble)),
             open_question=open_question_of(decision, names_change=bool(trigger_clause(trigger, decision))),
         )
@@ -321,11 +322,12 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
     if last.operation == "stop" and last.node and last_time:
         remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
     repair = finding.claim.repair._replace(faulty_nodes=_faulty_nodes(data, failures, also_on))
-    return finding._replace(
+    finding = finding._replace(
         evidence=merge_evidence(finding.evidence),
         steps=remedy,
         claim=finding.claim._replace(over_us=end_of_failures(data, failures), repair=repair),
-    ).reworded(
+    )
+    return finding.reworded(
         outcome=_outcome(data, failures), parts=(*finding.wording.parts, *unknown, *_repeat_parts(data, first), *limits)
     )
 

@@ -32,7 +32,8 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     if outage and outage.end and _is_ended_by(data, finding, outage):
         back_us = outage.end.latest_us
     outcome = Phrase("resolved by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
-    return finding._replace(steps=_harmless_steps(data, finding)).reworded(outcome=outcome)
+    past = finding._replace(steps=_harmless_steps(data, finding))
+    return past.reworded(outcome=outcome)
 
 
 def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutage | None:

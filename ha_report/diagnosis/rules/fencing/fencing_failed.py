@@ -191,7 +191,7 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], fa
         sources += [loss.reports[0], *loss.proof[:1]]
         parts += fact_parts(data, [episodes(data)[loss].fact])
     broken = (line for failure in _device_failures(data, attempts) for line in result_lines(data, failure))
-    return finding._replace(
+    finding = finding._replace(
         severity=_severity(data, fencing, failed),
         node=fencing.node,
         time=utc(fencing.begin_us),
@@ -203,7 +203,8 @@ def _failed_fencing_finding(data: ClusterData, attempts: list[DeviceAttempt], fa
         claim=finding.claim._replace(
             failures=failure_ids(data, _device_failures(data, attempts)), over_us=fencing_wait_end_us(data, fencing)
         ),
-    ).reworded(parts=tuple(parts))
+    )
+    return finding.reworded(parts=tuple(parts))
 
 
 def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) -> tuple[str, Finding]:

@@ -149,4 +149,5 @@ def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: 
     if stops[0].lasts:
         return finding
     # Something else began the outage, so the edit has a time of its own.
-    return finding._replace(time=None).reworded(parts=(*finding.wording.parts, triggering_change_part(data, edit)))
+    finding = finding._replace(time=None)
+    return finding.reworded(parts=(*finding.wording.parts, triggering_change_part(data, edit)))

@@ -454,7 +454,8 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     draft = Finding(node=line.node, time=utc(line.event and line.event.time_us), evidence=quotes(data, [line.source]))
     if line.event and is_plain_output(line.event):
         doubt = Phrase("This is only output of the agent. The operation may well have succeeded.")
-        draft = draft._replace(severity="warning").reworded(parts=(Part(Aspect.MEANING, doubt),))
+        draft = draft._replace(severity="warning")
+        draft = draft.reworded(parts=(Part(Aspect.MEANING, doubt),))
     writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     time_us = line.event.time_us if line.event else None
@@ -471,6 +472,7 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
     parts = (
         part._replace(proof=draft.evidence) if part.words and not part.proof else part for part in finding.wording.parts
     )
-    return finding._replace(steps=finding.steps or (Step(_GIVE_FULL_LOG, kind=StepKind.SEARCH),)).reworded(
-        parts=tuple(parts)
-    )
+    finding = finding.reworded(parts=tuple(parts))
+    if finding.steps:
+        return finding
+    return finding._replace(steps=(Step(_GIVE_FULL_LOG, kind=StepKind.SEARCH),))

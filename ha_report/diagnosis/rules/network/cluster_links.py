@@ -300,7 +300,8 @@ def _no_link_finding(data: ClusterData, event: Event) -> Finding:
     )
     if event.time_us is not None and (back_us := _reunited_us(data, event.writer, peer, event.time_us)):
         steps = tuple(previous_boot_steps(data, peer, event.time_us))
-        draft = draft._replace(steps=steps, claim=Claim(over_us=back_us)).reworded(parts=())
+        draft = draft._replace(steps=steps, claim=Claim(over_us=back_us))
+        draft = draft.reworded(parts=())
     return decided_finding(data, trouble, draft, offer)
 
 

@@ -199,9 +199,8 @@ def _lost_finding(data: ClusterData, episode: Episode) -> Finding:
 
 
 def _with_triggers(data: ClusterData, finding: Finding, triggers: Sequence[Trigger]) -> Finding:
-    return finding._replace(steps=(*loss_steps(triggers), *finding.steps)).reworded(
-        parts=(*finding.wording.parts, *loss_parts(data, triggers))
-    )
+    finding = finding._replace(steps=(*loss_steps(triggers), *finding.steps))
+    return finding.reworded(parts=(*finding.wording.parts, *loss_parts(data, triggers)))
 
 
 def _offer(data: ClusterData, episode: Episode, *, has_trigger: bool) -> Cause:
