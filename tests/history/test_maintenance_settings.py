@@ -81,3 +81,19 @@ def test_a_typed_command_decides_is_managed_default(tmp_path, value, holds):
         commands = [command.text for hold in holds_on(data, "shop", None) for command in hold.commands]
         assert bool(list(maintenance_findings(data, []))) is holds
     assert any("is-managed-default" in command for command in commands) is holds
+
+
+@pytest.mark.parametrize(
+    ("status", "node", "messages", "lasts"),
+    [
+        (OF_CLUSTER, "", started(9000, "node02"), False),
+        (OF_CLUSTER, "", started(3601), True),
+        (OF_CLUSTER, "", [result_of("probe", 9000)], True),
+        (OF_NODE, "node01", started(9000), False),
+        (OF_NODE, "node01", started(9000, "node02"), True),
+    ],
+    ids=["start", "start under way", "probe", "start on the node", "start on another node"],
+)
+def test_a_later_start_ends_the_maintenance_of_a_status(tmp_path, status, node, messages, lasts):
+    with logs(tmp_path, {"crm_mon.txt": status, "messages": messages}) as data:
+        assert settings_of(data).is_on(SettingKey(Kind.MAINTENANCE, node=node)) is lasts

@@ -32,7 +32,7 @@ from ha_report.history.time_bounds import is_later, is_same_or_later, within
 def fold_of(data: ClusterData, kind: Kind) -> Fold:
     """Return the settings of a `kind` other than failures."""
     records = [*requests_of(data, kind), *_reported(data, kind)]
-    if kind in (Kind.STANDBY, Kind.DISABLED):
+    if kind in (Kind.STANDBY, Kind.MAINTENANCE, Kind.DISABLED):
         records += from_logs.signs_in_starts(data, {record.key for record in records if record.value})
     fold = Fold(records)
     if kind is Kind.MAINTENANCE:

@@ -9,6 +9,7 @@ from ha_report.cluster.model.core import ACTIVE_NODE_STATES, TRUE, Source
 from ha_report.history.changes.of_settings import changes_of_setting, node_with_id
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import (
+    CLUSTER_MAINTENANCE,
     UNTIL_REBOOT,
     Holder,
     Kind,
@@ -86,11 +87,15 @@ def last_action_us(data: ClusterData, node: str | None, before_us: int) -> int |
 
 
 def signs_in_starts(data: ClusterData, keys: Collection[SettingKey]) -> Iterator[SettingRecord]:
-    """Yield the starts in `data` that show one of the `keys` to be off: no disabled resource starts, and none in standby."""
+    """Yield the starts in `data` that show one of the `keys` to be off.
+
+    No disabled resource starts, and none in standby or maintenance.
+    """
     for event in timed_events_of(data, "operation-result", "action-requested") if keys else ():
         if event.operation != "start":
             continue
-        for key in (SettingKey(Kind.DISABLED, event.base_resource), SettingKey(Kind.STANDBY, node=event.node)):
+        node_modes = (SettingKey(kind, node=event.node) for kind in (Kind.STANDBY, Kind.MAINTENANCE))
+        for key in (SettingKey(Kind.DISABLED, event.base_resource), CLUSTER_MAINTENANCE, *node_modes):
             if key in keys:
                 record = logged(key, Bounds(None, event.time_us), Source(event.file, event.line), value=False)
                 yield record._replace(origin=Origin.SIGN)
