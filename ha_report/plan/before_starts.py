@@ -29,7 +29,7 @@ from ha_report.plan.procedures import repairs_of
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps
 
-_MAX_LINES = 3  # of a node
+_MAX_LINES = 3  # rejected configuration lines of one copy that get a step each
 
 
 def with_faults_repaired(data: ClusterData, steps: Steps, findings: Sequence[Finding]) -> Steps:
@@ -65,11 +65,8 @@ def before_first_start(data: ClusterData, steps: Steps, resource: str, node: str
     index = first_start(data, steps, resource, node)
     if index is None:
         return steps
-    if index and steps[index - 1].key == (
-        UNLOCK_PRIMARY,
-        resource,
-        node,
-    ):  # the lock guards the copy until the last moment
+    # A step that removes the lock file stays right before the start, so that the lock guards the copy until then.
+    if index and steps[index - 1].key == (UNLOCK_PRIMARY, resource, node):
         index -= 1
     done = {step.key for step in steps[:index]}
     missing = {step.key: step.in_place_of(steps[index]) for step in needed if step.key not in done}
@@ -84,23 +81,30 @@ def repairs_of_copy(data: ClusterData, resource: str, node: str, findings: Seque
     last = set(failure_ids(data, failures_at(data, resource, node)[-1:]))
     for finding in findings:
         if finding.claim.over_us is None and finding.basis.names_cause and last & set(finding.claim.failures):
-            # What follows a command to the cluster relies on it, as a repair does on a stop.
+            # Take only the steps before the first command that affects placement.  Later ones may rely on that
+            # command, as a repair relies on a stop.
             first = takewhile(lambda step: not any(map(affects_placement, step.actions)), repairs_of(finding))
             yield from (step for step in first if _repairs_node(step, resource, node))
 
 
 def _repairs_node(step: Step, resource: str, node: str) -> bool:
+    """Say whether `step` is work on `node` alone, other than rejoining or unlocking the copy of `resource`."""
     is_about_data = step.rejoin is not None or step.key == (UNLOCK_PRIMARY, resource, node)
     return step.kind is StepKind.TASK and not is_about_data and all(node in each.nodes for each in step.commands)
 
 
 def _stopped_copies(data: ClusterData) -> list[tuple[str, str]]:
+    """Return the (resource, node) pair of each copy whose database server is not running."""
     copies = ((resource, node) for resource in replicated_resources(data) for node in cluster_nodes(data))
     return [copy for copy in copies if not has_server(data, *copy)]
 
 
 def _steps_to_make_room(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
-    gets_new_data = is_locked(data, resource, node) and source_for(data, resource, node)  # its recipe checks for room
+    """Yield the fixes for the file systems that hold the data of `resource` on `node`, such as a full disk.
+
+    A locked copy that will get new data from another node needs none: the steps for that check for room themselves.
+    """
+    gets_new_data = is_locked(data, resource, node) and source_for(data, resource, node)
     inquiry = inquiry_into(data, resource, node)
     if gets_new_data or inquiry is None:
         return
@@ -111,6 +115,7 @@ def _steps_to_make_room(data: ClusterData, resource: str, node: str) -> Iterator
 
 
 def _corrections(data: ClusterData, resource: str, node: str) -> Iterator[Step]:
+    """Yield a step for each configuration line that the server of `resource` on `node` rejected in a reload."""
     for line in islice(rejected_lines(data, resource, node), _MAX_LINES):
         sentence = Phrase(
             "On {node}, correct line {number} of {path}, or the start will fail. The server rejected it in a reload"

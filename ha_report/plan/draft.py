@@ -1,4 +1,10 @@
-"""Drafts a plan: restore each service, get the nodes and spares back, and repair what is still broken."""
+"""Drafts a plan: restore each service, get the nodes and spares back, and repair what is still broken.
+
+The findings come in three sets (see `PlanRequest`): `own` are those of the incident, the leading one first; `others`
+are the answer's other troubles; and `findings` are those of all incidents. The first two together are the ones "shown".
+The `undoing` steps reverse the changes that set the incident off. `only`, if given, limits the plan to the services
+that have one of these resources.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -58,8 +64,8 @@ class Draft(NamedTuple):
     """A plan before the passes of `passes.py` rewrite it."""
 
     steps: Steps
-    preventions: Steps  # they are to follow all other steps
-    services: list[ClientService]  # whose spare nodes it repairs
+    preventions: Steps  # the advice against a repeat, which a pass appends to the other steps
+    services: list[ClientService]  # the services whose spare nodes the plan repairs
 
 
 def draft_of(request: PlanRequest) -> Draft:
@@ -110,10 +116,11 @@ class _Planner:
         self._shown = [*own, *others]
         leading = set(own[0].claim.outages) if own else set()
         services = down_services(data)
-        if not self._shown:
+        if not self._shown:  # without a finding, act only where the scheduler or a ban explains the outage
             services = [each for each in services if is_stopped_by_scheduler(data, each) or failure_bans(data, [each])]
         if only is not None:
             services = [service for service in services if not set(service.resources).isdisjoint(only)]
+        # The services that the leading finding keeps down are restored first.
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
         self._findings = distinct([*findings, *self._shown])
         # The failure that still bans a node may belong to an incident that is over.
@@ -127,11 +134,16 @@ class _Planner:
             for step in finding.steps:
                 if any(only is None or name in only for name in step.restores):
                     self._path_repairs.append(step)
+        # Both map the numbers of findings to the findings.
         self._repaired: dict[int | None, Finding] = {}  # those whose procedures are in the plan
         self._reopened: dict[int | None, Finding] = {}  # those whose nodes are repaired as spares
 
     def restoring(self) -> list[Step]:
-        """Return the steps that restore each service that is down."""
+        """Return the steps that restore each service that is down.
+
+        If there are none, and the services have run again after every trouble shown, the only step is a search for what
+        keeps the first service down.
+        """
         self._ways.restore(self._down)
         self._repaired |= self._ways.repaired
         steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings)]
@@ -193,7 +205,11 @@ class _Planner:
         return [ban for ban in failure_bans(self._data, running) if not lifts(self._data, done, ban)]
 
     def spares(self, services: Sequence[ClientService]) -> Steps:
-        """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`."""
+        """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`.
+
+        If the plan has no other way to restore a service that is down, these steps are marked as restoring that service
+        instead. The leading finding's node is left to `repairs` if nothing is down.
+        """
         bans = self._remaining_bans(services)
         steps = list(self._after_own_bans())
         for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
@@ -211,6 +227,7 @@ class _Planner:
             else:
                 steps += for_spares(reopening, Purpose.REPAIR, [node])
         for finding in self._shown:
+            # Such a finding knows what stopped a service on a node, but not what keeps the service off that node now.
             if finding.claim.scope.lacks_obstacle and finding.number not in self._repaired:
                 self._reopened[finding.number] = finding
                 steps += for_spares(finding.steps, Purpose.REPAIR, [str(finding.node)])
@@ -219,7 +236,11 @@ class _Planner:
         return tuple(steps)
 
     def _after_own_bans(self) -> Iterator[Step]:
-        """Yield the repair of each node from which a way back has banned a service, and the end of that ban."""
+        """Yield the repair of each node from which a way back has banned a service, and the end of that ban.
+
+        These are bans that the plan itself sets, to keep the cluster from retrying a start that failed fatally. The
+        `holder` of such a ban is the failed resource or its group.
+        """
         for holder, node in self._ways.own_bans:
             failed = [FailureBan(name, node) for name in self._ways.restored if top_of(self._data, name) == holder]
             causes = findings_behind(self._data, failed, self._findings)
@@ -253,7 +274,10 @@ class _Planner:
         return is_left and is_known_fault and finding.resource in self._ways.restored
 
     def _is_out_of_the_way(self, finding: Finding) -> bool:
-        """Say whether earlier steps already deal with the node, the outage or the failures of `finding`."""
+        """Say whether earlier steps already deal with the node, the outage or the failures of `finding`.
+
+        A finding without a cause is also dealt with if a repaired finding names the cause of all the same failures.
+        """
         claim, ways = finding.claim, self._ways
         if finding.number in self._repaired or finding.number in self._reopened:
             return True
@@ -276,11 +300,13 @@ class _Planner:
 
 
 def _fenced_nodes(steps: Iterable[Step]) -> set[str]:
+    """Return the nodes that `steps` or their alternatives fence, or confirm to be off."""
     actions = (command.action for command in commands_in(steps))
     return {action.node for action in actions if action.settles_fencing and action.node}
 
 
 def _is_about_absent_node(finding: Finding) -> bool:
+    """Say whether the steps of `finding` bring back only nodes, or restore a service by starting a lost node."""
     is_lost = finding.claim.topic is Topic.LOST_NODE and finding.restores_service
     return finding.restores_only_nodes or (is_lost and finding.node in started_nodes(finding.steps))
 

@@ -1,4 +1,10 @@
-"""Drops the commands that would change nothing, by trying each step on a copy of the settings.  This needs no CIB."""
+"""Drops the commands that would change nothing, by trying each step on a copy of the settings.  This needs no CIB.
+
+The "settings" are what is known of the standbys, bans, target roles, maintenance modes and recorded failures. Trying an
+action on them gives an `Outcome`. Two outcomes make the action needless:
+- VOID: everything already has the value that the action sets, as when a node that is online is taken out of standby.
+- REQUESTED: the user has already typed the same command, and no later status shows the result.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -24,25 +30,26 @@ _NEEDLESS = (Outcome.VOID, Outcome.REQUESTED)
 def effective_steps(data: ClusterData, steps: Steps) -> Steps:
     """Return `steps` without the commands that change nothing.
 
-    Steps that the user has just typed are replaced by one check of the status.
+    Each step is tried on the settings that the steps before it leave. Steps that the user has just typed are replaced
+    by one check of the status. That check is also added if any typed command may have restored a service.
     """
     settings = present_state(data).settings
     kept: list[Step] = []
-    repeated: list[Step] = []
+    already_typed: list[Step] = []
     for index, step in enumerate(steps):
         outcomes, after = _tried(settings, step.actions)
-        is_doubted = any(each in _NEEDLESS for each in outcomes.values())
-        if is_doubted and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
-            kept.append(step)
+        has_needless_action = any(each in _NEEDLESS for each in outcomes.values())
+        if has_needless_action and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
+            kept.append(step)  # it only looks needless
         elif Outcome.REQUESTED in outcomes.values() and all(each in _NEEDLESS for each in outcomes.values()):
-            repeated.append(step)
+            already_typed.append(step)
             kept += _reminder(step, kept)
         else:
             kept += _without_needless_commands(settings, step)
         settings = after
     was_down = bool(may_have_started(data) or down_services(data))
     may_be_restored = was_down and any(action.releases for action in settings.requests)
-    return _with_status_check(data, kept, repeated) if repeated or may_be_restored else tuple(kept)
+    return _with_status_check(data, kept, already_typed) if already_typed or may_be_restored else tuple(kept)
 
 
 def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
@@ -78,6 +85,7 @@ def _changes_cib(data: ClusterData, step: Step, earlier: Sequence[Step]) -> bool
 
 
 def _is_repair(step: Step) -> bool:
+    """Say whether `step` changes something, other than merely letting the cluster run a resource again."""
     return step.kind is StepKind.TASK and not resumes(step)
 
 
@@ -89,6 +97,11 @@ def _without_needless_commands(settings: Settings, step: Step) -> Iterator[Step]
 
 
 def _needed_part(settings: Settings, choice: Step) -> Step | None:
+    """Return the step `choice` without the commands that would leave `settings` as they are.
+
+    `choice` is a step of the plan, or one of the step's alternatives. Returns None if commands were dropped and the
+    rest only read.
+    """
     outcomes, _ = _tried(settings, choice.actions)
 
     def is_needed(command: Command) -> bool:
@@ -99,8 +112,10 @@ def _needed_part(settings: Settings, choice: Step) -> Step | None:
         return choice
     if all(command.action.only_reads for command in commands):
         return None
-    if choice.is_clean_up:  # its sentence still names the members that the clean-up of another one covers
-        alone = {each: _tried(settings, [each.action])[0][each.action] for each in choice.commands}
+    if choice.is_clean_up:
+        # Cleaning up one member of a group can cover the others, whose commands are then dropped.  The sentence should
+        # still name each member that has a failure, so each command is tried again by itself.
+        alone = {each: settings.tried(each.action).outcome for each in choice.commands}
         named = (each for each, outcome in alone.items() if outcome not in _NEEDLESS)
         return replace(choice, sentence=advice.clean_up_step(*named).sentence, commands=commands)
     return replace(choice, commands=commands)
@@ -116,7 +131,9 @@ def _reminder(step: Step, earlier: Sequence[Step]) -> Iterator[Step]:
 def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Sequence[Step]) -> Steps:
     """Return `steps` with a status check, in place of the `repeated` steps that the user has already typed.
 
-    Only the saving of data precedes the check, as the typed commands may have made the other steps needless.
+    Only the saving of data precedes the check, as the typed commands may have made the other steps needless. The check
+    takes the purpose and the services of the first step that is neither such a saving nor a prevention, so that it is
+    shown together with that step.
     """
     check = Step.search(Phrase("Check the status, as the result of the last command is not shown:"), advice.watch(data))
     saving = [step for step in steps if step.purpose is Purpose.PROTECT]
@@ -127,7 +144,11 @@ def _with_status_check(data: ClusterData, steps: Sequence[Step], repeated: Seque
 
 
 def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
-    """Return the steps that end the cluster's maintenance mode, if the `restoring` steps cannot work otherwise."""
+    """Return the steps that end the cluster's maintenance mode, if the `restoring` steps cannot work otherwise.
+
+    That is so if the cluster is still in maintenance after those steps, and one of them relies on the cluster to start
+    a service.
+    """
     _, settings = _tried(present_state(data).settings, (action for step in restoring for action in step.actions))
     waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
     if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):

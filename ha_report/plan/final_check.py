@@ -12,9 +12,10 @@ from ha_report.results.step import Purpose, StepKind, Steps
 
 
 def with_check(plan: Steps, findings: Sequence[Finding]) -> Steps:
-    """Append a check of `findings` to `plan`.
+    """Return `plan` with a check that the repair of one of `findings` has worked.
 
-    A check that must precede a start goes before the plan's only clean-up, unless that is step 1.
+    The check is usually the last step. One that tells whether a start can succeed goes before the plan's clean-up
+    instead, provided that there is only one clean-up and it is not step 1.
     """
     checks = _check(findings, plan)
     clean_ups = [index for index, step in enumerate(plan) if step.is_clean_up]
@@ -25,7 +26,11 @@ def with_check(plan: Steps, findings: Sequence[Finding]) -> Steps:
 
 
 def _check(findings: Sequence[Finding], plan: Steps) -> Steps:
-    """Return the check of the first known fault that `plan` repairs, unless a status would show the same."""
+    """Return the check of the first known fault that `plan` repairs, unless a status would show the same.
+
+    The result has one step or none. A check qualifies if it has a command that reads something, has no blanks for the
+    user to fill in, and is not in the plan already.
+    """
     tasks = _tasks_in(plan)
     known = (finding for finding in findings if finding.basis.names_cause)
     repaired = next((each for each in known if tasks & _tasks_in(each.steps)), None)

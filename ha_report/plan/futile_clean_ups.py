@@ -12,7 +12,11 @@ from ha_report.results.step import Step, StepKind, Steps
 
 
 def with_repairs_demanded(data: ClusterData, steps: Steps, findings: Sequence[Finding]) -> Iterator[Step]:
-    """Yield `steps`, with a warning on each clean-up of a failed start that only searches for the cause precede."""
+    """Yield `steps`, with a warning on each clean-up of a failed start that no repair precedes.
+
+    The warning is given if the steps before the clean-up only search for the cause. Only the steps since the last one
+    that lets the cluster carry on are considered.
+    """
     failed_starts = _lasting_failed_starts(data, findings)
     warning = Phrase("Repair the cause first: a clean-up alone only repeats the start.")
     is_searching, is_repairing = False, False
@@ -29,6 +33,7 @@ def with_repairs_demanded(data: ClusterData, steps: Steps, findings: Sequence[Fi
 
 
 def _lasting_failed_starts(data: ClusterData, findings: Sequence[Finding]) -> list[FailureBan]:
+    """Return the resource and node of each failed start in the `findings` that are not over."""
     starts = []
     for finding in findings:
         for failure in explained_failures(data, finding) if finding.claim.over_us is None else ():

@@ -31,8 +31,13 @@ def sparing_hold(data: ClusterData, steps: Iterable[Step], hold: Action) -> Step
 
 
 def _narrowed(data: ClusterData, command: Command, hold: Action) -> Iterator[Command]:
+    """Yield what is left of `command` once the part that would end `hold` is taken out.
+
+    The end of the held standby or ban is dropped. A command that clears all bans of the resource is replaced by
+    commands that clear only the other ones. Any other command is yielded unchanged.
+    """
     if hold.verb is not Verb.BAN:
-        if command.action != hold._replace(value=None):
+        if command.action != hold._replace(value=None):  # a standby is ended by deleting the attribute's value
             yield command
     elif command.action == Action(Verb.CLEAR_BANS, hold.resource):
         yield from _clearing_of_others(data, str(hold.resource), hold.node)

@@ -1,4 +1,9 @@
-"""Says which findings keep a service down, which explain others, and whether another node would escape them."""
+"""Says which findings keep a service down, which explain others, and whether another node would escape them.
+
+A finding "lasts" unless it is known to be over (`claim.over_us`). It is "explained" if it names a cause
+(`basis.names_cause`). `claim.outages` are the resources that are still down because of it. The topic HELD_BACK means
+that nothing failed, but the cluster does not start or manage a resource, as under a ban.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -57,7 +62,9 @@ def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) 
 def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield `findings`, dropping from an unexplained one the steps that another finding makes needless.
 
-    That other finding explains a failure of the same resource or, after a failed monitor, what now keeps it down.
+    The search for the cause is dropped if another finding explains a failure of the same resource. It is also dropped
+    from a failed monitor if another finding explains what now keeps that resource down; such a monitor's finding may
+    lose its other work by hand too.
     """
     known = [each for each in findings if each.basis.names_cause]
     explained = {each.resource for each in known if each.claim.failures}
@@ -97,6 +104,10 @@ def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
 
 
 def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether `resource` has a failure on `node` that is not cleaned up, or whose trouble lasts.
+
+    A failed monitor counts only until it is cleaned up.
+    """
     for failure in failures_at(data, resource, node):
         would_recur = failure.operation != "monitor" and trouble_of_failure(data, failure).lasts
         if would_recur or not is_cleaned_up(data, failure):

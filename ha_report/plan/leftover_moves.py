@@ -1,4 +1,8 @@
-"""Removes the location preference that a move has left, before a step opens its node and so sets off that move."""
+"""Removes the location preference that a move has left, before a step opens its node and so sets off that move.
+
+`pcs resource move web node01` can leave the constraint cli-prefer-web behind. While node01 is down or banned, that does
+nothing. Once the plan has repaired node01, it would pull web back there and so interrupt the service.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -30,6 +34,7 @@ def with_preferences_removed(data: ClusterData, steps: Sequence[Step], services:
 
 
 def _preferences_of(data: ClusterData, service: ClientService) -> list[Constraint]:
+    """Return the cli-prefer constraints on the resources of `service`, except on clones."""
     preferences = {}
     for name in service.resources:
         if name in multi_node_resources(data):
@@ -55,6 +60,7 @@ def _first_opening(data: ClusterData, steps: Sequence[Step], service: ClientServ
 
 
 def _is_removed(preference: Constraint, done: set[Action]) -> bool:
+    """Say whether the actions in `done` remove `preference`, by name or by clearing all moves of the resource."""
     removal = Action(Verb.REMOVE_CONSTRAINT, name=preference.id)
     return removal in done or Action(Verb.CLEAR_BANS, preference.resources[0]) in done
 

@@ -1,4 +1,8 @@
-"""Treats the lock file of a former PostgreSQL primary as an obstacle, which the scheduler knows nothing of."""
+"""Treats the lock file of a former PostgreSQL primary as an obstacle, which the scheduler knows nothing of.
+
+The pgsql agent leaves PGSQL.lock on a node whose primary did not stop cleanly, and refuses to start there while the
+file exists. That node's data is a "locked copy". A "recipe" is the steps that make a copy follow the primary again.
+"""
 
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import replace
@@ -14,7 +18,10 @@ from ha_report.results.step import Step, Steps
 
 
 def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
-    """Return `steps` with the last primary unlocked before the first start there, unless a standby takes over."""
+    """Return `steps` with the last primary unlocked before the first start there, unless a standby takes over.
+
+    The last primary is the node that was promoted most recently.
+    """
     for resource, node in locked_copies(data):
         if node == latest_primary(data, resource) and not any(unlocks(data, step, resource, node) for step in steps):
             told = {step.key for step in steps}

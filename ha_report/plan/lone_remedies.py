@@ -1,4 +1,7 @@
-"""The remedy for one reason of `why`, with the labels that a plan gives to its commands."""
+"""Gives `ha-report why` the steps against one of the scheduler's reasons, such as a ban, outside any plan.
+
+As in a plan, a command is labelled with what it may interrupt, such as "interrupts web".
+"""
 
 from dataclasses import replace
 
@@ -15,4 +18,6 @@ def labelled_remedies(data: ClusterData, reason: Reason) -> Steps:
     A question may be about the past, so the steps stay even if the rehearsal finds nothing left for them to do.
     """
     steps = remedies(data, reason)
-    return tuple(replace(step, outcome=None) for step in with_outcomes(data, steps)) or steps
+    # Keep the labels that the rehearsal puts on the commands, but not its prediction ("The cluster then starts ...").
+    labelled = tuple(replace(step, outcome=None) for step in with_outcomes(data, steps))
+    return labelled or steps  # the rehearsal drops each step that has nothing left to do

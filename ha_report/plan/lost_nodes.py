@@ -21,7 +21,10 @@ from ha_report.results.step import Step, StepKind, Steps
 
 
 def is_down_unfenced(data: ClusterData, finding: Finding) -> bool:
-    """Say whether `finding` is about lost nodes that have stayed silent, and that the cluster does not fence."""
+    """Say whether `finding` is about lost nodes that have stayed silent, and that the cluster does not fence.
+
+    The finding's own steps show this: they ask to power on each of the nodes, and start the cluster on none.
+    """
     if not is_given_up(data, finding) or started_nodes(finding.steps):
         return False
     keys = {step.key for step in finding.steps}
@@ -29,15 +32,17 @@ def is_down_unfenced(data: ClusterData, finding: Finding) -> bool:
 
 
 def steps_to_bring_back(data: ClusterData, absences: Sequence[Finding], findings: Sequence[Finding]) -> Steps:
-    """Return the steps that let the nodes of `absences` rejoin.
+    """Return the steps that let the nodes rejoin which the findings in `absences` are about.
 
-    The search for why a node was lost comes first, as services may move back to the node.
+    Any of `findings` may name a cause that has to be repaired first. The search for why a node was lost comes before
+    the node's start, as services may move back to the node.
     """
     searches, starts = [], []
     for finding in absences:
         if finding.claim.topic is Topic.LOST_NODE:
             searches += [step for step in repairs_of(finding) if step.kind is StepKind.SEARCH]
-        if is_down_unfenced(data, finding) and not replicated_resources(data):  # its copy may have diverged
+        # With replicated data, a plain start is not advised: the node's copy may have diverged.
+        if is_down_unfenced(data, finding) and not replicated_resources(data):
             starts += [_start_step(data, node) for node in lost_nodes_of(finding)]
     procedure = procedure_for(absences, findings)
     return *procedure.preparing, *searches, *procedure.resuming, *starts
@@ -63,6 +68,7 @@ def with_unfenced_nodes_checked(data: ClusterData, restoring: Sequence[Step], fi
 
 
 def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
+    """Return `steps` with a check that `node` is off, before the first start of what may still run there."""
     for index, step in enumerate(steps):
         names = [name for name in step.restores if _may_still_run_on(data, name, node)]
         if names and any(action.releases for action in step.actions):

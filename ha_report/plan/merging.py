@@ -1,4 +1,8 @@
-"""Drops the steps that repeat earlier ones, and makes one step of successive clean-ups."""
+"""Drops the steps that repeat earlier ones, and makes one step of successive clean-ups.
+
+Steps are compared by their "work": what their commands do, however they are spelt (see `_work_in`). A "stop" here is
+anything that a later step has to undo: disabling or unmanaging a resource, a standby, maintenance, or stopping a node.
+"""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -17,14 +21,14 @@ from ha_report.plan.starting_state import starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps, commands_in, without_void
 
-_MAX_CLEAN_UPS = 4  # commands in a step, if one for all resources would do the same
+_MAX_CLEAN_UPS = 4  # beyond this many commands, one for all resources is used if it does the same
 _SWITCHES = ("target-role", "standby", "maintenance", "maintenance-mode", "is-managed")
 
 _Failure = tuple[str | None, str | None]  # a resource and a node; None stands for all
 
 
 def each_once(data: ClusterData, steps: Iterable[Step]) -> Steps:
-    """Return the steps without repeats."""
+    """Return `steps` without repeats and without steps that have lost their commands; adjacent clean-ups are merged."""
     merged: list[Step] = []
     for (are_clean_ups, _), neighbours in groupby(_distinct(without_void(steps)), _clean_up_key):
         if are_clean_ups:
@@ -41,6 +45,7 @@ def is_repeat(step: Step, steps: Iterable[Step]) -> bool:
 
 
 def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
+    """Return whether `step` is a plain clean-up, and the goal that neighbours must share to be merged."""
     is_plain = step.is_clean_up and not step.alternatives and all(each.effect == "changes" for each in step.commands)
     return is_plain, (step.purpose, step.restores, step.spares)
 
@@ -68,7 +73,7 @@ def _distinct(steps: Iterable[Step]) -> Iterator[Step]:
             yield needed
         held_back = []
         seen |= work
-        # What a step sets may have to be deleted again.
+        # Once this step has set a value, deleting that value is new work, even if an earlier step did the same.
         seen -= {action._replace(value=None) for action in step.actions if action.value is not None}
 
 
@@ -90,7 +95,11 @@ def _switch_of(action: Action) -> Action | None:
 
 
 def _work_in(step: Step) -> Iterator[Hashable]:
-    """Yield a key for each thing that a step asks for."""
+    """Yield a key for each thing that `step` asks for, so that equal keys mean the same work.
+
+    Work by hand is known by the step's key. A command is known by its actions if they identify the work, and otherwise
+    by the command itself, once for each node on which it runs.
+    """
     if not step.is_done_by_commands:
         yield step.key
     for command in step.commands:
@@ -107,6 +116,7 @@ def _identifies_work(action: Action) -> bool:
 
 
 def _one_clean_up(data: ClusterData, steps: Sequence[Step]) -> Step:
+    """Return one step that does the work of all the clean-ups in `steps`."""
     first, *others = steps
     if not others and len(first.commands) == 1:
         return first

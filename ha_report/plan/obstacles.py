@@ -1,4 +1,10 @@
-"""Lists the obstacles that keep a service off a node, and finds a `Removal` for each: the steps that clear it."""
+"""Lists the obstacles that keep a service off a node, and finds a `Removal` for each: the steps that clear it.
+
+An obstacle is one of the scheduler's `Reason`s, such as a standby, a ban or a fail count. The steps of a removal form a
+`Procedure`: first those that repair ("preparing"), then those that let the cluster carry on ("resuming"). Each removal
+has a `Doubt`, by which the planner prefers the surest way. A "fault" on a node is no obstacle to the scheduler, but
+would fail the next start there, as a missing file does.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum
@@ -46,8 +52,8 @@ class Doubt(IntEnum):
 
     NONE = 0  # it is only the cluster's own state
     COMMANDS = 1  # a known fault, and commands against it
-    BY_HAND = 2
-    UNKNOWN_CAUSE = 3
+    BY_HAND = 2  # some of the work has no command that is ready to run
+    UNKNOWN_CAUSE = 3  # the steps may not help, as the cause is not known
     DISABLED_NODE = 4  # it starts a guest or remote node that somebody has switched off
     AGAINST_DESIGN = 5  # it overrides what somebody has configured
 
@@ -60,7 +66,7 @@ class Removal(NamedTuple):
 
     procedure: Procedure
     doubt: Doubt
-    findings: tuple[Finding, ...] = ()  # whose repairs it includes
+    findings: tuple[Finding, ...] = ()  # the findings whose repairs are among the steps
 
 
 def obstacles_on(state: SettledCluster, resources: Sequence[str], node: str) -> list[Reason]:
@@ -101,7 +107,13 @@ class Removals:
         return {(fact.resource, fact.node): finding for fact, finding in failures}
 
     def of(self, state: SettledCluster, reason: Reason) -> Iterator[Removal]:
-        """Yield the removals that may clear the obstacle `reason` in `state`, to be tried in turn."""
+        """Yield the removals that may clear the obstacle `reason` in `state`, to be tried in turn.
+
+        The first case that applies decides: recorded failures are repaired and cleaned up; an offline node is brought
+        back; room is made on a full node; a node gets the attribute that a rule asks for; a constraint is removed; or a
+        setting such as a standby is ended. A constraint that looks intended is removed only if that undoes the
+        incident's trigger.
+        """
         if is_after_failure(reason):
             yield self._of_failures(state, reason)
         elif reason.kind == "node-offline":
@@ -216,6 +228,7 @@ class Removals:
         return any(run.node in nodes and run.begin_us > failed_us for run in runs)
 
     def _remedies(self, reason: Reason) -> Steps:
+        """Return the general steps against `reason`, which need no finding, without the steps that save data."""
         steps = remedies(self._data, with_origins(self._data, reason))
         return tuple(step for step in steps if step.purpose is not Purpose.PROTECT)
 
@@ -223,6 +236,7 @@ class Removals:
         """Return the removal that repairs and clears the failures behind `reason`, and all with the same cause."""
         recorded = state.failures
         resource = reason.resource and reason.resource.partition(":")[0]
+        # `own` are the failures that `reason` is about; `cleared` adds the other failures of the same findings.
         own = [(name, node) for name, node in recorded if resource in (None, name) and reason.node in (None, node)]
         explaining = [self._by_failure[failure] for failure in own if failure in self._by_failure]
         with_same_cause = (other for each in explaining for other in self._by_cause.get(cause_key(each), ()))
@@ -237,7 +251,7 @@ class Removals:
         preparing = tuple(step for step in fixes if not step.is_clean_up)
         restarts_node = any(action.verb is Verb.STOP_NODE for step in preparing for action in step.actions)
         resuming = [step for step in repair.resuming if not step.is_clean_up]
-        if not restarts_node:
+        if not restarts_node:  # a node that is merely offline is an obstacle of its own
             resuming = [step for step in resuming if not started_nodes([step])]
         is_explained = bool(explaining) and all(each.basis.names_cause for each in explaining)
         is_sure = is_explained and not self._only_defers_failure(resource, preparing)
@@ -264,6 +278,7 @@ class Removals:
                 yield finding
 
     def _undoing_for(self, findings: Sequence[Finding]) -> Steps:
+        """Return the steps that undo the incident's trigger, if the files tie a change to one of `findings`."""
         return self._undoing if any(each.claim.reasoning.triggers for each in findings) else ()
 
     def _of_absence(self, reason: Reason) -> Removal:
@@ -281,6 +296,11 @@ class Removals:
 
 
 def _doubt_of(steps: Steps) -> Doubt:
+    """Return the doubt of the repair `steps`.
+
+    It is UNKNOWN_CAUSE if they only search, COMMANDS if there are tasks and each has commands that are ready to run,
+    and BY_HAND otherwise.
+    """
     tasks = [step for step in steps if step.kind is StepKind.TASK]
     if not tasks and any(step.kind is StepKind.SEARCH for step in steps):
         return Doubt.UNKNOWN_CAUSE

@@ -1,4 +1,10 @@
-"""Rehearses a finished plan on a copy of the CIB, and adds to each step what the cluster will then do."""
+"""Rehearses a finished plan on a copy of the CIB, and adds to each step what the cluster will then do.
+
+A `SettledCluster` is the rehearsed cluster after the scheduler has nothing left to do. Its `places` say on which nodes
+each resource runs, and whether it is promoted there. It is not "certain" if the cluster's next actions cannot be
+predicted, as during a fencing. A step gets either a promise ("The cluster then starts web on node01") or, where the
+rehearsal cannot be trusted, only a warning ("This may interrupt web").
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -26,7 +32,7 @@ from ha_report.results.command import Command, Interruption
 from ha_report.results.step import Outcome, Step, Steps, Transition, commands_in
 
 _MAX_REHEARSED_STEPS = 40  # each runs the scheduler
-_KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are told
+_KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are annotated
 # If the CIB is the same after these, they have nothing to do.
 _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
 
@@ -40,7 +46,9 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
     if not any(affects_placement(command.action) for command in commands_in(steps)):
         yield from steps
         return
-    state, can_promise, is_modelled = starting_state(data), not is_in_motion(data), True
+    state = starting_state(data)
+    can_promise = not is_in_motion(data)  # the rehearsal can still be trusted to say what will happen
+    is_modelled = True  # every step so far could be applied to the CIB
     restored: set[str] = set()
     for number, step in enumerate(steps):
         running = restored.difference(step.restores)
@@ -54,14 +62,15 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
         alternatives = tuple(_with_possible_interruptions(data, other, state) for other in choices[1:])
         first = replace(choices[0].in_place_of(step), alternatives=alternatives)
         after = state.after_each(first.actions)
+        # From an uncertain state, only a step that settles the pending fencing has a predictable result.
         is_decisive = state.is_certain or any(action.settles_fencing for action in first.actions)
         if can_promise and is_decisive and after and after.is_certain:
-            told = _with_outcome(data, first, state, after)
+            annotated = _with_outcome(data, first, state, after)
         else:
-            told = _with_possible_interruptions(data, first, state)
+            annotated = _with_possible_interruptions(data, first, state)
         is_modelled = is_modelled and after is not None
         is_predicted = is_modelled and not _has_competition(data, state)
-        yield told if is_predicted else with_unpredicted_risks(data, told, running)
+        yield annotated if is_predicted else with_unpredicted_risks(data, annotated, running)
         can_promise = can_promise and after is not None and (is_decisive or not after.is_certain)
         state = _without_lost_scores(data, state, after) if after else state
 
@@ -90,11 +99,13 @@ def _without_lost_scores(data: ClusterData, before: SettledCluster, after: Settl
 
 
 def _is_void(state: SettledCluster, step: Step) -> bool:
+    """Say whether `step` only deletes failures, bans or constraints, and `state` has none of them."""
     only_deletes = bool(step.actions) and all(action.verb in _DELETING_VERBS for action in step.actions)
     return only_deletes and state.is_certain and state.after(step.actions) is state
 
 
 def _with_possible_interruptions(data: ClusterData, step: Step, before: SettledCluster) -> Step:
+    """Return `step` with a warning about what may be interrupted if the step is run in the state `before`."""
     after = before.after_each(with_side_effects(step.actions))
     if after is None:
         return step
@@ -112,6 +123,7 @@ def _resources_at_risk(data: ClusterData, before: SettledCluster, after: Settled
 
 
 def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
+    """Return `step` with the warning that the resources in `names` may be interrupted, if there are any."""
     if not names:
         return step
     resources = listed(collapse_groups(data, dict.fromkeys(names)))
@@ -142,12 +154,16 @@ def interrupted_resources(data: ClusterData, before: SettledCluster, after: Sett
 
 
 def _interrupts(before: SettledCluster, after: SettledCluster, operation: Operation) -> bool:
+    """Say whether `operation`, on the way from `before` to `after`, takes a serving instance from the clients.
+
+    Only a stop or demotion can. Of a promotable clone, only the promoted instance counts. A live migration does not.
+    """
     task, name, node = operation
     resource, nodes = before.resource(name), before.places.get(name, {})
     if resource is None or task not in ("stop", "demote") or node not in nodes:
         return False
     if resource.top.promotable:
-        return nodes[node]
+        return nodes[node]  # whether it is promoted there
     is_moved = name in after.places and node not in after.places[name]
     return not (is_moved and is_true(resource.meta.get("allow-migrate")))
 
@@ -155,11 +171,13 @@ def _interrupts(before: SettledCluster, after: SettledCluster, operation: Operat
 def _operations_by_resource(
     data: ClusterData, before: SettledCluster, after: SettledCluster
 ) -> dict[str, list[Operation]]:
+    """Return the cluster's operations between `before` and `after`, for each resource that is part of a service."""
     operations = (each for each in operations_between(before, after) if service_of(data, each.resource))
     return grouped(operations, lambda operation: operation.resource)
 
 
 def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> Step:
+    """Return `step` with the promise of what the cluster does from `before` to `after`, and what that interrupts."""
     transitions = [*_transitions(data, before, after)]
     if not transitions:
         return _with_possible_interruptions(data, step, before)
@@ -171,7 +189,7 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
         names = listed(collapse_groups(data, interrupted))
         warning = Phrase("This interrupts {resources}.", resources=names)
         step = _as_interrupting(step, Interruption(warning, Phrase("interrupts {resources}", resources=names)))
-    elif _is_whole_story(data, step, before, after):
+    elif _can_promise_no_interruption(data, step, before, after):
         sentences.append(Phrase("No running service is interrupted."))
     if _has_competition(data, before):
         sentences.append(Phrase("With capacity limits or anti-colocation, the result can differ."))
@@ -179,6 +197,11 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
 
 
 def _as_interrupting(step: Step, interruption: Interruption) -> Step:
+    """Return `step` with `interruption` on each command that changes something.
+
+    A destructive command keeps its graver label, and gets only the warning.
+    """
+
     def warned(command: Command) -> Command:
         if command.effect == "changes":
             return command.with_interruption(interruption)
@@ -187,7 +210,7 @@ def _as_interrupting(step: Step, interruption: Interruption) -> Step:
     return replace(step, commands=tuple(map(warned, step.commands)))
 
 
-def _is_whole_story(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> bool:
+def _can_promise_no_interruption(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> bool:
     """Say whether `step` can promise that no running service is interrupted.
 
     Other services must be running, and nothing may follow that was not rehearsed, such as an agent's new score.
@@ -218,6 +241,10 @@ def _transitions(data: ClusterData, before: SettledCluster, after: SettledCluste
 def _nodes_by_kind(
     data: ClusterData, before: SettledCluster, after: SettledCluster, name: str, operations: Sequence[Operation]
 ) -> dict[str, set[str]]:
+    """Return the nodes on which the resource `name` starts, stops and so on, between `before` and `after`.
+
+    A resource that is no clone, and leaves one node for another, has only a "move".
+    """
     old, new = before.places.get(name, {}), after.places.get(name, {})
     left, joined = old.keys() - new.keys(), new.keys() - old.keys()
     if left and joined and name not in multi_node_resources(data):

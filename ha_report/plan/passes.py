@@ -1,4 +1,8 @@
-"""The passes that turn a draft into a plan, in their order.  `show --trace` prints what each of them changes."""
+"""The passes that turn a draft into a plan, in their order.  `show --trace` prints what each of them changes.
+
+Each pass takes the request, the draft and the steps so far, and returns the new steps. Most only call the module that
+does the work; `PASSES`, at the end, says in a few words what each is for.
+"""
 
 from collections.abc import Callable, Iterable
 

@@ -1,4 +1,9 @@
-"""Divides the steps of findings into those that remove a cause, and those that let the cluster carry on."""
+"""Divides the steps of findings into those that remove a cause, and those that let the cluster carry on.
+
+The first part is "preparing", such as correcting a file's owner. The second is "resuming", such as a clean-up or the
+end of a standby. Keeping them apart lets a plan do all repairs before the cluster tries any start. A "site's own
+command" comes from the users' knowledge files, so its effect is not known.
+"""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from itertools import chain
@@ -13,7 +18,7 @@ from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
-_MAX_SPELT_OUT = 2  # findings with one cause; of more, the first stands for all
+_MAX_SPELT_OUT = 2  # if more resources than this share a cause, the steps for the first stand for all
 
 
 class Procedure(NamedTuple):
@@ -60,6 +65,7 @@ def _in_lockstep(sequences: Iterable[Steps]) -> Iterator[Step]:
 
 
 def _share_site_command(steps: Steps, others: Steps) -> bool:
+    """Say whether `steps` and `others` are equally long, and have the same site's command at the same position."""
     if len(steps) != len(others):
         return False
     pairs = zip(steps, others, strict=True)
@@ -99,7 +105,11 @@ def repairs_of(finding: Finding) -> Steps:
 
 
 def procedure_of(finding: Finding) -> Procedure:
-    """Return the repairs of `finding` up to the last step that brings something back; all if none does."""
+    """Return the repairs of `finding` up to the last step that brings something back; all if none does.
+
+    The steps after that one are left to `follow_up_of`. For an operation that is still pending, the finding's
+    workaround is used instead, if there is one.
+    """
     steps = repairs_of(finding)
     if finding.claim.at_end.is_pending:  # it only has to get what it waits for
         steps = tuple(step for step in finding.steps if step.kind is StepKind.WORKAROUND) or steps
@@ -112,7 +122,11 @@ def procedure_of(finding: Finding) -> Procedure:
 
 
 def follow_up_of(finding: Finding) -> Steps:
-    """Return the steps of `finding` that are still worth doing once the trouble no longer blocks a service."""
+    """Return the steps of `finding` that are still worth doing once the trouble no longer blocks a service.
+
+    These are the repairs that restoring the service has not needed, without the clean-ups. If nothing failed and the
+    cluster only held the service back, they are only the repairs of a machine.
+    """
     if finding.claim.topic is Topic.HELD_BACK:
         return tuple(filter(_is_repair_of_machine, repairs_of(finding)))
     urgent = procedure_of(finding).preparing
@@ -160,7 +174,10 @@ def _work_of(procedure: Procedure) -> list[Hashable]:
 
 
 def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
-    """Return the known causes among `findings` that would defeat the steps of `finding`, followed by `finding`."""
+    """Return the known causes among `findings` that would defeat the steps of `finding`, followed by `finding`.
+
+    Such a cause is a lasting fault that either caused `finding`, or keeps out a node which the steps would start.
+    """
     starts = started_nodes(finding.steps)
 
     def is_in_the_way(other: Finding) -> bool:

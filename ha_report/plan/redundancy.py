@@ -3,6 +3,10 @@
 A "copy" is the data of one resource on one node, and its "recipe" is the steps that make it rejoin.  A copy that needs
 new data is held back before any step could start it.  The rest of its recipe follows in one piece, once the service is
 back and the causes are repaired.
+
+A `Rejoin` names a copy and the `Means` that it needs: for example, a plain start, a start only after the primary is
+back, or new data from the primary. The "hold" is the first step of a recipe that has to keep the copy stopped, by a ban
+or a standby.
 """
 
 from collections.abc import Iterator, Sequence
@@ -75,13 +79,21 @@ class _Replica:
         self._names = set(name_and_parent_names(data, resource))
         self._end_of_standby = Action(Verb.SET_NODE_ATTRIBUTE, node=node, name="standby")
         self._lasting = [each for each in findings if each.claim.over_us is None]
+        # `_own` are the lasting findings on this copy, and `_damage` are those of them that new data would cure.
         self._own = [each for each in self._lasting if (each.resource, each.node) == (resource, node)]
         self._damage = [each for each in self._own if each.symptom in recipe_for(agent).cured_by_copy]
 
     def added_to(self, steps: Steps) -> Steps:
-        """Return `steps` with this copy's recipe added, if the copy needs one."""
+        """Return `steps` with this copy's recipe added, if the copy needs one.
+
+        Nothing is added unless the plan touches the resource or brings the node back. A recipe that replaces the data
+        or delays the start is fitted in by `_with_copy_held`. Any other follows the repairs, with a clean-up if it
+        needs one.
+        """
         is_concerned = any(self._is_about_resource(step) or self._brings_node_back(step) for step in steps)
-        if successor(self._data, self._resource):  # also the end of the whole cluster's maintenance replaces it
+        # If another node is about to become the primary, any step that may start this copy concerns it, even the end
+        # of the whole cluster's maintenance.
+        if successor(self._data, self._resource):
             is_concerned = is_concerned or any(map(self._may_start, steps))
         rejoin = self._need(steps) if is_concerned else None
         recipe = steps_to_rejoin(self._data, rejoin) if rejoin else ()
@@ -122,6 +134,13 @@ class _Replica:
         return max(needs, key=lambda need: [*Means].index(need.means), default=None)
 
     def _means_by_state(self, steps: Steps) -> Means | None:
+        """Return what this copy needs, judging by the copy's state and the plan's `steps`; None if nothing.
+
+        - FOLLOW: it runs, and the steps restart or repair it.
+        - LATE_START: it is stopped, and must not start before the last primary does.
+        - COPY: it is to run again, but its data is damaged, erased or locked.
+        - START: it is to run again with the data that it has.
+        """
         place = self._data, self._resource, self._node
         if has_server(*place):
             is_restarted = any(
@@ -171,6 +190,12 @@ class _Replica:
         return *steps[:end], *missing, *steps[end:]
 
     def _with_copy_held(self, steps: Steps, recipe: Steps) -> Steps:
+        """Return `steps` merged with a `recipe` that begins by holding the copy back.
+
+        The hold goes before the first step that could start the copy, and the rest of the recipe after the repairs.
+        Steps that the recipe replaces or that would lift the hold are dropped. So are the recipe's commands that
+        earlier steps have already run.
+        """
         taken_over = {action for step in recipe for action in step.actions if action.resumes}
         taken_over.discard(Action(Verb.START_NODE, node=self._node))
         if any(action.verb is Verb.BAN for action in recipe[0].actions):  # other services need not wait for the node
@@ -214,6 +239,12 @@ class _Replica:
         return any(step.key == other.key for finding in self._damage for other in finding.steps)
 
     def _end_of_repairs(self, steps: Sequence[Step]) -> int:
+        """Return the index in `steps` at which the recipe belongs.
+
+        That is after the last step that protects data, brings back a service or node, repairs this resource, or is a
+        repair that may start this copy.
+        """
+
         def precedes(step: Step) -> bool:
             is_task = step.purpose is Purpose.REPAIR and step.kind is not StepKind.SEARCH
             return step.purpose in _URGENT or (is_task and (self._is_about_resource(step) or self._may_start(step)))
@@ -232,14 +263,17 @@ class _Replica:
         return not all(is_cleaned_up(self._data, each) for each in failures_at(self._data, self._resource, self._node))
 
     def _is_of_recipe(self, step: Step) -> bool:
+        """Say whether `step` is part of a recipe for this copy."""
         return step.rejoin is not None and (step.rejoin.resource, step.rejoin.node) == (self._resource, self._node)
 
     def _is_about_resource(self, step: Step) -> bool:
+        """Say whether `step`, unless a prevention, names the resource or a parent, or lifts this copy's ban."""
         names = {step.subject, *(action.resource for action in step.actions)}
         is_named = not self._names.isdisjoint(names) or any(map(self._lifts_ban, step.actions))
         return is_named and step.purpose is not Purpose.PREVENT
 
     def _brings_node_back(self, step: Step) -> bool:
+        """Say whether `step` reopens this copy's node as a whole, as by starting the node or ending a standby."""
         return any(action.resumes and (action.resource, action.node) == (None, self._node) for action in step.actions)
 
     def _may_start(self, step: Step) -> bool:
@@ -254,7 +288,9 @@ class _Replica:
         return action == ban_removal(clone_of(self._data, self._resource), self._node)
 
     def _is_own(self, action: Action) -> bool:
+        """Say whether `action` names both this copy's resource (or a parent) and this copy's node."""
         return action.resource in self._names and action.node == self._node
 
     def _covers(self, action: Action) -> bool:
+        """Say whether `action` applies to this copy, by name or by applying to all resources or all nodes."""
         return action.resource in (None, *self._names) and action.node in (None, self._node)

@@ -1,6 +1,9 @@
 """Chooses a way (a node, and the steps that open it) for each service that is down.
 
 Each way is rehearsed from the state that the ways before it have left.
+
+A way is "proven" if the service runs at the end of its rehearsal. An "unproven" way only removes the known causes and
+obstacles; it is the fallback when there is no usable CIB, or no rehearsal succeeds. Findings are identified by number.
 """
 
 from collections import defaultdict
@@ -23,7 +26,8 @@ from ha_report.plan.ways import WayFinder
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
-_MAX_SEARCHES = 10  # for proven ways, and again for others; all further services share one
+# This many services are searched for a proven way, and as many again for an unproven one.  The rest share the last way.
+_MAX_SEARCHES = 10
 
 
 class _ServiceGroup(NamedTuple):
@@ -45,8 +49,8 @@ class Restoration:
                 self._numbers_by_resource[name].add(finding.number)
         self._state: SettledCluster | None = None
         self.steps: list[Step] = []
-        self.restored: set[str] = set()  # resources
-        self.repaired: dict[int | None, Finding] = {}
+        self.restored: set[str] = set()  # the resources that the steps bring back
+        self.repaired: dict[int | None, Finding] = {}  # the findings that the steps repair, by number
         self.own_bans: list[tuple[str, str]] = []  # each resource and node that a way back bans until the repair
 
     def restore(self, services: Sequence[ClientService]) -> None:
@@ -102,12 +106,14 @@ class Restoration:
                 state = way.end
 
     def _finder(self, services: Sequence[ClientService], general: Sequence[Finding] = ()) -> WayFinder:
+        """Return the finder of ways for `services`, given their unrepaired causes and the `general` obstacles."""
         wanted = self._cause_numbers(services) | {each.number for each in general}
         unrepaired = [each for each in self._findings if each.number not in self.repaired]
         causes = with_same_clean_ups([each for each in unrepaired if each.number in wanted], unrepaired)
         return WayFinder(self._data, self._removals, self._state, _resources_of(services), causes)
 
     def _take(self, way: Way, services: Sequence[ClientService]) -> None:
+        """Add the steps of `way` to the plan as restoring `services`, and record what the way achieves."""
         subject, resources = listed(service.name for service in services) or None, _resources_of(services)
         self.steps += (
             replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in way.steps
@@ -131,6 +137,7 @@ class Restoration:
         return {number for number in numbers if number not in self.repaired}
 
     def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
+        """Return the findings that block a recovery, but are not known to keep one of `services` down."""
         numbers = self._cause_numbers(services)
         return [each for each in self._findings if is_obstacle(each) and each.number not in numbers]
 

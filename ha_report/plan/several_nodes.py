@@ -1,4 +1,7 @@
-"""Merges the steps that ask for the same work on different nodes."""
+"""Merges the steps that ask for the same work on different nodes.
+
+For example, the same `chown` on node01 and on node02 becomes one step that names both nodes.
+"""
 
 from dataclasses import replace
 
@@ -8,7 +11,8 @@ from ha_report.diagnosis.causes.shared_fixes import for_nodes
 from ha_report.knowledge.actions import MILD_EFFECTS
 from ha_report.results.step import Step, Steps
 
-_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")  # "{node} is ..." would not do for several
+# Finds {node} in a sentence's template where a list of nodes may be ungrammatical: anywhere but after "on" or "bring".
+_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")
 
 
 def once_for_all_nodes(steps: Steps) -> Steps:
@@ -35,6 +39,7 @@ def _earlier_twin(plan: list[Step], step: Step) -> int | None:
         earlier = plan[index]
         others = _nodes_of(earlier)
         if others and set(others).isdisjoint(nodes) and _has_same_goal(earlier, step):
+            # The steps are twins if they are equal once each is rewritten for the nodes of both.
             both = [*others, *nodes]
             if _work_of(for_nodes(earlier, others, both)) == _work_of(for_nodes(step, nodes, both)):
                 return index
@@ -72,6 +77,7 @@ def _nodes_of(step: Step) -> list[str]:
 
 
 def _joined(first: Step, second: Step) -> Step:
+    """Return `first`, rewritten to cover the nodes of `second` too, with the original steps in `stands_for`."""
     nodes = _nodes_of(first)
     return replace(
         for_nodes(first, nodes, [*nodes, *_nodes_of(second)]),

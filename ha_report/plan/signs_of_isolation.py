@@ -1,4 +1,7 @@
-"""Looks for signs that a partition without quorum is merely cut off, in what its own nodes report."""
+"""Looks for signs that a partition without quorum is merely cut off, in what its own nodes report.
+
+Any such sign means that the missing nodes may be alive, so the plan must not offer to run without them.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import stack_facts
@@ -17,6 +20,7 @@ def may_be_isolated(data: ClusterData, members: int) -> bool:
 
 
 def _has_dead_card(data: ClusterData) -> bool:
+    """Say whether any network interface's link was not up when it was last logged."""
     states = {(event.writer, event.reason): event.value_text.lower() for event in events_of(data, "nic-link")}
     return not {"up", "gained"}.issuperset(states.values())
 

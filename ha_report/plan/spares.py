@@ -1,4 +1,9 @@
-"""Gets the spare nodes back once a service runs: each node that a failure has closed to it is repaired and cleaned up."""
+"""Gets the spare nodes back once a service runs, by repairing and cleaning up each node that a failure has closed.
+
+For example, web fails to start on node01 and then runs on node02. Nothing is down, but web is banned from node01 until
+its failures there are cleared: that is a `FailureBan`. To "reopen" node01 is to repair the cause and run that clean-up.
+A step lists the nodes that it gets back in `Step.spares`.
+"""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
@@ -44,7 +49,10 @@ def failure_bans(data: ClusterData, services: Iterable[ClientService]) -> list[F
 
 
 def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool:
-    """Say whether one of the actions clears the failures behind a ban."""
+    """Say whether one of `actions` clears the failures behind `ban`.
+
+    A clean-up also counts if it names the resource's group or clone, or if it is for all resources or all nodes.
+    """
     names = (None, *name_and_parent_names(data, ban.resource))
     for action in actions:
         if action.verb is Verb.CLEAR_FAILURES and action.resource in names and action.node in (None, ban.node):
@@ -53,7 +61,10 @@ def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool
 
 
 def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: Iterable[Finding]) -> list[Finding]:
-    """Return the lasting `findings` that led to `bans`, or whose repair must precede the same clean-up."""
+    """Return the lasting `findings` that led to `bans`, or whose repair must precede the same clean-up.
+
+    A finding lasts unless it is known to be over (`over_us`). Findings that only warn of a risk are left out.
+    """
     if not bans:
         return []
     behind = []
@@ -62,6 +73,7 @@ def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: I
             continue
         failed = {(failure.resource, failure.node) for failure in explained_failures(data, finding)}
         clean_ups = {(action.resource, action.node) for action in clean_ups_of(finding)}
+        # A `FailureBan` is a (resource, node) tuple too, so it can be looked up in both sets.
         if any(ban in failed or ban in clean_ups for ban in bans):
             behind.append(finding)
     return behind
@@ -70,9 +82,13 @@ def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: I
 def steps_to_reopen(
     data: ClusterData, bans: Sequence[FailureBan], causes: Sequence[Finding], findings: Sequence[Finding]
 ) -> Steps:
-    """Return the steps that lift `bans`, which are all on one node: the repair of `causes`, and a clean-up.
+    """Return the steps that lift `bans`, which are all on one node.
 
-    Any other fault that would fail a start on that node is repaired too.
+    `causes` are the findings that led to the bans, and `findings` are those of all incidents. The steps are, in order:
+    1. the repair of `causes`;
+    2. the repair of any other fault that would fail a start of the banned services on that node;
+    3. one clean-up, which replaces the clean-ups that the findings have of their own;
+    4. the remaining steps of `causes` that let the cluster carry on, such as enabling a resource again.
     """
     node = bans[0].node
     procedure = procedure_for(with_shared_causes(data, causes), findings)
@@ -84,6 +100,7 @@ def steps_to_reopen(
         for name in service.resources:
             for removal in removals.of_faults(name, node, causes):
                 steps += [step for step in removal.procedure.preparing if not step.is_clean_up]
+    # The one clean-up covers the banned resources, and whatever else the causes would have cleaned up on this node.
     failed = [ban.resource for ban in bans]
     for step in procedure.steps:
         if step.is_clean_up:
@@ -121,7 +138,10 @@ def step_for_other_bans(bans: Sequence[FailureBan]) -> Step:
 
 
 def with_reopening_marked(data: ClusterData, steps: Sequence[Step], services: Sequence[ClientService]) -> list[Step]:
-    """Return `steps`, with each clean-up that gives one of the running `services` a spare back marked as such."""
+    """Return `steps`, with each clean-up that gives one of the running `services` a spare back marked as such.
+
+    The mark is `Step.spares`, which is set to the nodes whose bans the clean-up lifts.
+    """
     present = present_state(data)
     running = [service for service in services if present.unintended_outages.isdisjoint(service.resources)]
     bans = failure_bans(data, running)[:_MAX_MARKED_BANS]

@@ -22,7 +22,11 @@ from ha_report.placement.settings import resource_named
 
 @per_cluster
 def starting_state(data: ClusterData) -> SettledCluster | None:
-    """Return the newest CIB after the scheduler has settled; None if there is no CIB, or later records disagree."""
+    """Return the newest CIB after the scheduler has settled; None if there is no CIB, or later records disagree.
+
+    The CIB is out of date if a setting has changed since, if a typed command would still change it, or if it disagrees
+    with the present state on whether a resource is stopped or a node is up.
+    """
     evaluation = latest_evaluation(data)
     if evaluation is None or next(_contradictions(data, evaluation), None):
         return None
@@ -114,7 +118,10 @@ def is_in_motion(data: ClusterData) -> bool:
 
 @per_cluster
 def down_services(data: ClusterData) -> list[ClientService]:
-    """Return the services that are down, each limited to the resources that should be running but are not."""
+    """Return the services that are down, each limited to the resources that should be running but are not.
+
+    If only a companion of the service's main resource or group is down, the result is named after that companion.
+    """
     services = []
     for service in services_of(data):
         if down := tuple(name for name in service.resources if name in present_state(data).unintended_outages):

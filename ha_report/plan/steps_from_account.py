@@ -1,4 +1,8 @@
-"""The steps that come from an account rather than from a finding: undoing its trigger, and settling a fence race."""
+"""The steps that come from an account rather than from a finding: undoing its trigger, and settling a fence race.
+
+The trigger is a change that the files tie to the incident (a `TiedChange`), such as a new constraint or an edited
+parameter. A fence race is two nodes fencing each other.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -33,8 +37,11 @@ def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequenc
 def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> Steps:
     """Return `steps`, which repair `findings`, combined with the `undoing` steps that reverse the trigger.
 
-    A new constraint only uncovers a fault, so it is not undone.  Undoing any other change is an alternative to the
-    first repair.  If that repair removes a known cause, a change is not worth undoing by hand.
+    If no operation failed, the undoing simply comes first. Otherwise:
+    - A new constraint is not undone, as it has only uncovered a fault.
+    - If `steps` repair a known cause, a change is not worth undoing by hand.
+    - A single undoing step becomes an alternative to the first repair, and is the first choice if it has commands.
+    - In any other case, the undoing comes first.
     """
     failed = [finding for finding in findings if finding.claim.failures]
     if not failed:
@@ -52,6 +59,11 @@ def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> S
 
 
 def _undoing_step(data: ClusterData, change: TiedChange, *, is_uncorrected: bool) -> Iterator[Step]:
+    """Yield the step that reverses `change`, if there is one.
+
+    No command reverses a change to a file or package. The user is asked to do that by hand only if the fault
+    `is_uncorrected`.
+    """
     if commands := _undoing_commands(data, change):
         yield Step.run(undo_instruction(change), *commands)
     elif change.kind in (FILE, PACKAGE) and is_uncorrected:
@@ -77,6 +89,7 @@ def _undoing_commands(data: ClusterData, change: Change) -> tuple[Command, ...]:
 
 
 def _parameter_of(change: Change) -> str | None:
+    """Return the name of the resource parameter that `change` sets, as "ip" for "params ip"; else None."""
     section, _, name = change.name_text.partition(" ")
     return name if change.kind == SETTING and section == "params" else None
 

@@ -58,6 +58,12 @@ def _interruption(data: ClusterData, action: Action, restored: Collection[str]) 
 
 
 def _can_interrupt(data: ClusterData, action: Action, restored: Collection[str]) -> bool:
+    """Say whether `action` can make the cluster move or stop a resource that runs, or that is `restored`.
+
+    Only an action that resumes something or changes placement can. If the whole configuration is known and nodes have
+    no capacity limits, an action on a resource endangers only that resource's family (see `family_of`). Otherwise it
+    endangers whatever runs.
+    """
     if not (action.resumes or action.verb in _PLACING_VERBS) or _only_forgets_failures(data, action):
         return False
     running = {*restored, *_possibly_running(data)}
@@ -80,6 +86,7 @@ def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
 
 @per_cluster
 def _possibly_running(data: ClusterData) -> list[str]:
+    """Return the resources of all services, except the ones known to be down."""
     names = (name for service in services_of(data) for name in service.resources)
     present = present_state(data)
     return [name for name in names if present.location(name).runs or present.is_down(name) is not True]

@@ -1,4 +1,13 @@
-"""Finds the best way to restore a service.  A way is a node, with the steps that remove each obstacle there."""
+"""Finds the best way to restore a service.  A way is a node, with the steps that remove each obstacle there.
+
+With a usable CIB, each way is rehearsed, and is "proven" if the service runs at its end. Without one, a way rests on
+the recorded obstacles alone. The other words used here:
+- causes: the findings that keep the service down.
+- opening: the removal of an obstacle that is only a setting, such as a standby or a ban.
+- intact node: a node that needs no repair, only a clean-up or the end of a ban.
+- way back: a way that only reopens the node on which the service last ran well (see `way_back.py`).
+- hidden fault: something that the scheduler does not know of, but that would fail a start on the node.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property, reduce
@@ -41,7 +50,7 @@ from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 _MAX_OBSTACLES = 16  # on one way
-_MAX_NODES = 6  # whose ways are rehearsed: those with the fewest obstacles
+_MAX_NODES = 6  # only this many nodes are tried: those with the fewest obstacles
 
 
 class WayFinder:
@@ -262,6 +271,7 @@ class WayFinder:
         return None
 
     def _needs_only_clean_up(self, node: str) -> bool:
+        """Say whether the causes that apply on `node` are all failed monitors that call for no repair."""
         local, elsewhere = [], []
         for cause in self._causes:
             if is_fault_of_other_nodes(self._data, cause, node):
@@ -336,6 +346,7 @@ class WayFinder:
         return overrides, overrides and not any(map(self._removals.is_advised, removal.procedure.steps))
 
     def _if_successful(self, removals: Sequence[Removal], node: str) -> Way | None:
+        """Return the way made of `removals` if the service then runs, or waits only for an agent on `node`."""
         way = self._way_of(removals)
         succeeds = self._restores(way) or self._waits_only_for_agents(way, node)
         return way if removals and succeeds else None
@@ -351,6 +362,7 @@ class WayFinder:
         return bool(local) and all(self._setter_of(root) in started for root in local)
 
     def _setter_of(self, reason: Reason) -> str | None:
+        """Return the resource whose agent sets the score or attribute that `reason` misses; None if unknown."""
         if reason.kind == "no-promotion-score":  # the agent of a database may well refuse, so its findings decide
             return None if reason.resource in replicated_resources(self._data) else reason.resource
         setter = attribute_setters(self._data).get(reason.name) if reason.kind == "node-attribute" else None
@@ -360,9 +372,11 @@ class WayFinder:
         return operations_between(self._start, way.end) if self._start and way.end else ()
 
     def _starts(self, way: Way) -> Iterable[tuple[str, str]]:
+        """Return the (resource, node) pairs that the cluster starts in the rehearsal of `way`."""
         return dict.fromkeys((each.resource, each.node) for each in self._operations(way) if each.task == "start")
 
     def _hidden_faults(self, way: Way, starts: Iterable[tuple[str, str]]) -> list[Removal]:
+        """Return the repairs that the (resource, node) pairs in `starts` need, beyond what `way` repairs."""
         return [each for resource, node in starts for each in self._removals.of_faults(resource, node, way.findings)]
 
     def _uses_current_data(self, way: Way) -> bool:
@@ -372,6 +386,7 @@ class WayFinder:
         return all(self._is_current(each.resource, each.node) for each in takeovers)
 
     def _is_current(self, resource: str, node: str) -> bool:
+        """Say whether `node` may have the latest data of `resource`, as any node does if the data is not replicated."""
         if resource not in replicated_resources(self._data):
             return True
         current = only_current_copy(self._data, resource) or present_state(self._data).last_promoted_node(resource)

@@ -42,7 +42,9 @@ def with_way_without_dead_nodes(
 ) -> list[Step]:
     """Return `steps` with the offer to run without the missing nodes, unless there are signs of life.
 
-    The offer is an alternative to starting those nodes, or else follows the restoring steps.
+    The offer is an alternative to starting those nodes, or else follows the restoring steps. `shown` are the findings
+    of the answer, which tell whether the cluster waits for votes. `findings` are those of all incidents, any of which
+    may point to a network fault.
     """
     if not _waits_for_votes(data, shown) or _vote_command(data) is None:
         return steps
@@ -63,6 +65,7 @@ def with_way_without_dead_nodes(
 
 
 def _waits_for_votes(data: ClusterData, shown: Sequence[Finding]) -> bool:
+    """Say whether a trouble in `shown` lasts, and the cluster is held up by a lack of quorum."""
     lasting = [finding.claim for finding in shown if finding.claim.over_us is None]
     if not lasting:
         return False
@@ -99,6 +102,7 @@ def _may_be_split(data: ClusterData, present: Sequence[str], findings: Sequence[
 
 
 def _blames_network(finding: Finding) -> bool:
+    """Say whether `finding` suggests that the nodes cannot hear each other, rather than that one is dead."""
     if finding.claim.topic is Topic.SPLIT or finding.rule == "cluster-network-setup":
         return True
     if finding.claim.topic is Topic.NETWORK:
@@ -132,6 +136,10 @@ def _counted_votes(data: ClusterData) -> int | None:
 
 
 def _present_votes(data: ClusterData, present: Sequence[str]) -> int | None:
+    """Return how many votes the `present` nodes have; None if unknown.
+
+    The sources are, in order: corosync's status, the list of nodes, and the last message that it is waiting for quorum.
+    """
     if counted := _counted_votes(data):
         return counted
     if has_node_list(data):
@@ -143,6 +151,7 @@ def _present_votes(data: ClusterData, present: Sequence[str]) -> int | None:
 
 
 def _offer(data: ClusterData, present: Sequence[str], missing: Sequence[str]) -> Step:
+    """Return the step that lets the `present` nodes run without the `missing` ones, with the warnings."""
     named = missing if has_node_list(data) else ()  # logs need not name all nodes
     sentences = [
         Phrase(
@@ -173,6 +182,7 @@ def _commands(data: ClusterData, missing: Sequence[str], votes: int | None) -> I
 
 
 def _commented_out(command: str, tool: Tool, value: str | None, blank: str) -> Command:
+    """Return `command`, commented out, with `value` as the argument or else the placeholder `blank`."""
     action = Action(Verb.CHANGE_CLUSTER, name=command, value=value)
     if not (value and value.isprintable()):  # outputs comment out every command with a blank
         return Command(f"{command} {blank}", tool, action, "destroys", blanks=(blank,))
