@@ -1,5 +1,8 @@
 """Reads the changes of the CIB that pacemaker-based (formerly cib) logged as diffs.
 
+One diff becomes a `Patch`, which leads to a new *epoch*: the CIB's version number for the configuration.  A patch is a
+list of `Edit`s, each of which creates, sets, deletes or moves one XML element.  tree.py applies them.
+
 Sources: `xml_show_patchset()` in lib/common/patchset_display.c for Pacemaker 1.1.12 to 3.0, which logs a path for each edit;
 `log_xml_diff()` in lib/common/xml.c for earlier versions, which log the old and the new elements, from 1.1.8 on without
 their parents.
@@ -106,7 +109,11 @@ def diff_at(data: ClusterData, diff_event: Event) -> tuple[list[_DiffLine], Patc
 def _part_of_diff(
     data: ClusterData, diff_event: Event, host: str | None, lines: Iterable[Evidence]
 ) -> tuple[list[_DiffLine], PatchOrigin]:
-    """Return the lines of a diff in one direction, skipping other hosts' lines in a central log."""
+    """Return the diff's lines among `lines`, which lead up or down from `diff_event`, and the request if logged.
+
+    Lines of other hosts than `host` are skipped, as a central log mixes them in. The diff ends at the next diff, at the
+    request's result, or after too many unrelated lines.
+    """
     diff_lines: list[_DiffLine] = []
     last = diff_event.line
     for line in lines:
@@ -133,11 +140,16 @@ def _edits(lines: Sequence[_DiffLine]) -> Iterator[Edit]:
 
 
 def _edits_by_path(lines: Sequence[_DiffLine]) -> Iterator[Edit]:
+    """Yield the edits in the `lines` of a diff that gives an XPath for each, as from Pacemaker 1.1.12 on.
+
+    "++" creates an element, "--" deletes one, "+~" moves one, and "+" sets attributes. Edits of the status are skipped.
+    """
     starts = [number for number, line in enumerate(lines) if line.rest.startswith("/")]
     for begin, end in zip(starts, [*starts[1:], len(lines)], strict=True):
         sign, rest, source = lines[begin]
         xpath, _, detail = rest.partition(":  ")
         steps = tuple((tag, name or None) for tag, name in _XPATH_STEP.findall(xpath))
+        # The path begins with /cib/configuration; `Path` leaves out both steps.
         if steps[1:2] != (("configuration", None),):
             continue
         path, detail = steps[2:], detail.strip()
@@ -182,6 +194,11 @@ def _parse_elements(lines: Iterable[_DiffLine]) -> tuple[list[Element], dict[Ele
 
 
 def _edits_by_element(lines: Sequence[_DiffLine]) -> Iterator[Edit]:
+    """Yield the edits in the `lines` of an old diff, which lists the old elements ("-") and the new ones ("+").
+
+    An element on both sides had attributes set. One that is only on the old side was deleted or lost attributes, and
+    one that is only on the new side was created or gained some.
+    """
     old, new = (_changed_elements([line for line in lines if line.sign[0] == sign]) for sign in "-+")
     for key, (edit, is_whole) in old.items():
         if key in new and (not is_whole or edit.path is None):

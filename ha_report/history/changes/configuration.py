@@ -1,4 +1,9 @@
-"""Reconstructs the changes of the configuration from epoch to epoch, using logged diffs and saved CIBs."""
+"""Reconstructs the changes of the configuration from epoch to epoch, using logged diffs and saved CIBs.
+
+The *epoch* is the CIB's version number for the configuration. Each *step* is a logged diff (`Patch`) or a saved CIB,
+and the steps are replayed in order of time. A diff gives the exact time of a change. Comparing a saved CIB with the
+replayed configuration finds the changes that no log has, often with only bounds for their time.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -35,6 +40,7 @@ def configuration_history(data: ClusterData) -> ConfigurationHistory:
     saved, patches = _sample_cibs(saved_configurations(data)), patches_of(data)
     tracker = _ConfigurationTracker(data, saved[0] if saved else None)
     patch_times = {patch.epoch: patch.time_us for patch in patches}
+    # Sort by time; the flag puts a saved CIB after the patch that made its epoch.
     steps: list[tuple[int, bool, Patch | SavedCib]] = [(patch.time_us, False, patch) for patch in patches]
     steps += [(patch_times.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
     changes: list[Change] = []
@@ -77,6 +83,7 @@ def _group_at(path: Path | None) -> str | None:
 
 
 def _sample_cibs(saved: list[SavedCib]) -> list[SavedCib]:
+    """Return `saved`, or if there are too many to compare, the latest ones and an even sample of the older ones."""
     half = MAX_COMPARED_CIBS // 2
     if len(saved) <= MAX_COMPARED_CIBS:
         return saved
@@ -119,6 +126,7 @@ class _ConfigurationTracker:
     def apply_cib(self, cib: SavedCib) -> list[Change]:
         """Make a saved CIB the current configuration, and return the changes that no logged diff showed."""
         epoch = cib.revision.epoch
+        # A lower epoch is an outdated copy, unless the scheduler used it later: then the numbering began anew.
         if epoch < self._epoch and not (cib.is_input and cib.seen_us > self._time_us + CLUSTER_REACTION):
             return []
         tree = self._read(cib)
@@ -165,6 +173,7 @@ def _with_users(changes: list[Change], saved: Sequence[SavedCib], patch_times: d
 
 
 def _without_state_settings(changes: list[Change]) -> list[Change]:
+    """Return `changes` without the properties and node attributes that programs set, known by name or frequency."""
     counts = Counter((change.subject, change.name) for change in changes)
     return [
         change

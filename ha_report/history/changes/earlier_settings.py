@@ -61,8 +61,10 @@ def was_quorum_ignored(data: ClusterData, time_us: int | None) -> bool:
 
 
 def _cluster_setting_at(data: ClusterData, name: str, time_us: int | None, latest: str | None) -> str | None:
+    """Return the cluster-wide setting `name` at `time_us`: the value before the next change, or else `latest`."""
     if time_us is None:
         return latest
+    # A cluster-wide setting belongs to no node or resource, so the key is empty.
     changes = changes_of_setting(data, name).get("", ())
     return next((change.before for change in changes if _earliest_us(change) > time_us), latest)
 
@@ -90,6 +92,7 @@ def _versions(data: ClusterData, name: str) -> list[ConfiguredResource]:
 
 
 def _before(resource: ConfiguredResource, change: Change) -> ConfiguredResource:
+    """Return `resource` as configured before `change`, which is undone if of a parameter, meta attribute or op."""
     keyword, _, name = str(change.name).partition(" ")
     source = next(iter(change.sources), resource.source)
     if keyword == "params":

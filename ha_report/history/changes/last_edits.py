@@ -14,7 +14,7 @@ from ha_report.history.transitions import STOPPING_ACTIONS
 from ha_report.logs.reader.positions import first_lines
 
 _MAX_STATUS_LINES = 40
-_MAX_STATUSES = 20  # the latest; each takes a look into its file
+_MAX_STATUSES = 20  # only the latest ones are used, as the file of each must be read
 
 
 @per_cluster

@@ -52,7 +52,8 @@ def node_changes(data: ClusterData) -> Iterator[Change]:
     """Yield the changes of all nodes."""
     nodes = dict.fromkeys(file.node for file in data.facts if file.node and isinstance(file.facts, SystemFacts))
     commands = {node: list(_sudo_changes(system_of(data, node))) for node in nodes}
-    polls = {poll for own in commands.values() for poll in _polls(own)}  # one node's log may be too short to tell
+    # A command that polls on one node is ignored on all, as another node's log may be too short to show the pattern.
+    polls = {poll for own in commands.values() for poll in _polls(own)}
     for node in nodes:
         facts = system_of(data, node)
         deliberate = (change for change in commands[node] if (change.user, change.command_text) not in polls)
@@ -114,6 +115,7 @@ def _owner_and_mode(status: PathStatus) -> str:
 
 
 def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
+    """Yield a change for each command in `facts` that was run with sudo, except commands that only read."""
     for entry in facts.sudo_commands:
         path, blank, arguments = _unwrapped(entry.command).partition(" ")
         program = path.rpartition("/")[2]
@@ -131,6 +133,7 @@ def _polls(commands: Sequence[Change]) -> set[tuple[str | None, str]]:
 
 
 def _is_regular(runs: Sequence[Change]) -> bool:
+    """Say whether `runs` of one command are numerous and evenly spaced enough to come from a program."""
     seconds = sorted({run.time_us // SECOND for run in runs})
     if len(seconds) < _FEWEST_POLLS:
         return False

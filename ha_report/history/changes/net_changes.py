@@ -6,7 +6,11 @@ from ha_report.cluster.model.changes import ADDED, CONFIGURATION_KINDS, DELETED,
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
-    """Return one of `changes` for each setting or object, leaving out whatever was reverted."""
+    """Return one of `changes` for each setting or object, leaving out whatever was reverted.
+
+    Changing a timeout from 20 to 30 and then to 60 is one change from 20 to 60. Setting target-role back to Started
+    counts as reverting. Changes outside the configuration and the tickets, such as of packages, are all kept.
+    """
     net_by_key: dict[object, Change] = {}
     for number, change in enumerate(changes):
         if change.kind not in CONFIGURATION_KINDS and change.kind != TICKET:

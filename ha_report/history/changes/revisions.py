@@ -1,4 +1,7 @@
-"""Which epochs of the configuration the files have, and when each was in force."""
+"""Which epochs of the configuration the files have, and when each was in force.
+
+The *epoch* is the CIB's version number for the configuration. Many scheduler inputs can have the same one.
+"""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -15,7 +18,7 @@ class SavedCib(NamedTuple):
     revision: Revision
     seen_us: int  # when the scheduler saved it, or when it was collected
     last_seen_us: int  # likewise, for the last file with this epoch
-    written_us: int | None  # of its last change, if the node's zone is that of the logs
+    written_us: int | None  # cib-last-written, assuming that the node's time zone is that of the logs
     is_input: bool  # the file is a scheduler input
 
 

@@ -23,7 +23,11 @@ _DATE = lazy_compile(
 
 
 def ticket_changes(data: ClusterData) -> Iterator[Change]:
-    """Yield how tickets were granted and revoked, by the logs and by the scheduler's inputs."""
+    """Yield how tickets were granted and revoked, by the logs and by the scheduler's inputs.
+
+    A logged line is a change with an exact time. A saved state only shows a change if it differs from the previous
+    state, and is ignored just after a logged one, as it may lag behind. Saved states are marked by `since_us=0`.
+    """
     states: dict[tuple[str, str | None], Change] = {}
     resources_by_ticket = _resources_by_ticket(data)
     observations = [(change.time_us, change) for change in _logged_ticket_changes(data)]
@@ -63,7 +67,7 @@ def _logged_ticket_changes(data: ClusterData) -> Iterator[Change]:
 
 
 def _saved_ticket_states(data: ClusterData) -> Iterator[Change]:
-    """Yield the state of each ticket in each input of the scheduler."""
+    """Yield the "granted" and "standby" flags of each ticket in each dated snapshot, marked by `since_us=0`."""
     for snapshot in data.snapshots:
         if snapshot.time_us is None:
             continue
@@ -78,6 +82,7 @@ def _latest_constraints(data: ClusterData) -> tuple[Constraint, ...]:
 
 
 def _resources_by_ticket(data: ClusterData) -> dict[str, list[str]]:
+    """Return the resources that depend on each ticket.  Each word of a constraint is a key, to fit any syntax."""
     resources: dict[str, list[str]] = defaultdict(list)
     for constraint in _latest_constraints(data):
         if constraint.kind != "ticket":

@@ -1,4 +1,9 @@
-"""Keeps a possibly incomplete XML tree of the configuration, and finds the changes made by a diff or a later CIB."""
+"""Keeps a possibly incomplete XML tree of the configuration, and finds the changes made by a diff or a later CIB.
+
+Users think in *objects*: a resource, a node, a constraint or a set of properties. A *view* of an object flattens its
+XML into named values, such as "meta target-role": "Stopped". Changes are found by comparing the views before and after
+an edit, or the views in two CIBs. The *subject* is the object's name; cluster-wide settings have an empty one.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +58,10 @@ class _ObjectView(NamedTuple):
 
 
 class Tree:
-    """The elements of a configuration.  An element that is known only from the path in a diff is "partial"."""
+    """The elements of a configuration.  An element that is known only from the path in a diff is "partial".
+
+    A diff can mention an element that no CIB has shown. Its other attributes and children are then unknown.
+    """
 
     def __init__(self, later: Tree | None = None) -> None:
         """Start empty.  The tree `later` supplies the names and paths of elements for which a diff has only the id."""
@@ -142,7 +150,10 @@ class Tree:
                 target.attrib = edit.element.attrib | target.attrib
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
-        """Apply `edit`, and return the previous state of each object that is touched."""
+        """Apply `edit`, and return the previous state of each object that is touched.
+
+        The previous state is a view, or None for an object that the edit creates.
+        """
         existing = self._elements.get(_key(edit.element))
         path = edit.path if edit.path is not None else self._path_of(edit.element)
         if path is None or len(path) > _MAX_DEPTH:
@@ -153,10 +164,12 @@ class Tree:
             return self._create(target, edit)
         if edit.action == DELETE:
             return self._delete(target, edit)
+        # The edit sets attributes.  Put in the old values that the diff gives, so that the view before is complete.
         target.attrib |= {name: value for name, value in edit.old.items() if value is not None}
         if target in self._partial:
             target.attrib |= {name: edit.element.attrib[name] for name in ("name", "uname") if edit.element.get(name)}
         before = self._owner_view(target)
+        # An attribute with an old value and no new one was removed.
         kept = {name: value for name, value in target.attrib.items() if name not in edit.old}
         if edit.old.keys() <= edit.element.attrib.keys():
             kept = target.attrib
@@ -165,6 +178,7 @@ class Tree:
         return before
 
     def _create(self, parent: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
+        """Add the element of `edit` below `parent`, replacing any with that id; return the objects' old views."""
         before = self._owner_view(parent)
         if (existing := self._elements.get(_key(edit.element))) is not None:
             if existing in self._ancestors(parent):  # only a damaged log puts an element into itself
@@ -175,6 +189,7 @@ class Tree:
         return dict.fromkeys(self._views(edit.element)) | before
 
     def _delete(self, target: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
+        """Remove `target`, as `edit` says, and return the old views of the objects that are touched."""
         if target in self._partial and edit.element.tag:  # the log has what was deleted
             parent = self._parents[target]
             self._detach(target)
@@ -184,6 +199,7 @@ class Tree:
         return before
 
     def _attach(self, parent: Element, element: Element, source: Source | None) -> None:
+        """Append `element` to `parent`, and index the element and all descendants as coming from the line `source`."""
         parent.append(element)
         self._parents[element] = parent
         for inner in element.iter():
@@ -231,12 +247,13 @@ class Tree:
         return _guess_path(element)
 
     def _ancestors(self, element: Element) -> Iterator[Element]:
+        """Yield `element` itself and then the ancestors, nearest first, without the root."""
         while element in self._parents:
             yield element
             element = self._parents[element]
 
     def _owner_view(self, element: Element) -> dict[_Key, _ObjectView | None]:
-        """Return the object that an element is or belongs to."""
+        """Return the view of the object that `element` is or belongs to, by key; empty if there is no such object."""
         owner = next(filter(self._is_object, self._ancestors(element)), None)
         return {} if owner is None else {_key(owner): self._view(owner)}
 
@@ -258,6 +275,11 @@ class Tree:
         )
 
     def _view(self, element: Element) -> _ObjectView:
+        """Return the named values of the object `element`.
+
+        A property set, a resource and a node have one value for each setting. Any other object, such as a constraint,
+        has a single value: its whole statement.
+        """
         name = element.get("id", "")
         if keyword := SETTING_KEYWORDS.get((self._parents[element].tag, element.tag)):
             return _ObjectView(element, SETTING, "", dict(_set_values(element, keyword)))
@@ -291,6 +313,7 @@ def _is_unique(key: _Key) -> bool:
 
 
 def _guess_path(element: Element) -> Path | None:
+    """Return where `element` must be, by the tag or by the ids that the usual tools give settings; else None."""
     if element.tag in _RESOURCE_TAGS or element.tag in _CONSTRAINT_KEYWORDS:
         section = "resources" if element.tag in _RESOURCE_TAGS else "constraints"
         return (section, None), _key(element)
@@ -309,6 +332,10 @@ def _set_values(attribute_set: Element, keyword: str) -> Iterator[tuple[str, _Va
 
 
 def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[str, _Value]]:
+    """Yield (name, value) for the agent, group members, settings and operations of `resource`.
+
+    The names follow the crm shell: "params ip", "meta target-role", "op monitor role=Promoted".
+    """
     if agent := ":".join(resource.attrib[name] for name in ("class", "provider", "type") if name in resource.attrib):
         yield "agent", _Value(agent, resource)
     if resource.tag == "group" and not is_partial:
@@ -339,6 +366,7 @@ def _format_attributes(element: Element, *excluded: str) -> str:
 
 
 def _statement(element: Element, *, is_complete: bool = True) -> str:
+    """Return `element` as one line: in the crm shell's syntax if complete, else as a list of attributes."""
     keyword = _CONSTRAINT_KEYWORDS.get(element.tag, element.tag)
     return (
         is_complete and one_line_statement(element)
@@ -375,6 +403,7 @@ def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[t
 
 
 def _resources_in(view: _ObjectView) -> tuple[str, ...]:
+    """Return the resources that `view` concerns: the resource itself, or all that a constraint names."""
     if view.kind != CONSTRAINT:
         return (view.subject,) if view.kind == RESOURCE else ()
     named = [view.element.get(name) for name in ("rsc", "with-rsc", "first", "then")]

@@ -1,4 +1,8 @@
-"""Finds the period for which the logs were collected, from a manifest, a recorded cut or the logs' first lines."""
+"""Finds the period for which the logs were collected, from a manifest, a recorded cut or the logs' first lines.
+
+A *manifest* is the collector's record of a bundle, with the period that was asked for. A *cut* is a record that the
+logs were trimmed to a period. A *tail* is a file with only the last lines of several logs, which can be of any age.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -58,6 +62,7 @@ def unread_spans(data: ClusterData, log: InputFile) -> list[SpanUs]:
 
 
 def _cuts(data: ClusterData) -> dict[str, Window]:
+    """Return the period of each recorded cut, by the path prefix of the files that were cut."""
     return {
         file.file.removesuffix(cut_record.FILE_NAME): Window(*cut)
         for file in data.facts_of_all_times
@@ -101,6 +106,7 @@ def known_since_us(data: ClusterData) -> int | None:
 
 
 def _logs_about_cluster(data: ClusterData, paths: set[str]) -> set[str]:
+    """Return the `paths` that have an event other than systemd's messages on units unrelated to the cluster."""
     events = (event for event in data.event_rows if event.file in paths)
     return {event.file for event in events if not is_about_other_unit(data, event.program, event.text)}
 

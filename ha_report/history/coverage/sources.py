@@ -1,8 +1,9 @@
-"""`Coverage`: the periods that each node's own logs cover.
+"""Works out the periods that each node's own logs cover: those in which any activity would have left a line.
 
-A log covers the time from its first line to its last.  An idle node writes nothing, so it also covers the silence before
-its first line, and that after its last if a manifest or a status shows that it was read later.  It covers no silence in
-which it is known to have been cut, or in which another file records something that it should have shown.
+A time is *logged* if it lies between the first and the last line of a log. A log *covers* more than that, because an
+idle node writes nothing: also the silence before the first line, and the silence after the last if a manifest or a
+status shows that the log was read later. A silence is not covered if the log is known to have been cut there, or if
+another file records something that the log should have shown. A *gap* is a time that no node's log covers.
 """
 
 from bisect import bisect_right
@@ -122,6 +123,12 @@ class Coverage:
         return {node: merge_spans(self._spans_of(node)) for node in self._logs}
 
     def _spans_of(self, node: str) -> Iterator[SpanUs]:
+        """Yield the periods that the logs of `node` cover, unsorted and possibly overlapping.
+
+        Each log covers its own time, less any holes that cannot be mere idleness. The silence between two consecutive
+        files of a rotation is covered, too. A *tail*, a file with only the last lines of several logs, covers just its
+        bursts of lines.
+        """
         logs = [log for log in self._logs[node] if not is_tail(log.file)]
         if tails := {log.file.path for log in self._logs[node] if is_tail(log.file)}:
             # The ends of several boots follow each other in one file, without the lines in between.
@@ -137,6 +144,7 @@ class Coverage:
                 yield from subtract_spans([silence], unread_spans(self._data, newer.file))
 
     def _begin_us(self, node: str, log: _NodeLog) -> int:
+        """Return from when `log` covers `node`: before the first line, if the node can have been idle until then."""
         data = self._data
         if log.file.is_cut_off:
             return log.first_us
@@ -147,6 +155,7 @@ class Coverage:
         return begin_us if self._activity.allows(node, (begin_us, log.first_us)) else log.first_us
 
     def _end_us(self, node: str, log: _NodeLog) -> int:
+        """Return until when `log` covers `node`: beyond the last line, if the node can have been idle since then."""
         data = self._data
         end_us = min(self._read_us(node, log), recorded_period(data, log.file).end_us or END_OF_TIME)
         last_status_us = self._last_status_us or log.last_us
@@ -156,6 +165,7 @@ class Coverage:
 
     def _read_us(self, node: str, log: _NodeLog) -> int:
         """Return when `log` was read; the time of the last line if nothing shows a later time."""
+        # The node's latest log is complete to the end if a status was collected with it.
         is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
         if is_latest and node in self._nodes_with_status:
             return END_OF_TIME
@@ -200,6 +210,7 @@ def _spans_with_lines(data: ClusterData, log: _NodeLog) -> list[SpanUs]:
 
 
 def _end_of_span(spans: Sequence[SpanUs], time_us: int | None) -> int | None:
+    """Return the end of the one among the sorted `spans` that contains `time_us`; None if none does."""
     if time_us is None:
         return None
     index = bisect_right(spans, time_us, key=itemgetter(0))
@@ -207,6 +218,7 @@ def _end_of_span(spans: Sequence[SpanUs], time_us: int | None) -> int | None:
 
 
 def _logs_by_node(data: ClusterData) -> dict[str, list[_NodeLog]]:
+    """Return, for each node, the files with lines of that node's controller, and the time that each file spans."""
     files = {file.path: file for file in data.inputs}
     spans: dict[tuple[str, str], SpanUs] = {}
     for event in events_of(data, *CONTROLLER_EVENTS):

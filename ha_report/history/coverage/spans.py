@@ -18,6 +18,7 @@ def merge_spans(spans: Iterable[SpanUs], slack_us: int = 0) -> list[SpanUs]:
 
 def subtract_spans(spans: Iterable[SpanUs], removed: Iterable[SpanUs]) -> Iterator[SpanUs]:
     """Yield the parts of `spans` that none of `removed` covers."""
+    # The holes are reversed, so that the earliest is `holes[-1]` and can be popped.  Each is (begin, end).
     holes = merge_spans(removed)[::-1]
     for first_us, end_us in merge_spans(spans):
         begin_us = first_us

@@ -1,6 +1,10 @@
 """Finds the absences of each node: the periods in which the node was not a cluster member.
 
 An absence reaches from the node's last sign of life to its return. The absences of one node do not overlap.
+
+away_periods.py supplies each `run`: the consecutive periods in which the node was not a member. This module adds the
+departure that other nodes reported, the fencings and the boots, and works out how the absence began (the *onset*) and
+when. Times are `Bounds`: a node that logged at 10:00:00 and was missed at 10:00:05 went down between the two.
 """
 
 from bisect import bisect_right
@@ -211,6 +215,10 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
 
 
 def _with_onset_and_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Absence:
+    """Return `absence`, made from `run`, with the last sign of life, the onset and the times filled in.
+
+    The order matters: the onset depends on the last sign of life, `begin` on the onset, and `halt` on `begin`.
+    """
     restart_us = _restart_us(absence)
     until_us = first_of(
         restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, just_before_rejoin_us(run)
@@ -234,6 +242,12 @@ def _last_alive_us(absence: Absence) -> int | None:
 
 
 def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
+    """Return how `absence` began, judging by the state in the first period of `run`.
+
+    After two exceptions (an exit that was no clean shutdown, and a remote node disconnected for lack of quorum): a
+    fencing is the onset only if the node was up until then; an absence that only a restart reveals began as the
+    previous boot ended; and a reported loss is refined by the next boot, a saved panic, or the end of the node's log.
+    """
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
     if exited_on_late_fencing_notice(data, run, departure, absence.request, fenced) or _has_lost_corosync(
@@ -293,7 +307,7 @@ def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure
         return False
     last = last_event_logged_by(data, absence.node, departure.time_us)
     is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
-    # A central log also loses an isolated node.
+    # A node's lines in a central log also end when only its network fails, so they count only if it restarted.
     has_log = last is not None and not (is_central_log and _restart_us(absence) is None)
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(data, departure)
@@ -304,6 +318,12 @@ def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure
 
 
 def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds:
+    """Return the earliest and the latest time at which `absence`, made from `run`, can have begun.
+
+    A fenced node went down between the request and the result. A remote node was lost after the last good monitor of
+    its connection. A node whose loss the others reported went away between the last proof of contact and their first
+    sign of silence. Otherwise a logged time is exact, or the absence began after the node was last seen online.
+    """
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
         done_us = absence.fenced.end_us if absence.fenced else None
@@ -383,6 +403,10 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
 
 
 def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:
+    """Return when the node of `absence` was a member again after `run`; None if the node is still away.
+
+    The upper bound is missing if the node's state became unknown. The bounds are wide if no log covers the return.
+    """
     last, after = absence.periods[-1], run.after
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
@@ -401,7 +425,9 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     back_us = back_us or alone_until_us(data, absence.node, after.begin_us)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
-    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
+    return Bounds(
+        first_of(back_us, after.begin_us), last_of(back_us, after.begin_us)
+    )  # it may become DC before it joins
 
 
 @per_cluster

@@ -1,7 +1,7 @@
 """Writes and reads the notes that `ha-report status` leaves about its check of the cluster's IP addresses.
 
-The file of a node has the line "unreached", or a line "unconfirmed RESOURCE" for each address whose fault a second
-sample in a settled cluster did not show again.
+A node's file has the line "unreached" if the node sent nothing.  Otherwise it has a line "unconfirmed RESOURCE" for
+each address that seemed faulty at the first check, but not when it was checked again in a settled cluster.
 """
 
 from collections.abc import Iterable

@@ -1,4 +1,7 @@
-"""Reads what `--try-addresses` has found.  collectors/node/address_tries.sh describes the file."""
+"""Reads what `--try-addresses` has found.  collectors/node/address_tries.sh describes the file.
+
+A *try* is either an ARP probe, which shows whether another machine has an address, or a connection to one of its ports.
+"""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -20,7 +23,7 @@ class Holder(NamedTuple):
     """A machine that answered the ARP probe for an address."""
 
     mac: str
-    node: str  # that sent the probe
+    node: str  # the node that sent the probe
     source: Evidence
 
 

@@ -1,4 +1,8 @@
-"""Finds the parts of a node's history in which the node was not a member; each part becomes one absence."""
+"""Finds the parts of a node's history in which the node was not a member; each part becomes one absence.
+
+The history has a period for each state of a node. In online, lost, fenced, booted, starting, online, the four in the
+middle form one *run* (`AwayPeriods`). A long gap in the logs can split a run, as the node may have been back meanwhile.
+"""
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
@@ -48,7 +52,7 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
             away = tuple(periods[first : part[-1] + 1])
             after = periods[part[-1] + 1] if part[-1] + 1 < len(periods) else None
             before = periods[first - 1] if first else None
-            if first == part[0] != run[0]:
+            if first == part[0] != run[0]:  # the preceding period lies before a gap in the logs
                 before = None
             if part[-1] != run[-1]:  # nothing shows whether it came back
                 unseen_us = begin_order(away[-1]) + SETTLED
@@ -105,6 +109,7 @@ def _absent_nodes(partition: Partition) -> tuple[str, ...]:
 
 
 def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int) -> bool:
+    """Say whether `periods[index]` proves that the node was away.  A state such as "pending" does not by itself."""
     period = periods[index]
     if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
         return (
@@ -145,6 +150,7 @@ def _partition_index(data: ClusterData) -> TimeIndex[Partition]:
 
 @per_cluster
 def _cluster_layer_starts(data: ClusterData) -> set[Source]:
+    """Return the lines that report a start of corosync or Heartbeat, as opposed to a start of Pacemaker."""
     starts = events_of(data, "stack-started")
     return {
         Source(event.file, event.line)

@@ -2,6 +2,10 @@
 
 The kernel logs its version first.  A container has no kernel log: there the journal's list of boots counts, or that the
 journal starts again after a shutdown.
+
+Several lines can show the same boot, so each becomes a *report* (a provisional `Boot`), and the reports are then
+merged. The *tail* of a boot is the end of the log before it, from which reboot_causes.py tells how the machine went
+down.
 """
 
 from bisect import bisect_left
@@ -30,7 +34,7 @@ from ha_report.history.time_bounds import last_of
 from ha_report.logs.lines.timestamps import DAY_S, second_of_day_in
 
 _TAIL_LINES = 120
-_MAX_EARLY_LINES = 1000  # that programs log during a boot, before the kernel's buffer is copied to the log
+_MAX_EARLY_LINES = 1000  # how many lines a boot can log before the kernel's buffer is copied to the log
 _HOUR_S = 3600
 
 
@@ -75,6 +79,7 @@ def without_pacemaker_since(data: ClusterData, node: str) -> float:
 
 
 def _node_boots(data: ClusterData, node: str) -> list[Boot]:
+    """Return the boots of `node` in order, each merged from the reports of that boot; a report with a tail leads."""
     journal_boots = _listed_boots(data, node)
     starts = sorted(_boot_reports(data, node, journal_boots), key=lambda start: start.time_us)
     boots: list[Boot] = []
@@ -115,6 +120,7 @@ def _journal_begins_late(boots: list[ListedBoot]) -> bool:
 
 
 def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
+    """Say whether `row` repeats the boot `earlier`: the same start, or no end and a start within that boot."""
     is_within = row.last_us is None and earlier.last_us is not None and row.first_us < earlier.last_us
     return is_within or row.first_us == earlier.first_us
 
@@ -155,6 +161,7 @@ def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:
 
 
 def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
+    """Say whether the report `start` shows the same boot as `reports`.  Times may differ more between two files."""
     in_file = [boot for boot in reports if boot.source.file == start.source.file]
     if not in_file:
         return start.time_us - reports[0].time_us <= LARGE_CLOCK_SKEW
@@ -171,6 +178,11 @@ def _with_tail(data: ClusterData, boot: Boot) -> Boot:
 
 
 def _with_tail_within(data: ClusterData, boot: Boot, distance: int) -> Boot:
+    """Return `boot` with the tail and the time of the last line, searching `distance` lines above the boot's line.
+
+    Only lines of the same host count. The times of day are compared, so `last_us` stays None unless the last line has
+    the boot's date or was written shortly before midnight. `boot` is returned unchanged if no line qualifies.
+    """
     file, line = boot.source
     if not data.quotes.line_count(file):
         return boot
@@ -197,6 +209,7 @@ def _with_tail_within(data: ClusterData, boot: Boot, distance: int) -> Boot:
 
 
 def _date_text(line: Evidence) -> str:
+    """Return the text of `line` before the hour: "Jan  5 " for "Jan  5 13:44:54"."""
     return line.text.partition(":")[0][:-2]
 
 

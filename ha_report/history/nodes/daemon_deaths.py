@@ -80,6 +80,7 @@ def fatal_signal_report(data: ClusterData, loss: Event) -> Event | None:
 
 
 def _fatal_signal(end: Event) -> str | None:
+    """Return the signal's number in systemd's line `end`; None without a signal, or for a request to terminate."""
     signal = _UNIT_SIGNAL.match(end.reason_text)
     return signal[1] if signal and signal[1] not in _TERMINATION_SIGNALS else None
 

@@ -1,4 +1,8 @@
-"""Reads what the collector learnt from the databases.  collectors/node/databases.sh describes the file."""
+"""Reads what the collector learnt from the databases.  collectors/node/databases.sh describes the file.
+
+The file has a section for each *sample*, one round of queries to one server. Each line is a name and a value, such as
+"result answered". A `DatabaseLook` pairs the first and the last sample, to tell a lasting problem from a passing one.
+"""
 
 from typing import NamedTuple
 

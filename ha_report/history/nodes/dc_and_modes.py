@@ -17,11 +17,16 @@ from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, Span
 
 
 def dc_times(data: ClusterData, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
-    """Return when `node` was the DC, by the node's own log, or else by the logs of other nodes."""
+    """Return when `node` was the DC, by the node's own log, or else by the logs of other nodes.
+
+    `periods` are the node's membership states: a term as DC also ends when the node goes down or restarts. Two terms
+    with only a brief election between them are merged.
+    """
     events = events_of(data, "dc-takeover", "dc-set", "dc-unset")
     relevant = [event for event in events if event.writer == node] or [
         event for event in events if event.kind == "dc-set"
     ]
+    # Each change has the line that makes the node DC, or None if the change ends a term.
     changes: list[tuple[int, Source | None]] = []
     for event in filter(has_time, relevant):
         source = Source(event.file, event.line) if _makes_dc(event, node) else None

@@ -1,4 +1,8 @@
-"""Groups the lines in which nodes report the loss of another node, so that each group is one departure."""
+"""Groups the lines in which nodes report the loss of another node, so that each group is one departure.
+
+Several daemons on every other node log the same loss. Each such line is a *report*. A group of reports ends when the
+node rejoins, or when a report must be about a later loss. departures.py then decides why the node left.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -56,7 +60,9 @@ def departure_reports(data: ClusterData) -> Iterator[DepartureReports]:
 
 
 def _group_reports(data: ClusterData, node: str, states: list[TimedEvent]) -> Iterator[DepartureReports]:
+    """Yield the departures of `node` from `states`, the lines that call the node lost or a member, in order of time."""
     reports: list[TimedEvent] = []
+    # `since_us` is the node's last join.  While `is_away` holds, the next line that calls it a member is a join.
     since_us, is_away = 0, True
     for event in states:
         time_us = event.time_us
@@ -98,7 +104,8 @@ def _has_rejoined(data: ClusterData, reports: list[TimedEvent], event: TimedEven
         and all(other.writer != report.writer for report in reports)
         for other in later
     )
-    return {"member", "lost"} in changes and is_after_all_losses
+    has_left_and_joined = {"member", "lost"} in changes  # in one and the same membership change
+    return has_left_and_joined and is_after_all_losses
 
 
 @per_cluster

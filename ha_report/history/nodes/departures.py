@@ -2,6 +2,9 @@
 
 Before a shutdown there is a request, and the node logs that it stops.  A node that was cut off keeps logging, and loses
 the other nodes.  A node that crashed logs nothing more.
+
+departure_reports.py groups the lines in which the others report that a node is gone. This module decides the `kind` of
+each such departure. Each `_..._proof` function returns the lines that prove one kind, or an empty list.
 """
 
 from typing import NamedTuple
@@ -82,6 +85,7 @@ def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     if not kinds or between(events_of(data, "token-lost"), time_us - longest_detection_us(data), time_us):
         return None
     near = between(events_of(data, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
+    # A leave counts only if the log goes on after it, as the complaint about a missing message would come next.
     last_lines = dict(sorted((event.file, event.line) for event in (*near, *departure.reports)))
     leaves = (event for event in near if event.reason and " left: " in event.reason)
     return next((event for event in leaves if event.line < last_lines[event.file]), None)
@@ -90,6 +94,11 @@ def leave_message(data: ClusterData, departure: Departure) -> Event | None:
 def _classify_departure(
     data: ClusterData, node: str, events: list[TimedEvent], since_us: int, back_us: int | None
 ) -> Departure:
+    """Return the departure of `node` that `events` report, between the joins at `since_us` and `back_us`.
+
+    The first kind with proof wins: "shutdown", "cut off", "fenced". Any other departure is "lost", unless corosync
+    lists the node as having left and nothing shows an unclean loss: then it is "left".
+    """
     reported_us = events[0].time_us
     time_us = _down_unnoticed_us(data, node, since_us, reported_us) or reported_us
     if back_us and back_us >= without_pacemaker_since(data, node):
@@ -137,6 +146,7 @@ def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int
         return None
     states = timed_between(events_of(data, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
     states = [event for event in states if event.value in LOST_STATES or event.time_us > last_us + ROUNDING]
+    # The restart does not explain the loss if the node was silent for too long, or the others reported on it meanwhile.
     if time_us - last_us > longest_detection_us(data) or any(event.node == node != event.writer for event in states):
         return None
     alive_us = max(last_us, since_us)  # `last_us` may be rounded down to before it joined
@@ -334,6 +344,7 @@ def _unclean_loss_proof(data: ClusterData, departure: Departure, time_us: int) -
 
 
 def _failed_ids(event: Event) -> set[str]:
+    """Return the ids of the nodes whose leave message corosync reports as missing in `event`."""
     if event.kind != "node-left-unclean":
         return set()
     return set(event.text.partition("failed: ")[2].split())

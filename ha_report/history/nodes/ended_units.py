@@ -1,4 +1,8 @@
-"""Finds when the systemd units of resources exited."""
+"""Finds when the systemd units of resources exited.
+
+Pacemaker notices a dead unit only at the next monitor, or not at all while monitors are paused. systemd logs the exit
+at once, so its line gives the true beginning of the outage.
+"""
 
 from collections.abc import Iterable, Iterator
 
@@ -34,6 +38,7 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             continue
         is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
         if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
+            # The unit ran at the previous result, so look for an exit since then.
             unit, good_us = unit_name(agent_of(data, result.base_resource)), previous.time_us or START_OF_TIME
             since_us = good_us
             if previous.operation == "start":
@@ -47,6 +52,7 @@ def unit_exits_found_by_monitors(data: ClusterData, results: Iterable[Event]) ->
             if end := next((end for end in unit_ends if end.kind == "unit-failed" or end.time_us > good_us), None):
                 yield result, end, max(end.time_us, good_us + 1)
         elif is_found_stopped and not previous:
+            # There is no earlier result to start from.
             monitor = result.base_resource, result.node, result.time_us
             if end := unmonitored_exit(data, *monitor) or exit_since_last_monitor(data, *monitor):
                 yield result, end, end.time_us

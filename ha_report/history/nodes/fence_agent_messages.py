@@ -2,6 +2,8 @@
 
 A fence agent writes to stderr, which the fencer logs under the agent's or the device's name, and to syslog under its own name
 (lib/fencing.py of fence-agents).
+
+A *run* is one call of an agent, recognised by its process. An *answer* is the fencer's line on how that call ended.
 """
 
 from collections.abc import Iterable, Iterator

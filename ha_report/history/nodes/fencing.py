@@ -1,4 +1,9 @@
-"""Attempts to fence a node: which node, with which device, and with what result."""
+"""Finds the attempts to fence each node: with which device, at whose request, and with what result.
+
+Several daemons on each node log every request and result, and the cluster retries after a failure. So consecutive lines
+are grouped into a *run*: a run of requests makes one `FenceRequest`, and a run of results one `Fencing`. A *result* is
+the fencer's verdict, while an *answer* is what a single fence device returned to the fencer.
+"""
 
 import re
 from bisect import bisect_right
@@ -120,7 +125,10 @@ def fencings(data: ClusterData) -> tuple[Fencing, ...]:
 
 
 def _fencings_of(data: ClusterData, node: str, results: list[TimedEvent]) -> Iterator[Fencing]:
-    """Yield the fencings of a node.  A request that has succeeded does not explain a later success."""
+    """Yield a `Fencing` for each run among the `results` for `node`, with the request that led to the run.
+
+    A request that has already succeeded does not explain a later success.
+    """
     fulfilled = None
     for run in in_runs(results, partial(_continues_fencing, data, node)):
         request = _request_of(data, node, run[0].time_us)
@@ -182,6 +190,10 @@ def _request_times(data: ClusterData, node: str) -> list[int]:
 
 
 def _group_requests(data: ClusterData, node: str, lines: list[TimedEvent]) -> Iterator[FenceRequest]:
+    """Yield one request for each run of repeats among `lines`, which ask to fence `node`.
+
+    A run ends with a successful fencing, a join of the node, or a pause longer than that between retries.
+    """
     results = (event for event in _result_events(data) if event.node == node and has_time(event))
     ends = sorted([*(event.time_us for event in results if fencing_succeeded(event)), *join_times(data, node)])
 
@@ -261,6 +273,11 @@ def _ends_in_success(run: list[TimedEvent]) -> bool:
 
 
 def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request: FenceRequest | None) -> Fencing:
+    """Return the `Fencing` of `node` that the results in `run` describe; `request` led to the first result.
+
+    The devices' answers and the agents' messages are taken from the time since the request. Without a request, they are
+    taken from as far back as one fencing can last.
+    """
     successes = [event for event in run if fencing_succeeded(event)]
     if successes:  # a failure after them only reports a request that the success had made needless
         run = between(run, START_OF_TIME, successes[-1].time_us)
@@ -367,6 +384,7 @@ def device_worked(answer: Event) -> bool:
 
 
 def _fenced_by(successes: list[TimedEvent]) -> str | None:
+    """Return the node that carried out the fencing, if one of the results `successes` names that node."""
     executors = [event.value for event in successes if event.value and " " not in event.value]
     executors += [event.reason.split()[0] for event in successes if event.reason and " on behalf of " in event.reason]
     return next(iter(executors), None)

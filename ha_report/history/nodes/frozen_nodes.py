@@ -14,8 +14,9 @@ from ha_report.logs.reader.merged_logs import log_reader
 def frozen_since(data: ClusterData, node: str, lost: Bounds, halt: Bounds) -> Bounds:
     """Return when `node` froze, if the node woke up only to be fenced; else `halt`, the time of going down.
 
-    If anything on the node logged during the pause, only corosync stood still, and the services ran on.  Without a witness,
-    the services may have ended with the pause or with the machine.
+    `lost` is when the node's absence began. corosync logs the length of a pause when it wakes up. If anything on the
+    node logged during the pause, only corosync stood still, and the services ran on. If no other node has a log of that
+    time, the services may have ended with the pause or with the machine.
     """
     if lost.latest_us is None or halt.latest_us is None:
         return halt

@@ -9,7 +9,7 @@ from ha_report.history.nodes.node_views import View, last_views
 def is_idle_outsider(data: ClusterData, node: str) -> bool:
     """Say whether `node` is up, is outside the membership of the other nodes, and runs no service.
 
-    Only a member knows what it runs.  For a node whose cluster is stopped or starting, the others' word counts.
+    Only a member knows what it runs.  For a node whose cluster is stopped or starting, the other nodes' view decides.
     """
     if node in data.stray_nodes:
         return True
@@ -25,6 +25,7 @@ def is_idle_outsider(data: ClusterData, node: str) -> bool:
 
 
 def _is_own_and_current(data: ClusterData, view: View) -> bool:
+    """Say whether `view` is a complete, dated status from the node's own files in the latest collection."""
     status = view.snapshot
     is_own = any(file.path == status.file and file.node == view.node for file in data.inputs)
     return is_own and status.time_us is not None and not status.is_cut_off and is_current(data, status.file)

@@ -1,4 +1,8 @@
-"""Reads what a node showed at the latest collection: the collector's files, and the list of processes."""
+"""Reads what a node showed at the latest collection: the collector's files, and the list of processes.
+
+A *look* is a direct check of a node at the time of collection, as opposed to a log. When several bundles are read
+together, the files of the earlier ones are out of date, and this module ignores them.
+"""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -29,7 +33,7 @@ class ListedProcess(NamedTuple):
     pid: int
     parent: int
     state: str
-    channel: str  # the function of the kernel in which it sleeps
+    channel: str  # the kernel function in which the process sleeps: WCHAN of ps
     command: str
     line: Evidence
 
@@ -48,6 +52,7 @@ def is_current(data: ClusterData, file: str) -> bool:
 
 @per_cluster
 def _status_times(data: ClusterData) -> dict[str, int]:
+    """Return the time of the status output in each directory of the inputs."""
     outputs = (each for each in data.snapshots if each.format != "cib")
     return {each.file.rpartition("/")[0]: each.time_us for each in outputs if each.time_us}
 
@@ -112,6 +117,7 @@ def common_ancestor(data: ClusterData, node: str, pids: Iterable[int]) -> Listed
 
 
 def _lineage(data: ClusterData, node: str, pid: int) -> dict[int, ListedProcess]:
+    """Return the process `pid` on `node` and the ancestors below init, nearest first, by process ID."""
     lineage = {}
     for _ in range(_MAX_ANCESTORS):
         if pid == 1 or (process := _processes(data, node).get(pid)) is None:

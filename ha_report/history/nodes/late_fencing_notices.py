@@ -21,6 +21,10 @@ def exited_on_late_fencing_notice(
     """Say whether the absence `run` began when Pacemaker exited on a late notice of the node's own fencing.
 
     An absence that begins with a boot or a cluster start is the earlier reset, not that exit.
+
+    `departure`, `request` and `fenced` belong to that absence. There are three signs: the node logged the notice just
+    after its cluster started; it left cleanly, for a fencing that was requested before it had joined; or it shut down
+    just after joining, at the moment when a fencing was reported as successful.
     """
     first = run.periods[0]
     node, time_us = first.node, first.begin_us

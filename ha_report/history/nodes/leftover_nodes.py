@@ -63,6 +63,7 @@ def leftover_nodes(data: ClusterData) -> list[LeftoverNode]:
 
 
 def _leftovers_in_status(data: ClusterData, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
+    """Yield the stale entries of `snapshots`.  The id and the proof are looked up in the status's text or XML."""
     for snapshot in snapshots:
         if not snapshot.leftovers:
             continue

@@ -1,6 +1,9 @@
 """Reconstructs the membership state of each node over time.
 
 The log of a node shows when its cluster started and stopped.  That it was lost is in the logs of other nodes.
+
+node_sightings.py collects these *sightings*, each with a `basis` that says what kind of evidence it is. They are
+replayed here in order of time, and each one that changes a node's state ends a period and begins the next.
 """
 
 from collections import defaultdict
@@ -56,10 +59,10 @@ class _NodeRecorder:
         self.periods: dict[str, list[NodePeriod]] = defaultdict(list)
         self._coverage = coverage
         self._last_seen: dict[str, int | None] = {}
-        self._up_until: dict[str, int] = {}  # since the last boot
+        self._up_until: dict[str, int] = {}  # until when each machine is known to have stayed up after its last boot
 
     def add(self, sighting: Sighting) -> None:
-        """Add the next sighting."""
+        """Apply `sighting`, the next in order of time, and begin a new period if the node's state changes."""
         if sighting.boot and not self.periods.get(sighting.node) and sighting.boot.last_us is None:
             return  # the logs begin with this boot
         periods = self.periods[sighting.node]
@@ -85,6 +88,7 @@ class _NodeRecorder:
         return is_repeat and self._coverage.has_long_gap(begin_order(last), sighting.order_us)
 
     def _begin_period(self, sighting: Sighting) -> None:
+        """End the current period of the node of `sighting`, and begin one in the sighted state."""
         periods = self.periods[sighting.node]
         before = periods[-1].state if periods else Membership.UNKNOWN
         is_exact = sighting.basis in (LOGGED, REJOINED, JOINED, MEMBER) and sighting.time_us is not None
@@ -115,10 +119,10 @@ class _NodeRecorder:
 
         Nothing changes if the log of an online node shows what they did meanwhile.
         """
-        non_members = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
-        logged = {node for node in non_members if self._coverage.is_logged(node, start.order_us)}
-        if start.time_us is not None and all(non_members[node].state != Membership.ONLINE for node in logged):
-            for node, last in non_members.items():
+        other_nodes = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
+        logged = {node for node in other_nodes if self._coverage.is_logged(node, start.order_us)}
+        if start.time_us is not None and all(other_nodes[node].state != Membership.ONLINE for node in logged):
+            for node, last in other_nodes.items():
                 is_seen = last.state == Membership.BOOTED and self._up_until[node] > start.order_us
                 if last.state != Membership.UNKNOWN and not (is_seen or self._coverage.has_log(node)):
                     self._begin_period(start._replace(node=node, state=Membership.UNKNOWN, source=None))
@@ -133,6 +137,7 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
         return sighting.state
     old, new = before.state, sighting.state
     age_us = sighting.order_us - begin_order(before)  # an undated state is older than any tolerance
+    # What a sighting may change depends on its basis.  A status lags, so it does not overrule a fresh logged state.
     if sighting.basis == IN_STATUS:
         # The scheduler counts a node as online before crm_mon does.
         is_joining = (
@@ -140,20 +145,24 @@ def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
         )
         is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_vaguer_state(old, new)
     elif sighting.basis == WRITES_LOG:
+        # Mere activity ends only "offline", "booted", or a shutdown or fencing that is well past in the same log.
         has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > SHUTDOWN_DELAY
         is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= SHUTDOWN_DELAY
         is_unchanged = is_exiting or (
             not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
         )
     elif sighting.basis == MEMBER_LIST:
+        # Such evidence only ends an absence, or makes an unknown node online.
         is_unchanged = old not in AWAY_STATES and (old, new) != (Membership.UNKNOWN, Membership.ONLINE)
     elif sighting.basis in (JOINED, MEMBER):
+        # Here a join ends only "unclean", "fenced", "offline" and "booted"; other absences end with REJOINED.
         is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
         is_reported = sighting.basis == JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
         is_first_contact = is_unseen and sighting.basis == JOINED
         has_joined = is_first_contact or ((is_unseen or is_reported) and age_us > STATUS_AGE)
         is_unchanged = old in AWAY_STATES - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
+        # LOGGED or REJOINED: the line is believed, unless it only repeats the state in vaguer words.
         is_new_loss = new == Membership.LOST and age_us > SHUTDOWN_DELAY  # it was back, though no line shows that
         is_unchanged = (_is_vaguer_state(old, new) and not is_new_loss) or (
             sighting.basis == REJOINED and old == Membership.STARTING

@@ -1,4 +1,8 @@
-"""Collects what the logs and statuses show of the state of each node, one moment at a time."""
+"""Collects *sightings*: what one log line or status shows of the state of one node at one moment.
+
+"node02 is now lost" in the log of node01 is a sighting of node02 as LOST. Sightings can contradict each other, so each
+has a `basis`, the kind of evidence. node_periods.py weighs them and joins them into periods.
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator
@@ -45,7 +49,7 @@ from ha_report.history.nodes.partitions import departures_of_absent, is_reported
 from ha_report.history.statuses import ClusterStatus, statuses
 from ha_report.history.transcripts import was_shut_down
 
-# As peers and the scheduler report a member.
+# The words with which other nodes and the scheduler describe a member.
 _ONLINE_WORDS = (
     "member",
     "active",
@@ -63,11 +67,21 @@ _STATE_AFTER_DEPARTURE = {
 }
 _NODE_DAEMONS = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
 # The kinds of evidence for a node's state (`basis`), in the order in which simultaneous ones are applied.
+#   LOGGED       a line reports the change itself, such as a start, a loss or a fencing
+#   REJOINED     the node came back from a departure
+#   JOINED       another node logged that the node is now a member
+#   MEMBER       a line implies that the node is a member, such as its election as DC
+#   WRITES_LOG   the node is active, which does not prove that it has joined
+#   IN_STATUS    a status, or the collector, shows the state
+#   MEMBER_LIST  a list of members shows the state, or work that only a member can do
 LOGGED, REJOINED, JOINED, MEMBER, WRITES_LOG, IN_STATUS, MEMBER_LIST = range(7)
 
 
 class Sighting(NamedTuple):
-    """An observation of a node's state at one moment."""
+    """An observation of a node's state at one moment.
+
+    `order_us` is the position in the order of time. Unlike `time_us`, it is set even if the source has no time.
+    """
 
     order_us: int
     basis: int
@@ -186,6 +200,7 @@ def _from_corosync_deaths(data: ClusterData) -> Iterator[Sighting]:
 
 
 def _from_peer_logs(data: ClusterData) -> Iterator[Sighting]:
+    """Yield the joins, departures and returns of nodes, as the other nodes and the scheduler logged them."""
     all_departures = departures_of_absent(data)
     # The joins after which a node left again within the same second.
     gone_again = {
@@ -308,6 +323,7 @@ def _is_result_after_restart(data: ClusterData, fencing: Fencing) -> bool:
 
 
 def _from_statuses(data: ClusterData, coverage: Coverage) -> Iterator[Sighting]:
+    """Yield a sighting for each node in each status, except where the status may predate the node's join."""
     for status in statuses(data):
         members = {node for node, text in status.node_states.items() if text.startswith(ACTIVE_NODE_STATES)}
         cut_off = _cut_off_among(data, members, status.order_us)

@@ -120,7 +120,7 @@ def _has_joined(data: ClusterData, view: View) -> bool:
 
 
 def settled_views(data: ClusterData) -> list[View]:
-    """Return the last views that can show a partition."""
+    """Return the last views of the nodes that are not still joining.  Only these views can show a partition."""
     return [view for view in last_views(data) if view.node not in joining_nodes(data)]
 
 

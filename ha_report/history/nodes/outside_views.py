@@ -1,4 +1,7 @@
-"""Distinguishes a cluster without quorum from a node that lacks quorum because it is cut off or has yet to join."""
+"""Distinguishes a cluster without quorum from a node that lacks quorum because it is cut off or has yet to join.
+
+Such a node has an *outside view*: it logs that there is no quorum, while the cluster works on without it.
+"""
 
 from bisect import bisect_right
 from operator import attrgetter
@@ -39,6 +42,7 @@ def is_of_outdated_view(data: ClusterData, event: Event) -> bool:
 
 
 def _is_cut_off_from_quorum(data: ClusterData, node: str, time_us: int) -> bool:
+    """Say whether `node` was on the cut-off side of a partition at `time_us`, while another side kept quorum."""
     index = bisect_right(partitions(data), time_us + CLOCK_SKEW, key=attrgetter("begin_us"))
     if not index:
         return False
@@ -74,6 +78,7 @@ def _keeps_quorum(data: ClusterData, node: str, time_us: int) -> bool:
         return False
     if last:
         return last.value in _QUORATE
+    # No earlier line tells.  If the next one reports gaining quorum, the node had none before.
     return following is None or following.value not in _QUORATE
 
 

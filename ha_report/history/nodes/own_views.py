@@ -69,6 +69,7 @@ def awaits_first_election(data: ClusterData) -> bool:
 
 
 def _unjoined_view(data: ClusterData) -> Snapshot | None:
+    """Return the last status that lists nodes, if from a node that has not joined.  A CIB is the last resort."""
     views = [snapshot for snapshot in views_of_cluster(data.snapshots) if snapshot.nodes]
     outputs = [snapshot for snapshot in views if snapshot.format != "cib"] or views
     return outputs[-1] if outputs and outputs[-1].unjoined_nodes else None

@@ -1,4 +1,9 @@
-"""Finds the periods in which the cluster was partitioned, and whether quorum is lacking at the end of the files."""
+"""Finds the periods in which the cluster was partitioned, and whether quorum is lacking at the end of the files.
+
+A partition is made from the departures of the kind "cut off" that happened at about the same time. Its *sides* are the
+groups of nodes that still saw each other. Each side reports the other as lost, so this module also decides which of
+these departures count: those of the side that was *cut off*, which is the smaller one or the one without quorum.
+"""
 
 from bisect import bisect_left, bisect_right
 from operator import attrgetter
@@ -115,6 +120,7 @@ def _is_lost_by_cut_off(data: ClusterData, departure: Departure) -> bool:
 
 
 def _fenced_side(data: ClusterData, partition: Partition) -> tuple[str, ...]:
+    """Return the side of `partition` on which a node was fenced right after the split; empty unless just one was."""
     fencings = fencings_while_away(data, partition.begin_us, partition.end_us)
     fenced = {
         fencing.node
@@ -134,11 +140,13 @@ def partitions(data: ClusterData) -> tuple[Partition, ...]:
 
 
 def _is_same_partition(group: list[Departure], departure: Departure) -> bool:
+    """Say whether `departure` belongs to the split in `group`: soon after the start, and before all nodes were back."""
     has_ended = all(earlier.back_us and earlier.back_us + CLOCK_SKEW < departure.time_us for earlier in group)
     return not has_ended and departure.time_us - group[0].time_us <= LOSS_REPORTED
 
 
 def _build_partition(data: ClusterData, group: tuple[Departure, ...]) -> Partition:
+    """Return the partition made of the departures in `group`, which lasts until the last reported return."""
     begin = min(departure.time_us for departure in group)
     return_times = [departure.back_us for departure in group if departure.back_us is not None]
     end = max(return_times) if return_times else None
@@ -187,7 +195,10 @@ def _nodes_on_reporters_side(data: ClusterData, group: tuple[Departure, ...]) ->
 
 
 def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tuple[str, ...], ...]:
-    """Return the sides of the partition `group`, largest first: sets of nodes that did not lose each other."""
+    """Return the sides of the partition `group`, largest first: sets of nodes that did not lose each other.
+
+    `companions` maps a node to a reporter in the same membership. It places the nodes that no report mentions.
+    """
     lost_pairs = {
         frozenset((departure.node, event.writer)) for departure in group for event in departure.reports if event.writer
     }

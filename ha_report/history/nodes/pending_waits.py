@@ -22,7 +22,7 @@ class Holder(NamedTuple):
 
     pid: int
     program: str
-    unit: str | None  # of which it is the main process
+    unit: str | None  # the systemd unit whose main process it is
     path: str
     line: Evidence
 
@@ -55,6 +55,7 @@ def mount_users(data: ClusterData, resource: str, node: str) -> tuple[Holder, ..
 
 
 def _section(data: ClusterData, node: str, *words: str) -> list[Evidence]:
+    """Return the lines below the heading `words` in the collector's file on the pending operations of `node`."""
     return next((lines for heading, lines in latest_sections(data, node, PENDING_FILE) if (*heading,) == words), [])
 
 

@@ -161,12 +161,17 @@ def boot_end_of(data: ClusterData, departure: Departure) -> BootEnd | None:
 
 
 def _classify_boot_end(data: ClusterData, boot: Boot, departure: Departure | None) -> BootEnd:
+    """Return how the machine went down before `boot`; `departure` is the loss that other nodes saw, if any.
+
+    The first of these that has evidence wins: a kernel panic, a fencing message through sbd, sbd's watchdog, another
+    fencing, a requested shutdown. Without any, the end was abrupt if the last lines are known, and else unknown.
+    """
     last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
     how = ShutdownKind.ABRUPT if last or _is_end_logged(data, boot) else ShutdownKind.UNKNOWN
     end = BootEnd(boot, how, departure, last)
     sbd_reports = _final_sbd_reports(data, boot)
     panic = panic_of(data, boot.node, boot.last_us or boot.time_us, boot.time_us)
-    # sbd can crash the kernel.
+    # sbd can reset a node by crashing the kernel through sysrq.  The cause is then sbd, and not the panic.
     if panic and not ("sysrq" in panic.reason and sbd_reports.keys() & {"reset", "message"}):
         return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
     if "message" in sbd_reports:
@@ -273,6 +278,7 @@ def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, 
             return ()
         return "disk", *cluster_reasons
     if "reset" in sbd_reports:
+        # The empty name stands for a reset whose reason sbd did not log.
         return cluster_reasons or ("",)
     settings = sbd_settings(data, boot.node)
     is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
@@ -280,6 +286,7 @@ def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, 
 
 
 def _clean_shutdown_line(boot: Boot) -> Source | None:
+    """Return the line before `boot` that shows an orderly shutdown: init's last steps, or the logger's exit."""
     lines = [line for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)]
     has_booted_soon = boot.last_us is not None and boot.time_us - boot.last_us <= LONGEST_BOOT
     # The logger may be stopped before the last steps, or on its own long before a crash.
@@ -289,6 +296,7 @@ def _clean_shutdown_line(boot: Boot) -> Source | None:
 
 
 def _request_before(data: ClusterData, boot: Boot) -> ShutdownRequest | None:
+    """Return the shutdown that led to `boot`, from the line that announces the shutdown or else from the last lines."""
     since_us = boot.previous_us or START_OF_TIME
     if boot.last_us:
         since_us = max(since_us, boot.last_us - longest_shutdown_us(data))
@@ -372,6 +380,8 @@ def _shutdown_requests(
     """Yield (time, who asked, line) for each request that can have shut `node` down at `time_us`.
 
     shutdown(8) and an upgrade can schedule a shutdown for later.
+
+    `booted_us` is the node's last boot. `pattern` matches the commands that stop either the machine or the cluster.
     """
     since_us = max(booted_us, time_us - DAY)
     for event in timed_between(written_by(data, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):

@@ -1,6 +1,9 @@
 """Finds a lost node's last sign of life, and when the other nodes first noticed the silence.
 
 Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warning()` of exec/totemsrp.c in corosync.
+
+corosync passes a token round the *ring* of members, and logs how long it has waited for a missing one. Counting back
+from that line gives a time at which the lost node still worked. An *observer* is a node that reported the loss.
 """
 
 from bisect import bisect_right
@@ -49,7 +52,7 @@ def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
     """Return until when the last sign of life shows that the node of `departure` was still a member."""
     silent_us = silent_since(data, departure)
     seen = last_sign_of_life(data, departure.node, silent_us)
-    if leave_message(data, departure):  # it has only just sent that
+    if leave_message(data, departure):  # the node was a member until it sent that message
         return last_of(seen and seen.time_us, silent_us - NEW_MEMBERSHIP)
     if seen is None or seen.time_us is None:
         return None
@@ -145,6 +148,7 @@ def _without_stale_warning(events: list[TimedEvent]) -> list[TimedEvent]:
 
 
 def _observer_events_before_loss(data: ClusterData, departure: Departure, *kinds: str) -> Iterator[TimedEvent]:
+    """Yield the events of `kinds` that the reporters of `departure` logged while they were detecting the loss."""
     begin_us = max(departure.since_us, departure.time_us - longest_detection_us(data))
     observers = {report.writer for report in departure.reports}
     return (
@@ -162,6 +166,7 @@ def pause_ms(report: Event) -> float:
         return 0.0
     if report.kind == "cpu-stuck":
         length_ms *= SECOND_MS
+    # A pause cannot be longer than the time since 1970.
     if length_ms * MILLISECOND < (report.time_us or END_OF_TIME):
         return length_ms
     return 0.0

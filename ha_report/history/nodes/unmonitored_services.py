@@ -1,5 +1,8 @@
 """Finds when services stopped while the cluster did not monitor them, from systemd units, logs and process lists.
 
+For example, somebody stops PostgreSQL by hand in maintenance mode, and the status still shows it as started.  That is
+an *unwatched stop*.  It ends when the service is started by hand, or when the cluster's next operation finds out.
+
 Sources: heartbeat/* of resource-agents for the programs that agents start; postmaster.c of PostgreSQL, mysqld.cc of
 MariaDB and server.c of Redis for their first and last words.
 """
@@ -33,13 +36,13 @@ _APACHE, _MYSQL, _POSTGRESQL, _REDIS = (
     r"postgres|postmaster",
     r"(?:redis|valkey)-server",
 )
-# By the last part of the agent's name, which for a systemd unit is that of the unit.
+# A pattern for the server's process name, by the last part of the agent's name (for a systemd resource, the unit).
 _PROGRAMS = {
     "apache": _APACHE, "apache2": _APACHE, "httpd": _APACHE, "nginx": "nginx", "mysql": _MYSQL, "mysqld": _MYSQL, "mariadb": _MYSQL,
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
     "redis": _REDIS, "galera": _MYSQL,
 }  # fmt: skip
-_UNIT_RUNS = {"Stopping": False, "Started": True, "Finished": True}  # after such a message of systemd
+_UNIT_RUNS = {"Stopping": False, "Started": True, "Finished": True}  # whether it runs after systemd's verb
 _STOP_OR_START = {
     _POSTGRESQL: lazy_compile(r"received \w+ shutdown request|(?P<start>database system is ready to accept)"),
     _MYSQL: lazy_compile(r": Normal shutdown|(?P<start>: ready for connections)"),
@@ -53,7 +56,7 @@ class Sighting(NamedTuple):
     time_us: int | None
     runs: bool
     source: Source
-    is_exact: bool = True  # False: it became so at some earlier time
+    is_exact: bool = True  # False: the service stopped or started at some time before `time_us`
 
 
 class UnwatchedStop(NamedTuple):
@@ -160,7 +163,10 @@ class _Instance:
         self._program = _PROGRAMS.get(agent_type(self._agent) or "")
 
     def stops(self, status_us: int | None, earlier: Sequence[UnwatchedStop]) -> list[UnwatchedStop]:
-        """Return the stops ended by a start or a failed monitor, the stop that lasts, and any others seen `earlier`."""
+        """Return the unwatched stops of this instance: the ended ones, and any that lasts at the status of `status_us`.
+
+        `earlier` has the stops that earlier bundles showed. They are added unless one of the others covers them.
+        """
         periods = unwatched_periods(self._data, self._resource, self._node)
         stops = [stop for period in periods for stop in self._logged_stops(period) if not stop.lasts]
         if self._row and self._row.managed is False and (lasting := self._lasting_stop(status_us)):
@@ -195,6 +201,10 @@ class _Instance:
         return self._results[index] if index < len(self._results) else None
 
     def _lasting_stop(self, status_us: int | None) -> UnwatchedStop | None:
+        """Return the stop that still lasts, although the status of `status_us` shows the instance as running.
+
+        A logged stop is preferred, as it has a time. Otherwise the unit's state or the process list must show the stop.
+        """
         role = self._role_at(END_OF_TIME)
         last_result_us = self._results[-1].time_us if self._results else None
         if role is None or (status_us and is_later(last_result_us, status_us + ROUNDING)):
@@ -209,7 +219,8 @@ class _Instance:
         return UnwatchedStop(self._resource, self._node, role, look) if look and not is_back else None
 
     def _logged_stops(self, period: Window) -> Iterator[UnwatchedStop]:
-        sightings = self._of_unit(self._unit, period) if self._unit else self._of_server(period)
+        """Yield the stops that systemd or the server logged during `period`, while the instance counted as running."""
+        sightings = self._unit_sightings(self._unit, period) if self._unit else self._server_sightings(period)
         changes = [next(alike) for _, alike in groupby(sightings, lambda sighting: sighting.runs)]
         for stop, start in zip(changes, [*changes[1:], None], strict=False):
             role = self._role_at(time_or_end(stop))
@@ -232,7 +243,8 @@ class _Instance:
             return None
         return result.role or ("Unpromoted" if is_promotable(self._data, self._resource) else "Started")
 
-    def _of_unit(self, unit: str, period: Window) -> list[Sighting]:
+    def _unit_sightings(self, unit: str, period: Window) -> list[Sighting]:
+        """Return the starts and stops of `unit` that systemd logged during `period`; none if the unit never ended."""
         data, node, (begin_us, end_us) = self._data, self._node, period
         ends = logged_by(data, node, begin_us or START_OF_TIME, end_us or END_OF_TIME, "unit-stopped", "unit-failed")
         own = (end for end in ends if unit_name(f"systemd:{end.value}") == unit)
@@ -250,7 +262,7 @@ class _Instance:
                 jobs.append(Sighting(message.time_us, _UNIT_RUNS[verb], message.source))
         return sorted([*jobs, *stops], key=lambda each: (time_or_end(each), each.source.line))
 
-    def _of_server(self, period: Window) -> list[Sighting]:
+    def _server_sightings(self, period: Window) -> list[Sighting]:
         """Return the starts and stops during `period` in the database server's own log.
 
         Return nothing if there are several servers of one kind, whose logs cannot be told apart.
@@ -293,7 +305,7 @@ def _begin_us(stop: UnwatchedStop) -> int:
 def proof_of_no_server(data: ClusterData, resource: str, node: str) -> Evidence | None:
     """Return the header of the process list of `node`, if the list has no server of the kind that `resource` runs."""
     kind, programs = agent_type(agent_of(data, resource)) or "", running_programs(data, node)
-    if kind not in _PROGRAMS or kind == "galera":  # whose server only starts with the promotion
+    if kind not in _PROGRAMS or kind == "galera":  # Galera's server starts only with the promotion
         return None
     if not programs or any(re.match(_PROGRAMS[kind], name) for name in programs):
         return None

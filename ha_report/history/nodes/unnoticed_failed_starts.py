@@ -90,9 +90,10 @@ def _successful_starts(data: ClusterData, resource: str, node: str) -> list[Even
 def _first_time_and_output(
     data: ClusterData, resource: str, node: str, unit: str, starts: list[Event]
 ) -> tuple[int | None, tuple[Evidence, ...]]:
-    """Return since when the starts have logged the same error as the last one, and the output of the last one."""
+    """Return since when `starts` (latest first) have logged the latest start's error, and that start's output."""
     if not starts:
         return None, ()
+    # The latest start may be in several logs.  Use the log that has most of the unit's output.
     copies = (start for start in starts if time_or_end(starts[0]) - time_or_end(start) <= ROUNDING)
     first = max(copies, key=lambda start: len(_output_of(data, resource, node, unit, start)))
     output = _output_of(data, resource, node, unit, first)

@@ -1,4 +1,8 @@
-"""Finds the lines that an agent logged, at any level, during an operation."""
+"""Finds the lines that an agent logged, at any level, during an operation.
+
+An agent's line often names no operation. It is placed by the *steps* around it: the lines in which the same node logged
+a request or a result for the resource. A step with a return code is a result.
+"""
 
 import re
 from bisect import bisect_left, bisect_right
@@ -72,17 +76,22 @@ def is_of_other_operation(data: ClusterData, message: Source, operation: FailedO
         return (
             enclosing is not None
             and enclosing.operation != operation.operation
-            and not _may_mislead(enclosing, operation)
+            and not _is_start_before_monitor(enclosing, operation)
         )
     if message.line < report.line:
         previous = _previous_result(data, operation, report)
-        return previous is not None and previous.line > message.line and not _may_mislead(previous, operation)
+        return (
+            previous is not None and previous.line > message.line and not _is_start_before_monitor(previous, operation)
+        )
     later = steps[bisect_right(steps, report.line, key=_LINE) : bisect_left(steps, message.line, key=_LINE)]
     return any(step.operation != operation.operation for step in later)
 
 
-def _may_mislead(result: Event, operation: FailedOperation) -> bool:
-    """Say whether `result` is of the start before a failed monitor, which may only have seemed to work."""
+def _is_start_before_monitor(result: Event, operation: FailedOperation) -> bool:
+    """Say whether `result` is a successful start before the failed monitor `operation`.
+
+    Such a start may only have seemed to work, so the agent's lines in it can explain the monitor's failure.
+    """
     return (operation.operation, result.operation, result.rc) == ("monitor", "start", OcfRc.OK)
 
 
@@ -121,9 +130,10 @@ def _local_steps(data: ClusterData, resource: str) -> dict[tuple[str | None, str
 
 
 def is_line_of_agent(data: ClusterData, line: Evidence, resource: str, node: str | None) -> bool:
-    """Say whether the agent of `resource` logged a message in `line`, and not on another node than `node`.
+    """Say whether `line` is a message from the agent of `resource`, and is not from a node other than `node`.
 
-    A host that is none of the cluster's nodes counts, as people disguise the names in only a part of what they paste.
+    A host that is none of the cluster's nodes is accepted, as people disguise the names in only a part of what they
+    paste.
     """
     name = base_name(resource)
     if name not in line.text or not re.search(rf"\({re.escape(name)}(?::\d+)?\)\[\d+\]: ", line.text):

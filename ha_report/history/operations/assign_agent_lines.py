@@ -41,10 +41,11 @@ def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) ->
         _with_operation(event, by_pid, by_agent) if event.kind == "agent-error" and has_time(event) else event
         for event in events
     ]
-    return _with_only_operations(attributed, agents)
+    return _assigned_by_elimination(attributed, agents)
 
 
 def _with_operation(event: TimedEvent, by_pid: _Runs, by_agent: _Runs) -> Event:
+    """Return the agent's error `event` with the operation of the same pid, or else the agent's last started one."""
     time_us = event.time_us
     window = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
     same_pid = between(by_pid.get((event.node, str(event.pid)), []), *window)  # it is named at the start or at the end
@@ -69,7 +70,7 @@ def _last_started_run(runs: list[TimedEvent], event: TimedEvent) -> TimedEvent |
     return max(between(runs, START_OF_TIME, event.time_us), key=time_or_end, default=None)
 
 
-def _with_only_operations(events: list[Event], agents: Mapping[str, str]) -> list[Event]:
+def _assigned_by_elimination(events: list[Event], agents: Mapping[str, str]) -> list[Event]:
     """Return `events`, giving each error without a resource to the only operation that could have written the error."""
     unnamed = (event for event in events if event.kind == "agent-error" and _is_unnamed(event) and has_time(event))
     errors = grouped(unnamed, lambda event: (event.file, event.writer))

@@ -28,7 +28,7 @@ def is_recurring_monitor(failure: Failure) -> bool:
 
 @per_cluster
 def jobs_before(data: ClusterData, failure: Failure) -> list[list[ScheduledJob]]:
-    """For each of the first runs of the monitor `failure`, return the jobs that started since the run before."""
+    """Return, for each of the first five runs of the failed monitor `failure`, the jobs that started just before."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
     runs = (scheduled_jobs(data, failure.node, _time_of_fault(data, failure, time_us)) for time_us in failure_times)
     return [[job for job in jobs if not _SYSSTAT.search(job.name)] for jobs in runs]
@@ -82,4 +82,5 @@ def _job_times(data: ClusterData, node: str | None, window: int) -> defaultdict[
 
 
 def _detection_us(failure: Failure) -> int:
+    """Return how long the monitor `failure` can have taken to notice a fault: about one interval, 10 s if unknown."""
     return min((failure.first.interval_ms or 10_000) * 1000 + CLOCK_SKEW, SIGN_TO_FAILURE)

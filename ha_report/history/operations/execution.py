@@ -1,5 +1,8 @@
 """Merges the log lines and status entries that report the same execution of an operation.
 
+A *record* is one such line or entry.  Its *reporter* is the source, such as the controller or the CIB, and its `moment`
+says what its time means: the beginning of the operation, the "end", or only when the scheduler "reported" the failure.
+
 Records report the same execution if node, resource, operation, interval and call agree.  A record without a call goes to
 the execution nearest in time.  Call numbers begin again when the cluster starts on a node, so equal calls far apart in
 time are two executions.
@@ -94,6 +97,7 @@ class Execution:
             self._add_time(record, record.time_us)
 
     def _add_time(self, record: OperationRecord, time_us: int) -> None:
+        """Note `time_us` of `record`: as the execution's time if most reliable so far, and in the reporter's span."""
         self.has_time = True
         rank = _time_rank(record)
         if record.reported_by != "agent" and rank < self._best_rank:
@@ -114,6 +118,7 @@ class Execution:
         return self._names == {record.resource} or base_name(record.resource) in self._names | {record.resource}
 
     def _has_no_conflict(self, record: OperationRecord) -> bool:
+        """Say whether `record` agrees with this execution in call, interval, return code, and the reporter's times."""
         if None not in (self.call, record.call) and self.call != record.call:
             return False
         if record.interval_ms is not None and not self._intervals <= {record.interval_ms}:
@@ -134,6 +139,10 @@ class Execution:
         return distance_us <= self._tolerance_us(record) or self._differs_by_time_zone(record, distance_us)
 
     def _tolerance_us(self, record: OperationRecord) -> int:
+        """Return how far in time `record` may be from this execution's records.
+
+        Records of the same moment differ only by the delay of logging. A beginning and an end differ by the run time.
+        """
         if self._moments == {record.moment}:
             return LOG_LAG
         durations = [ms for ms in (self._duration_ms, record.exec_ms) if ms is not None]

@@ -1,4 +1,9 @@
-"""Finds when a failed operation ran, and healthy periods of the same resource, whose messages serve as a baseline."""
+"""Finds when a failed operation ran, and healthy periods of the same resource, whose messages serve as a baseline.
+
+A message that the resource also logs when all is well cannot explain a failure. The word *run* has two uses here: the
+run of a failure is one execution of the operation, while a *good run* is a time that the resource spent on a node
+without failing soon after its start.
+"""
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
@@ -58,10 +63,12 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     begin_us = end_us - duration_us
     if failure.first.interval_ms:
         begin_us -= min(failure.first.interval_ms * 1000, TROUBLE_ONSET)
+    # If monitors were paused, the service may have ended long before.  Reach back to that end.
     if unit_exit := unmonitored_exit(data, failure.resource, failure.node, end_us):
         begin_us = min(begin_us, unit_exit.time_us - ROUNDING)
     if stopped_us := _unwatched_stop_us(data, failure, end_us):
         begin_us = min(begin_us, stopped_us - QUICK_COMMAND)
+    # Never reach back beyond the last successful start or promotion.
     starts = _start_times(data, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(data, failure, failure.node, starts[index - 1]).begin_us)
@@ -230,6 +237,7 @@ def baseline_period(trouble_us: int) -> TimeRange:
 
 
 def _start_period(data: ClusterData, failure: Failure, node: str | None, end_us: int) -> TimeRange:
+    """Return the period of the start on `node` that ended at `end_us`.  `failure` only supplies the resource."""
     begin_us = begin_of_run(data, failure.first._replace(operation="start", node=node), end_us)
     return TimeRange(begin_us or end_us - DEFAULT_TIMEOUT, end_us)
 

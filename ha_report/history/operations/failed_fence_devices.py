@@ -36,6 +36,7 @@ def fence_agent_messages_of(data: ClusterData, failure: Failure) -> tuple[Event,
 
 
 def _messages_of_run(data: ClusterData, failure: Failure, result_us: int) -> tuple[Event, ...]:
+    """Return what the device's agent, or sbd, logged in the run of `failure` that ended at `result_us`."""
     begin_us, end_us = result_us - fence_agent_run_us(data), result_us + RELAYED_LOG_LAG
     begin_us = min(begin_us, begin_of_run(data, failure.first, result_us) or begin_us)
     of_agents = fence_agent_messages_during(data, begin_us, end_us)
@@ -51,6 +52,7 @@ def _sbd_messages(data: ClusterData, failure: Failure) -> list[Event]:
 
 
 def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
+    """Say whether the fence agent's line `event` may be about the device and the node of `failure`."""
     if failure.node is not None and event.writer not in (failure.node, None):
         return False
     if device := device_of_line(data, event):
@@ -60,4 +62,4 @@ def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
         return True
     if agent is None:  # the files do not name its agent
         return program.startswith(FENCE_AGENT_PREFIXES)
-    return "/" in agent and program == "fence_legacy"  # which runs the plugins of cluster-glue
+    return "/" in agent and program == "fence_legacy"  # this agent runs the plugins of cluster-glue

@@ -80,7 +80,7 @@ def reported_reason(data: ClusterData, failure: Failure) -> str | None:
 
 
 def _clearest_reason(messages: list[str]) -> str | None:
-    """Return the first message that names a cause, else the clearest that is not empty."""
+    """Return the first line in `messages` that names a cause, else the clearest of the informative lines."""
     useful = [
         without_traceback(line) for text in messages for line in severe_lines(text) if not _is_uninformative(line)
     ]

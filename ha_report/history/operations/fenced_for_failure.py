@@ -56,4 +56,5 @@ def blamed_failure(data: ClusterData, decision: Event) -> Failure | None:
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
     candidates = _failed_runs(data, decision.node, name)
     index = bisect_right(candidates, time_us + SECOND, key=itemgetter(0))
+    # Each candidate is (time of a failed run, failure).
     return candidates[index - 1][1] if index else None

@@ -1,6 +1,9 @@
 """Groups repeated failed operations into failures, and finds the agent's lines that explain each.
 
 A promote that failed 334 times in a row is one failure with its count.
+
+Each of these executions is a *run*, and `Failure.first` is the first run. The second half of the module finds what the
+agent logged in that run: by time if the failure has one, and else by the position in the file.
 """
 
 from bisect import bisect_left, bisect_right
@@ -153,7 +156,11 @@ def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
 
 @per_cluster
 def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return what the agent logged in the first run of `failure`, each text once, in order."""
+    """Return what the agent logged in the first run of `failure`, each text once, in order.
+
+    The lines are searched for in a short time before the result, or from the beginning of a run that timed out. If an
+    error names its operation, the lines that name none are dropped. Pasted lines of another time are the last resort.
+    """
     if failure.time_us is None:
         return _agent_lines_by_position(data, failure) or _pasted_agent_lines(data, failure)
     look_back_us = SIGN_TO_FAILURE if failure.timed_out else ONE_MOMENT
@@ -184,6 +191,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
 
 
 def _is_logged_by_agent_after(event: Event, time_us: int) -> bool:
+    """Say whether `event` is an agent's error or warning after `time_us`, which may be rounded down to a second."""
     end_us = time_us if time_us % SECOND else time_us + SECOND - 1
     return event.kind in ("agent-error", "agent-warning") and is_after(event, end_us)
 
@@ -211,6 +219,7 @@ def _pasted_by_resource(data: ClusterData) -> dict[str, list[Event]]:
 
 
 def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
+    """Return the `lines` that a user pasted, as opposed to collected ones, without the noise."""
     pasted = (_with_printed_level(event) for event in lines if event.file not in data.collected)
     return [event for event in pasted if not is_noise(event)]
 
@@ -244,7 +253,10 @@ def _agent_lines_by_position(data: ClusterData, failure: Failure) -> tuple[Event
 
 
 def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterator[Event]:
-    """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt."""
+    """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt.
+
+    `last_lines` has, for each file, the number of the last line that reports the failure.
+    """
     results = [event for event in events_of(data, "operation-result") if event.line == last_lines.get(event.file)]
     for result in results:
         if _MANUAL_RUN_RESULT.search(result.text) is None:
@@ -280,14 +292,18 @@ def _with_printed_level(event: Event) -> Event:
 
 
 def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
-    """Say whether the agent's line `event` can belong to the operation of `failure`."""
+    """Say whether the agent's line `event` can belong to the operation of `failure`.
+
+    The node must agree. A fence device's line must name the device or its agent. Any other line must name the resource
+    or come from its agent, and must not be of another operation or another monitor interval.
+    """
     if event.node not in (failure.node, None) and event.writer != failure.node:
         return False
     if event.kind == "unexplained":
         return event.program == "sbd" and failure.agent_type is not None and failure.agent_type.endswith("sbd")
     if event.kind == "fence-agent-output":
         is_plugin = failure.agent_type is not None and "/" in failure.agent_type
-        plugin = "fence_legacy" if is_plugin else None  # which runs the plugins of cluster-glue
+        plugin = "fence_legacy" if is_plugin else None  # this agent runs the plugins of cluster-glue
         return event.value in (failure.agent_type, failure.resource, plugin)
     if event.resource is None and (failure.agent_type is None or event.program != failure.agent_type):
         return False

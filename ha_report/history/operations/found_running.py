@@ -29,7 +29,7 @@ class FoundRunning(NamedTuple):
     """A resource that probes found running without a start by the cluster, with one probe for each node."""
 
     resource: str
-    nodes: list[str]  # on which it was found
+    nodes: list[str]  # the nodes on which it was found
     probes: tuple[Event, ...]
     creation_event: Event | None  # the change that added it to the configuration
     active_twice_event: Event | None  # the scheduler's message that it is active twice
@@ -99,6 +99,10 @@ def was_active_twice(data: ClusterData, name: str, time_us: int | None) -> bool:
 
 
 def _found_by_probes(data: ClusterData, name: str) -> FoundRunning | None:
+    """Return the probes that found the resource `name` running without a start by the cluster; None if none did.
+
+    The result also has the possible explanations: the resource was newly configured, or active on several nodes.
+    """
     probes: dict[str, Event] = {}
     starts: dict[str, Event] = {}
     for event in _reports_on(data, name):
@@ -150,6 +154,7 @@ def _creation_event(data: ClusterData, name: str, time_us: int) -> Event | None:
 
 
 def _active_twice_event(data: ClusterData, name: str, time_us: int) -> Event | None:
+    """Return the scheduler's line, at or soon after `time_us`, that the resource `name` is active on several nodes."""
     near = between(events_of(data, "active-twice"), time_us - SECOND, time_us + CLUSTER_REACTION)
     return next(
         (event for event in near if event.resource and base_name(event.resource.rpartition(":")[2]) == name), None

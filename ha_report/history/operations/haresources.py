@@ -154,6 +154,7 @@ def _build_failed_script(data: ClusterData, name: str, node: str | None, run: li
 
 
 def _targets(run: list[Event]) -> Iterator[str]:
+    """Yield the addresses or devices that the lines in `run` name as the script's target."""
     for event in run:
         if event.resource and (target_match := _TARGET.search(event.resource)):
             yield target_match["target"]

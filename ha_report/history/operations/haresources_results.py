@@ -2,6 +2,9 @@
 
 ResourceManager logs each script before it runs it, and afterwards only a failure.  It runs those of a group one by one.
 Source: heartbeat/lib/ResourceManager.in of Heartbeat.
+
+So a start or stop counts as successful if the next *step*, ResourceManager's next line on that node, is not its
+failure.
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -42,9 +45,9 @@ def script_observations(data: ClusterData) -> list[Observation]:
 
 
 def takeover_starts(data: ClusterData, dead: TimedEvent, seen_us: int) -> list[Observation]:
-    """Return the starts with which the writer of `dead` took over from the dead node, seen alive at `seen_us`.
+    """Return the starts with which a node took over after logging `dead`, the line that declares the peer dead.
 
-    Return none unless the dead node held resources.
+    `seen_us` is when the peer was last seen alive. Return none unless the peer held resources.
     """
     dead_us = dead.time_us
     if logged_about(data, dead.node, dead_us, dead_us + ONE_MOMENT, "dead-node-was-idle"):
@@ -83,6 +86,10 @@ def resource_name(request: Event) -> str:
 
 
 def _result(data: ClusterData, node: str, request: Event, following: Event | None) -> Observation:
+    """Return the resource's state after the start or stop `request` on `node`, judging by the `following` step.
+
+    If the log ends too early to show a failure, the resource is only possibly running.
+    """
     unanswered = Observation(
         time_us=request.time_us,
         resource=resource_name(request),
@@ -124,6 +131,7 @@ def _is_failure_of(step: Event, request: Event) -> bool:
 
 
 def _ends_start(step: Event, request: Event) -> bool:
+    """Say whether `step` dates the end of the start `request`: as the next start, or the end of the whole handover."""
     is_next = step.kind in _END_KINDS or (step.operation == "start" and step.pid == request.pid)
     return is_next and follows_within(request, step, LONG_TIMEOUT)
 

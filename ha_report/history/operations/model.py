@@ -18,7 +18,7 @@ class Failure:
     agent: str | None
     of_remote_node: bool = False  # its resource is the connection to a Pacemaker Remote node
     has_result: bool = True  # False: only the agent's messages are known, and the operation may have succeeded
-    is_named_by_fencer: bool = False  # its log calls the resource a device
+    is_named_by_fencer: bool = False  # the fencer's log calls the resource a fence device
 
     def __hash__(self) -> int:
         """Hash the first run only: a failure is the key of many results, and can have thousands of runs."""

@@ -27,8 +27,10 @@ def monitor_delay_us(
     """Return the run time to allow for the monitor that failed at `failed_us`, plus the preceding successful one.
 
     The monitor whose success was logged at `good_us` shows how long a run usually takes.
+
+    `unknown_timeout_us` is assumed as the monitor's timeout if the files do not give one.
     """
-    usual_us = _good_runs(data, resource).get((node, good_us), 0)
+    usual_us = _good_run_lengths(data, resource).get((node, good_us), 0)
     if timed_out := [run for run in _failed_at(data, resource, node, failed_us) if run.status == TIMED_OUT]:
         timeout_us = (
             _timeout_us(data, resource, failed_us) or _waited_us(data, resource, timed_out) or unknown_timeout_us
@@ -107,6 +109,7 @@ def _logged_timeouts_ms(data: ClusterData, resource: str) -> dict[str | None, in
 
 
 def _failed_at(data: ClusterData, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:
+    """Return the monitors of `resource` that failed on `node` at about `time_us`."""
     near = _failed_monitors(data, resource).overlapping(time_us - LOG_LAG, time_us + LOG_LAG)
     return [run for _, run in near if run.node == node]
 
@@ -119,7 +122,7 @@ def _failed_monitors(data: ClusterData, resource: str) -> TimeIndex[tuple[int, F
 
 
 @per_cluster
-def _good_runs(data: ClusterData, resource: str) -> dict[tuple[str | None, int | None], int]:
+def _good_run_lengths(data: ClusterData, resource: str) -> dict[tuple[str | None, int | None], int]:
     """Return how long each successful monitor of `resource` took from request to result, by node and time of result."""
     requested: dict[str | None, int] = {}
     lengths: dict[tuple[str | None, int | None], int] = {}

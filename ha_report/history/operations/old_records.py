@@ -2,6 +2,9 @@
 
 Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operations" of Pacemaker Explained: a resource whose
 monitor fails is restarted.
+
+A *repeat* is such a line of the scheduler. A *record* is any line that reports the failure: a repeat, or an entry in a
+status. A repeat is *undated* if it lacks the time of the failure, so that only the time of the repeat is known.
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -112,6 +115,7 @@ def _has_planned_action(data: ClusterData, failed: FailedOperation, time_us: int
 
 
 def _is_kept_stopped(data: ClusterData, failed: FailedOperation) -> bool:
+    """Say whether the scheduler logged that the resource of `failed` is banned from that node, or can run nowhere."""
     reasons = events_about(data, [base_name(failed.resource)], *_BAN_KINDS)
     return any(
         event.node == failed.node or event.kind == "cannot-run" or event.value == "anywhere" for event in reasons

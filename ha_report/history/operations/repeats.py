@@ -1,7 +1,8 @@
 """Decides whether equal results of an operation are repeats of one failure.
 
-They are unless the resource ran well in between.  A series of quick failures with the same cause shows that it never did.
-A start that fails after somebody's repair is a new failure, however soon it comes.
+They are repeats unless the resource ran well in between. A *lasting* start shows that it did: no failure followed soon,
+and the start is not inside a *series*, which is three or more failures with one cause in quick succession. A start that
+fails after somebody's repair is a new failure, however soon it comes.
 """
 
 from bisect import bisect_left
@@ -96,6 +97,7 @@ def recovery_after(data: ClusterData, resource: str, time_us: int) -> int | None
 def same_cause_since(data: ClusterData, resource: str, operation: str) -> int:
     """Return the time after which all failures of `operation` on `resource` had one cause; 0 if there was no other."""
     runs = _runs_of_one_cause(data, resource).get(operation, [])
+    # Each run lists the times of the failures with one cause.  Take the last time of the previous cause.
     return runs[-2][-1] if len(runs) > 1 else 0
 
 

@@ -2,6 +2,8 @@
 
 That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
 agents also print errors in probes and in runs that succeed.
+
+A *run* is the group of lines about one execution of an agent: the same resource, node and operation, close in time.
 """
 
 from collections.abc import Iterable, Iterator
@@ -42,7 +44,13 @@ _NEW_TIME = lazy_compile(r" -> ([1-9]\d{9})\b")
 
 
 def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
-    """Yield a failed operation for each run that is known only from the agent's errors."""
+    """Yield a failed operation for each run that is known only from the agent's errors.
+
+    A run counts as failed if it timed out and its result may be missing; if no log reports on the node's operations; if
+    an error follows a request that has no result; if the fail count rose; or if a monitor's exit reason led to a
+    restart. A resource with nothing but ordinary output is left out, unless a status shows it as failed. The failed
+    scripts of Heartbeat's haresources come last.
+    """
     results = controller_operation_events(data)
     nodes_with_reports = {event.node or event.writer for event in results}
     nodes_with_results = {event.node or event.writer for event in results if event.kind in _RESULT_KINDS}
@@ -132,6 +140,7 @@ def errors_without_resource(data: ClusterData) -> list[list[Event]]:
 
 
 def _is_error_without_resource(event: Event) -> bool:
+    """Say whether `event` is a resource agent's error that names no Pacemaker resource, and is not harmless."""
     is_from_agent = event.kind == "output-by-hand" or event.program in _known_agents()
     is_unnamed = (is_from_agent and event.resource is None) or is_from_haresources_script(event)
     return is_unnamed and not is_from_fence_agent(event) and not is_harmless(event.text)

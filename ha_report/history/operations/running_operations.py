@@ -16,9 +16,9 @@ _END_KINDS = ("operation-result", "operation-ended", "agent-exited", "agent-kill
 class _Run(NamedTuple):
     """One run of an agent.  An excerpt may lack either end, and only the first run of a monitor has a beginning."""
 
-    report: TimedEvent  # the line that names it best
+    report: TimedEvent  # the result of the run, or the beginning if there is no result
     span: tuple[int, int]
-    after_line: int
+    after_line: int  # the agent's lines lie between these two line numbers
     before_line: int | None
 
 
@@ -77,4 +77,5 @@ def _repeats_result(end: TimedEvent, line: TimedEvent) -> bool:
 
 
 def _unfinished_run(begin: TimedEvent, before_line: int | None) -> _Run:
+    """Return the run from `begin` whose result is missing, assuming the default timeout as the length."""
     return _Run(begin, (begin.time_us, begin.time_us + DEFAULT_TIMEOUT), begin.line, before_line)

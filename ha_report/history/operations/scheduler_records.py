@@ -1,4 +1,8 @@
-"""Corrects the records in which the scheduler repeats a failure without the time, or under the clone's name."""
+"""Corrects the records in which the scheduler repeats a failure without the time, or under the clone's name.
+
+The scheduler logs an old failure again in each run. Such a record has the `moment` "reported": its time is that of the
+line, and the failure may be much older.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
