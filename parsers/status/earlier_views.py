@@ -1,4 +1,8 @@
-"""Keeps the status of one side of a split, for as long as the typed commands do not change that side."""
+"""Keeps the status of one side of a split, for as long as the typed commands do not change that side.
+
+Say that node01 shows node02 offline. Somebody then types a command on node02, which shows node01 offline. The first
+status, node01's *view*, still holds, since the command could not reach that side. A *side* is a view's online nodes.
+"""
 
 from collections.abc import Iterable
 
@@ -43,6 +47,7 @@ class EarlierViews:
         return [view for view in self._views if is_apart(view, status) and online_nodes(view) <= offline_nodes(status)]
 
     def _changes(self, command: TypedCommand, view: Snapshot) -> bool:
+        """Say whether `command` may have changed the side that printed `view`."""
         if not command.interrupts or command.effect in _LEAVE_CLUSTER_ALONE:
             return False
         side = online_nodes(view)

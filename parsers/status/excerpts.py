@@ -1,7 +1,10 @@
-"""Joins the excerpts of a paste into statuses, and compares the statuses of one moment.
+"""Joins the excerpts of a paste into statuses, and finds the statuses that come from different sides of a split.
 
-Excerpts that add to each other, such as `pcs status nodes` and `pcs resource`, form one status.  One that has its own
-header, lists something in another state, or follows a change, is a new status.
+An excerpt is an unbroken run of status output. Excerpts that add to each other, such as `pcs status nodes` and `pcs
+resource`, form one status. One that has its own header, lists something in another state, or follows a command that
+changed something, begins a new status.
+
+A *view* is a status as one node printed it. Two views are *apart* if their nodes do not see each other.
 """
 
 from bisect import bisect_left
@@ -16,7 +19,7 @@ from parsers.status.header import StatusHeader
 from parsers.status.nodes import unlisted_count
 from parsers.status.resources import without_duplicates
 
-_States = dict[tuple[str, str], set[object]]  # by kind and name
+_States = dict[tuple[str, str], set[object]]  # keys such as ("node", "node01") and ("resource", "web")
 
 
 @dataclass
@@ -25,8 +28,8 @@ class Excerpt:
 
     snapshot: Snapshot
     header: StatusHeader = field(default_factory=StatusHeader)
-    host: str | None = None  # as the prompt or caption above it has it
-    line: int = 0  # the first with its time or a state; 0 if it has none
+    host: str | None = None  # the host that printed it, as spelt in the prompt or the caption ("On node01:") above
+    line: int = 0  # the number of its first line that shows a time, a node or a resource; 0 if there is none
     is_beginning: bool = False  # it has a line that only the top of a status has
     lists_only_active: bool = False
     is_filtered: bool = False  # its command had a pipe, or asked for one node or resource
@@ -88,7 +91,10 @@ def _add_marks(own: StatusMarks, other: StatusMarks) -> None:
 
 
 def joined_statuses(excerpts: Iterable[Excerpt], change_lines: Sequence[int] = ()) -> list[Excerpt]:
-    """Join each of `excerpts` to the previous one, except where a new status begins."""
+    """Join each of `excerpts` to the previous one, except where a new status begins.
+
+    `change_lines` are the sorted line numbers of the commands that changed something.
+    """
     statuses: list[Excerpt] = []
     known: _States = {}
     for excerpt in excerpts:
@@ -106,10 +112,12 @@ def joined_statuses(excerpts: Iterable[Excerpt], change_lines: Sequence[int] = (
 
 
 def _follows_change(before: Excerpt, excerpt: Excerpt, change_lines: Sequence[int]) -> bool:
+    """Say whether one of `change_lines` lies between the excerpt `before` and `excerpt`."""
     return bool(before.line) and bisect_left(change_lines, before.line) < bisect_left(change_lines, excerpt.line)
 
 
 def _states_in(excerpt: Excerpt) -> _States:
+    """Return what `excerpt` says of each resource, each node and the DC, to tell whether two excerpts disagree."""
     states: _States = defaultdict(set)
     for resource in excerpt.snapshot.resources:
         states["resource", resource.id].add((resource.role, resource.node, resource.failed))
@@ -136,9 +144,10 @@ def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapsho
 
 
 def is_apart(view: Snapshot, present: Snapshot) -> bool:
-    """Say whether `view` and `present` are from nodes that do not see each other.
+    """Say whether the statuses `view` and `present` are from nodes that do not see each other.
 
-    Nodes that do see each other share one status.
+    If they name different hosts, neither may show the other's host online; a `present` with no node online is apart
+    from any other host's view. Otherwise each must show online nodes, all of which the other shows offline.
     """
     online, online_now = online_nodes(view), online_nodes(present)
     if view.host and present.host and view.host != present.host:

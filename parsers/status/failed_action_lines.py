@@ -18,7 +18,10 @@ _MIN_EQUAL_WIDTHS, _MIN_EQUAL_WIDTHS_WITH_PATH = 3, 2
 
 
 def read_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
-    """Return the failure that begins at `position` in `lines`, and the number of lines used."""
+    """Return the failure that begins at `position` in `lines`, and the number of lines used.
+
+    Further lines are used only if they make the failure more complete.
+    """
     parts = _without_padding(lines[position])
     failure, line_count = _most_complete_parse(parts), 1
     for index, line in _continuation_candidates(lines, position):
@@ -42,6 +45,7 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
 
 
 def _most_complete_parse(parts: Sequence[StatusLine]) -> FailedAction | None:
+    """Return the failure in `parts`, the pieces of one entry, joined in the way that yields the most fields."""
     parts = parts[:MAX_PARTS]
     separators = _best_separators(parts)
     if width := _narrow_terminal_width(parts, separators):
@@ -92,6 +96,7 @@ def _joined(parts: Sequence[StatusLine], separators: Sequence[str]) -> str:
 
 
 def _separators(part: StatusLine, after: StatusLine) -> tuple[str, str]:
+    """Return both possible separators between the line `part` and the line `after`, the likelier one first."""
     return ("", " ") if part.separator == "" and not after.indent else (" ", "")
 
 

@@ -1,6 +1,6 @@
 """Reads one entry of a list of failed actions, in the wording of every Pacemaker from 1.0 to 3.0.
 
-Three shapes, each a `print` of crm_mon (tools/crm_mon.c, later lib/pengine/pe_output.c):
+crm_mon prints three shapes, here called old, detail and friendly (tools/crm_mon.c, later pe_output.c):
 
 - to 1.1.11: `KEY (node=N, call=C, rc=R, status=S): TEXT`, from 1.1.8 on with times before the
   bracket closes, and a newline that ctime() left behind; heartbeat 2 has the status as TEXT.
@@ -9,7 +9,7 @@ Three shapes, each a `print` of crm_mon (tools/crm_mon.c, later lib/pengine/pe_o
   `... could not be executed (STATUS: REASON) at TIME`.
 
 An exit reason is free text that may contain quotes and brackets, so the text after it shows where it ends.
-People cut entries short; the first two shapes are read from their result on.
+People cut entries short, so the first two shapes are accepted as long as they reach the result.
 """
 
 import re
@@ -66,6 +66,7 @@ CONTINUATION = lazy_compile(
     r"|\s*(?:because '|at |after \d(?!\w{0,20}-interval ))"
 )
 
+# Where somebody's remark after an entry begins.
 _REMARK = lazy_compile(r"\s{2,}|\s+(?=#|<|/|\()(?!\(failed\)|\(degraded\))")
 _STATUS = lazy_compile(r"status='?(.*?)'?(?=,|$)")
 _REASON = lazy_compile(
@@ -147,7 +148,7 @@ def _parse_old_format(match: re.Match[str]) -> FailedAction | None:
         return None
     resource, operation, interval_ms = key
     text, status = _REMARK.split((match["text"] or "").strip())[0], match["status"]
-    if status is None and text.lower() in STATUS_WORDS:
+    if status is None and text.lower() in STATUS_WORDS:  # heartbeat 2 prints the status in place of the result
         text, status = "", text
     return FailedAction(
         node=match["node"],

@@ -34,7 +34,10 @@ def is_entry(text: str) -> bool:
 
 
 def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
-    """Return the fencing results in the entry at `position`, and the number of lines used: 0 for other text."""
+    """Return the fencing results in the entry at `position`, and the number of lines used: 0 for other text.
+
+    A failure with the remark "a later attempt from NODE succeeded" gives two results: the failure and the success.
+    """
     text, line_count = lines[position].bare, 1
     while position + line_count < len(lines) and _SECOND_LINE.match(lines[position + line_count].bare):
         text, line_count = f"{text} {lines[position + line_count].bare}", line_count + 1

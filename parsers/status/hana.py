@@ -23,7 +23,7 @@ def read(lines: Sequence[str], file: str) -> Snapshot:
     """Return the roles and the sync state of each host, under the names that the cluster gives the attributes."""
     snapshot = Snapshot(file, FORMAT)
     add_angi_tables(lines, snapshot)
-    sid = None
+    sid = None  # the SAP system ID, which is part of the attributes' names; None above the table
     for line in lines:
         words = line.split()
         if words[:1] == ["Hosts"]:

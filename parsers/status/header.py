@@ -9,7 +9,7 @@ from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
 _ORIGIN = lazy_compile(r"(?: by (?P<user>\S+))?(?: via (?P<program>\S+))?(?: on (?P<node>\S+))?$")
-# What stands for the program if the cluster itself wrote the CIB.  2.1.7 to 3.0.1 repeat the user there.
+# The names after "via" if the cluster itself wrote the CIB.  2.1.7 to 3.0.1 repeat the user there.
 _OWN_PROGRAMS = ("crmd", "attrd", "cib", "pacemaker-controld", "pacemaker-attrd", "pacemaker-based", "hacluster")
 _SECOND_FIELD = "Last change:"  # 1.1.14 and 1.1.15 print it behind "Last updated"
 _FIELD = lazy_compile(
@@ -53,7 +53,7 @@ class StatusHeader:
     version: str | None = None
     time_us: int | None = None
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
-    edit: _Edit | None = None  # if somebody else made it
+    edit: _Edit | None = None  # the last change, if somebody else made it
     instances: int | None = None  # the number of configured resource instances
     disabled_instances: int | None = None
     node_count: int | None = None
@@ -76,7 +76,7 @@ class StatusHeader:
         return LastEdit(self.time_us - self.edit.time_us, self.edit.user, self.edit.program, self.edit.node)
 
     def take(self, bare: str, zone: tzinfo) -> bool:
-        """Read the line `bare`, and return whether that line belongs to the header."""
+        """Read `bare`, a line without indentation and bullet, and return whether that line belongs to the header."""
         match = _FIELD.fullmatch(bare)
         if match is None:
             self._read_counts(bare)
@@ -99,6 +99,7 @@ class StatusHeader:
         return True
 
     def _read_last_change(self, value: str, zone: tzinfo) -> None:
+        """Read the `value` of "Last change": a time, followed by "by USER via PROGRAM on NODE" or a part of that."""
         time_us, origin = read_time(value, zone), _ORIGIN.search(value)
         if time_us is None or origin is None or not (origin["user"] or origin["program"]):
             return

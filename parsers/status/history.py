@@ -1,11 +1,13 @@
 """Reads node attributes, fail counts and operation histories in crm_mon's output (options -A, -f, -o, -t).
 
     * Node node01:                                    1.x; `* Node: node01 (1):` from 2.0.3 on
-        + default_ping_set               	: 0         	: Connectivity is lost
+        + default_ping_set                      : 0             : Connectivity is lost
        r_ip: migration-threshold=1 fail-count=1000000 last-failure='Mon Jul  8 11:36:13 2013'
         + (7) monitor: interval=30000ms last-rc-change='...' exec-time=20ms queue-time=0ms rc=14 (status: unknown)
 
 Sources: tools/crm_mon.c (print_rsc_history, print_op_history), lib/pengine/pe_output.c (op_history_string).
+
+An argument `bare` is a line without its indentation and bullet.
 """
 
 import re
@@ -112,9 +114,10 @@ def fail_count(value: str | None) -> str | None:
 def merge_with_history(
     records: list[OperationRecord], history: Iterable[OperationRecord | None]
 ) -> list[OperationRecord]:
-    """Return the records of the listed failed actions, and of the failures that only the history has.
+    """Return `records`, the listed failed actions, followed by the failures that only the operation `history` has.
 
-    Lists since 2.1.2 have no call number, which is taken from the history, so that records match those of logs.
+    None in `history` is an operation that did not fail. Since 2.1.2 the list has no call numbers; they are taken from
+    the history, so that the records match those of logs.
     """
     listed_keys = {_operation_key(record) for record in records}
     failed = [record for record in history if record]

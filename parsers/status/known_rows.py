@@ -1,4 +1,7 @@
-"""Remembers the resources that the statuses of a session have listed, so that an excerpt need not copy all rows."""
+"""Remembers the resources that the statuses of a pasted session have listed, to fill in what a partial one omits.
+
+A *row* is one resource instance as a status lists it: a `ResourceState`.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

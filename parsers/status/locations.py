@@ -21,7 +21,10 @@ _BY_PCS = lazy_compile(r"(?P<role>running|promoted|unpromoted|master|slave) on n
 
 
 def locations_in(lines: Sequence[StatusLine], file: str, text_format: str) -> list[Snapshot]:
-    """Return a snapshot of one resource for each answer.  The answer for a clone has a line for each instance."""
+    """Return a snapshot of one resource for each such sentence in `lines`; `text_format` names the format of `file`.
+
+    Consecutive lines about one resource, as printed for the instances of a clone, make one snapshot.
+    """
     locations: list[Snapshot] = []
     last_number = -1
     for line in lines:

@@ -1,5 +1,7 @@
 """Reads the settings that a status shows: flags, bans, maintenance mode, red health, and the warning of pcs on moves.
 
+These are its *marks*.  A flag is a word in parentheses after a resource, such as "disabled" or "unmanaged".
+
 Sources: `ban_list`, `cluster_maint_mode_text` and `node_text` in lib/pengine/pe_output.c of Pacemaker 2.1; `print_ban` in
 tools/crm_mon.c of 1.1; `_move_constraints_warnings` in pcs/lib/commands/status.py.
 """
@@ -22,7 +24,7 @@ _BAN = lazy_compile(
     r"(?P<id>\S+)\s+prevents (?P<resource>\S+) from running (?P<role>as \w+ |in \w+ role )?on (?P<node>[^\s@]+)\S*(?: \(\S+\))?"
 )
 _RED_NODE = lazy_compile(r"(?:Remote|Guest)?Node (?P<node>[^\s:@]+).*\(health is RED\)")
-# Their heading, and what pcs prints below.
+# The heading of the failed actions, and what pcs prints below them.  With either, no failure was cut off the paste.
 _NEAR_FAILURES = (
     "Failed actions:",
     "Failed Actions:",
@@ -36,7 +38,11 @@ _STOPPED_MEMBERS = lazy_compile(r"Stopped \((?:not installed|invalid parameter)"
 
 
 def add_marks(lines: Sequence[str], excerpts: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
-    """Add the flags and remarks in `lines` to the `excerpts` concerned.  Commands were typed at `step_lines`."""
+    """Add the marks in `lines` to the `excerpts`, the pasted parts of statuses. Commands were typed at `step_lines`.
+
+    A mark belongs to the excerpt that begins above it, except for the warnings that are printed at the top of a status:
+    that of pcs on moves, and "DISABLED" after a new command. Those belong to the next excerpt.
+    """
     placed = [excerpt for excerpt in excerpts if excerpt.line]
     if not placed or not any(map(_ANY_MARK.search, lines)):
         return
@@ -55,7 +61,7 @@ def add_marks(lines: Sequence[str], excerpts: Sequence[Excerpt], step_lines: Seq
 
 
 def _read_mark(line: StatusLine, clone: str | None, marks: StatusMarks, source: Source) -> None:
-    """Add to `marks` what `line` remarks.  `clone` is the resource whose instances were last announced."""
+    """Add the flags or remark in `line` to `marks`. `clone` is the resource of the latest group or clone heading."""
     text = line.bare
     if parent := read_parent(text, line.indent, None):
         marks.flags[base_name(parent.id)] = parent.flags, source

@@ -1,4 +1,8 @@
-"""Reads nodes in crm_mon's output: lists of nodes by state, and single lines for nodes in other states."""
+"""Reads nodes in crm_mon's output: lists of nodes by state, and single lines for nodes in other states.
+
+An argument `bare` is a line without its indentation and bullet. A node's *roles* say whether it is a remote or a guest
+node.
+"""
 
 import re
 from typing import NamedTuple
@@ -120,7 +124,7 @@ def read_node(bare: str) -> NodeState | None:
 
 
 def read_heading(bare: str, guests: set[str]) -> str | None:
-    """Return the node in the heading above a node's attributes or history."""
+    """Return the node in `bare`, if that is the heading above attributes or a history; `guests` are the guest nodes."""
     match = _HEADING.fullmatch(bare)
     if match is None:
         return None

@@ -1,4 +1,8 @@
-"""Completes a partial status in a session with whatever still holds of the previous status."""
+"""Completes a partial status in a pasted session with whatever still holds of the previous status.
+
+People often paste a whole status once, and later only the lines that changed. A *row* is one resource instance in a
+status. A *location* is a snapshot made from an answer such as "resource web is running on: node01".
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -40,7 +44,10 @@ def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
 
 
 def name_members_of_clones(statuses: Sequence[Snapshot]) -> None:
-    """Give each clone in `statuses` the member that any status names; Pacemaker 1.0 names only a stopped one."""
+    """Name the resource inside each clone of `statuses`, if any of the statuses shows that name.
+
+    Pacemaker 1.0 lists running instances under the clone's name, and only stopped ones under the resource's.
+    """
     members = {
         row.parent: base_name(row.id) for status in statuses for row in status.resources if row.parent and not row.agent
     }
@@ -65,7 +72,11 @@ def stopped_nodes(previous: Snapshot, commands: Sequence[TypedCommand]) -> set[s
 
 
 def without_answer(previous: Snapshot, stopped: set[str], line: int) -> Snapshot:
-    """Return what is still known of `previous` at a `line` where a status command finds no cluster."""
+    """Return what is still known of the status `previous` at a `line` where a status command finds no cluster.
+
+    The `stopped` nodes, on which somebody has stopped the cluster, are offline, as are those that were cleanly offline
+    before. The other nodes' states are unknown. The resources are known to be stopped only if every node is down.
+    """
     nodes = []
     for node in previous.nodes:
         is_down = node.name in stopped or (node.is_offline and not node.is_unclean)
@@ -105,7 +116,11 @@ def running_places(rows: Sequence[ResourceState]) -> set[tuple[str, str | None, 
 
 
 def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedCommand], known: KnownRows) -> Snapshot:
-    """Return `part` with the missing nodes or resources taken from before `commands`, and update `known`."""
+    """Return the status `part`, with omitted nodes and resources filled in, and update the `known` rows.
+
+    Nodes come from the status `previous`, resources from `known`. `commands` were typed between the two statuses; if
+    they may have changed a resource that `part` omits, the known rows are dropped.
+    """
     is_whole = bool(part.nodes) and not part.lacks_resources
     if is_whole or _may_change_others(commands, part):
         known.clear()
@@ -129,6 +144,9 @@ def _membership_after(node: NodeState, part: Snapshot, commands: Sequence[TypedC
     """Return `node` in the state that follows from `commands`.
 
     A node that runs a resource in `part` is online, unless unclean or in maintenance.
+
+    Otherwise an active node is offline after a stop that names it, and any other command that may have started it or
+    taken it down leaves its state unknown.
     """
     state = node.state
     for command in commands:

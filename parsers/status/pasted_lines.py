@@ -45,7 +45,7 @@ class StatusLine(NamedTuple):
     indent: int  # columns before the bullet or the text
     bare: str  # without indentation and bullet
     bullet: bool
-    width: int  # of its last part
+    width: int  # in columns; for a rejoined line, that of its last part
     starts_entry: bool  # whether it begins like a line of crm_mon
     separator: str | None = None  # text that a terminal removed when it broke the line: "" or a space; None: not broken
 
@@ -71,7 +71,7 @@ def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
 
 
 def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
-    """Return the width of the terminal that broke lines; None if no line is broken."""
+    """Return the width of the terminal that broke `lines`, judged by the widest broken one; None if none did."""
     widths = [
         line.width
         for line, following in itertools.pairwise(lines)

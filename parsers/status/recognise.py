@@ -93,7 +93,7 @@ _LINE_KINDS = {
 
 @lru_cache(maxsize=64)  # called for the beginning of a file when it is recognised, and when it is read
 def has_status_lines(text: str) -> bool:
-    """Say whether the lines of `text` prove the presence of status output."""
+    """Say whether `text` has a failed action, a heading that only a status has, or two kinds of status lines."""
     kinds: set[str] = set()
     for line in restore_lines(text.splitlines()):
         section = section_of(line.bare)

@@ -1,11 +1,13 @@
 """Reads resources in crm_mon's output: one line for each, or a list with the nodes of a whole clone.
 
-    r_ip	(ocf::heartbeat:IPaddr2):	Started node01 (unmanaged) FAILED       1.0 to 1.1.10
-    r_ip	(ocf::heartbeat:IPaddr2):	FAILED Master node01 (blocked)          1.1.11 on
-    r_ip	(ocf::heartbeat:IPaddr2):	Started (unmanaged)[ node01 node02 ]    active on several nodes
+    r_ip        (ocf::heartbeat:IPaddr2):       Started node01 (unmanaged) FAILED       1.0 to 1.1.10
+    r_ip        (ocf::heartbeat:IPaddr2):       FAILED Master node01 (blocked)          1.1.11 on
+    r_ip        (ocf::heartbeat:IPaddr2):       Started (unmanaged)[ node01 node02 ]    active on several nodes
 
 The node is missing where resources are grouped by node.  Sources: lib/pengine/native.c
 (native_print, common_print, pcmk__native_output_string), clone.c, group.c, bundle.c.
+
+An argument `bare` is a line without its indentation and bullet. A *parent* is a group, clone or bundle.
 """
 
 import re
@@ -163,6 +165,7 @@ def without_duplicates(states: Iterable[ResourceState]) -> list[ResourceState]:
 
 
 def _nodes(rest: re.Match[str], heading_node: str | None) -> list[str | None]:
+    """Return the nodes in `rest`, the text after the agent: a list, else `heading_node`, else one name or None."""
     node_list = _NODES.search(rest["more"])
     if node_list:
         return list(node_list["nodes"].split()) or [None]

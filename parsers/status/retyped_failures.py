@@ -6,6 +6,7 @@ from parsers.status.failed_actions import FailedAction, reason_of
 from parsers.status.operation_results import rc_of
 
 _MAX_LENGTH = 500
+# The resource and operation with which the line begins: "web_start_0", "web start" or "web: start".
 SUBJECT = lazy_compile(
     r"(?P<resource>[\w.:-]{1,128}?)(?:_|:? )(?P<operation>start|stop|monitor|probe|promote|demote|migrate_to|migrate_from)"
     r"(?:_(?P<interval>\d{1,15}))?(?![\w-])"
@@ -21,7 +22,11 @@ _REASON = lazy_compile(r"exit-?reason='([^']*)'?")
 
 
 def read_retyped(text: str, resources: set[str]) -> FailedAction | None:
-    """Return the failure in the line `text`, which must begin with an operation key or one of `resources`."""
+    """Return the failure in the line `text`, such as "web start failed on node01, rc=1"; None for other text.
+
+    The line must begin with a whole operation key, or with one of the known `resources` and an operation. It must also
+    give a result other than success, or say "timed out".
+    """
     subject = SUBJECT.match(text)
     if subject is None or not (subject["interval"] or subject["resource"] in resources):
         return None

@@ -1,7 +1,10 @@
-"""Puts the statuses and the changes of a paste in order, and decides which statuses show the present state.
+"""Puts the statuses and the typed commands of a paste in order, and decides which statuses show the present state.
 
-Statuses with no change between them are views of one moment.  A change ends that moment, but the view of a
-node that is apart holds until something changes on its side.
+A *moment* is a run of statuses with no command between them that changed something. They normally agree, but in a split
+cluster each *side* prints its own *view*, and the views are *apart*. A change ends the moment, yet the view of one side
+holds until something changes on that side.
+
+A *location* is a snapshot made from an answer such as "resource web is running on: node01".
 """
 
 from collections.abc import Sequence
@@ -19,10 +22,10 @@ from parsers.status.partial_statuses import as_members, completed, is_known, sto
 
 
 class StatusSequence(NamedTuple):
-    """The steps of a paste, and the statuses that hold at the end."""
+    """The commands and statuses of a paste in order, and the statuses that hold at the end."""
 
     steps: list[TypedCommand | ShownStatus]
-    present: list[Snapshot]  # the views of nodes that are apart, then the latest
+    present: list[Snapshot]  # the views from the other sides of a split, if any, and then the latest status
     lost_cluster: LostCluster | None
 
 
@@ -64,9 +67,9 @@ class _SequenceBuilder:
     """Builds a sequence from statuses and commands, which are added in line order."""
 
     def __init__(self) -> None:
-        self._order: list[TypedCommand | Snapshot] = []
+        self._order: list[TypedCommand | Snapshot] = []  # everything before the current moment
         self._moment: list[Snapshot] = []  # the latest statuses with no change between them
-        self._pending: list[TypedCommand] = []  # typed since then
+        self._pending: list[TypedCommand] = []  # the commands that were run after that moment
         self._one_sided: set[int] = set()  # the lines of the statuses that show one side of a split
         self._changes: list[TypedCommand] = []  # the pending commands, and those that were only mentioned
         self._earlier_views = EarlierViews()
@@ -79,12 +82,14 @@ class _SequenceBuilder:
             self._pending.append(command)
 
     def add_location(self, location: Snapshot) -> None:
+        """Add `location` as a partial status, if there is a status to complete and the resource's place has changed."""
         if self._moment:
             location = as_members(location, self._known)
             if not is_known(location, self._known):
                 self.add_status(location)
 
     def add_status(self, status: Snapshot) -> None:
+        """Add `status`, completed from the earlier ones; after a change, as the first of a new moment."""
         if self._moment:
             status = completed(status, self._moment[-1], self._pending, self._known)
         else:
@@ -95,7 +100,11 @@ class _SequenceBuilder:
         self._moment.append(status)
 
     def add_unanswered(self, asked: UnansweredStatus) -> None:
-        """Note that the status command `asked` found no cluster, which outdates the last status unless expected."""
+        """Note that the status command `asked` found no cluster.
+
+        That is expected on a host that was offline, or on which somebody stopped the cluster; elsewhere the cluster
+        counts as lost. After a loss or a stop, the last status is replaced by what is still known of it.
+        """
         if not self._moment:
             return
         self._complete_last_status()
@@ -125,6 +134,7 @@ class _SequenceBuilder:
             self._moment[-1] = replace(self._moment[-1], resources=self._known.all_rows(), lacks_resources=False)
 
     def _begin_moment(self) -> None:
+        """End the current moment, and move the commands typed since then into the order."""
         self._earlier_views.add(self._end_moment())
         for command in self._changes:
             self._earlier_views.apply(command)
@@ -183,6 +193,10 @@ def _with_time_bounds(order: Sequence[TypedCommand | Snapshot]) -> list[TypedCom
 def _steps(
     order: Sequence[TypedCommand | Snapshot], present: Sequence[Snapshot], one_sided: set[int]
 ) -> list[TypedCommand | ShownStatus]:
+    """Return `order` with each snapshot as a `ShownStatus`, which is outdated unless among `present`.
+
+    `one_sided` has the line numbers of the statuses that show one side of a split.
+    """
     departures = _Departures()
     steps: list[TypedCommand | ShownStatus] = []
     for item in order:

@@ -1,8 +1,13 @@
 """Reads the text that crm_mon, `crm status`, `pcs status` and crm_simulate print, of Pacemaker 1.0 to 3.0.
 
-Parts of such output inside other text are read as well: the meaning of a line follows from its own words and the
-heading above it, not from its position.  Unknown lines between known ones are counted as undecoded; text before
-and after them is ignored.  A command, a caption or an entry that is listed again begins a new excerpt.
+The output may be pasted in parts, amid other text. So the meaning of a line follows from its own words and the heading
+above it, not from its position. Unknown lines between known ones count as undecoded; other text is ignored.
+
+- An *excerpt* is an unbroken run of output. A new one begins at a header, a command, a caption (a line such as "On
+  node01:"), or a node or resource that is listed again.
+- A *status* is one state of the cluster: one excerpt, or several that add to each other, like the outputs of `pcs
+  status nodes` and `pcs resource`. Both are `Excerpt` objects, which hold what was read in a `Snapshot`.
+- A `Step` is a command that somebody typed in the pasted session.
 """
 
 from bisect import bisect_left
@@ -53,19 +58,19 @@ def _is_other_text(line: StatusLine) -> bool:
 
 
 class SnapshotReader:
-    """Builds excerpts from lines, keeping track of the current headings."""
+    """Builds excerpts from the lines of `file`, one entry at a time; `steps` are the commands typed in `file`."""
 
     def __init__(self, file: str, zone: tzinfo, steps: Sequence[Step] = ()) -> None:
         self.zone = zone
-        self._steps = {step.line: step for step in steps}
-        self.step_lines = list(self._steps)
-        self.failures_in_prose: set[Source] = set()
-        self.snapshot = Snapshot(file, FORMAT)  # of the last excerpt
+        self._command_at_line = {step.line: step for step in steps}
+        self.step_lines = list(self._command_at_line)
+        self.failures_in_prose: set[Source] = set()  # failed actions that were quoted outside any status
+        self.snapshot = Snapshot(file, FORMAT)  # the one being filled, which belongs to the last excerpt
         self.excerpts = [Excerpt(self.snapshot)]
         self.operations: list[OperationRecord] = []  # of all excerpts: a failure remains a fact
         self.undecoded: list[Source] = []
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
-        self._section: StatusSection | None = None  # None: no line of crm_mon yet
+        self._section: StatusSection | None = None  # None outside the output of a status command
         self._node: str | None = None  # in the heading above the current line
         self._resource: str | None = None  # to which the operations in a history belong
         self._parents: list[Parent] = []  # groups and clones around the next resource, outermost first
@@ -82,15 +87,16 @@ class SnapshotReader:
         if line.blank:
             self._end_paragraph()
             return 1
-        if step := self._steps.get(line.number):
-            self._begin_step(step)
+        if step := self._command_at_line.get(line.number):
+            self._begin_command(step)
             return 1
         return self._read_output(lines, position)
 
     def _read_output(self, lines: Sequence[StatusLine], position: int) -> int:
+        """Read the heading or entry at `position` in `lines`, and return the number of lines used."""
         line = lines[position]
         if begins_snapshot(line.bare) and self._section is not StatusSection.HEADER:
-            self._begin_snapshot()
+            self._begin_status()
         elif line.bare.startswith("Cluster Name:") and self._has_nodes:
             self._enter_section(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is StatusSection.FORECAST:
@@ -99,13 +105,13 @@ class SnapshotReader:
         self._note_listing(line.bare)
         if (section := section_of(line.bare)) is not None:
             if section is StatusSection.NODES and self.snapshot.nodes and self._section is not StatusSection.HEADER:
-                self._begin_snapshot()  # only the lists of nodes were copied
+                self._begin_status()  # only the lists of nodes were copied
             self._enter_section(section)
             return 1
         if self._section is StatusSection.FENCING and (line_count := self._read_fencing(lines, position)):
             return line_count
         if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.starts_entry):
-            return self._read_entry(lines, position)
+            return self._read_failed_action(lines, position)
         self._note_if_undecoded(line, is_recognised=self._read_line(line))
         return 1
 
@@ -119,13 +125,14 @@ class SnapshotReader:
         return line_count
 
     def _note_listing(self, bare: str) -> None:
+        """Note whether the line `bare` shows that the excerpt lists all resources, or only some."""
         if listing := _LISTING.search(bare):
             self.excerpts[-1].listing = listing.lastgroup
         if _ONLY_ACTIVE.match(bare):
             self.excerpts[-1].lists_only_active = True
 
     def is_cut_off(self, status: Excerpt) -> bool:
-        """Say whether the last `status` ends before listing as many resources as the summary counts."""
+        """Say whether the text ends before the last `status` has listed as many resources as the header counts."""
         snapshot, instances = status.snapshot, status.header.instances
         ends_early = self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
         if not ends_early or status.listing == "part" or instances is None:
@@ -146,27 +153,31 @@ class SnapshotReader:
             snapshot.resources = [row for row in snapshot.resources if row.parent not in open_parents]
 
     def _end_paragraph(self) -> None:
+        """Handle an empty line, which ends the resources listed under a node, and the warnings of pcs."""
         self._after_blank = True
         if self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.WARNINGS):
             self._node = None
         if self._section is StatusSection.WARNINGS:
             self._section = StatusSection.HEADER
 
-    def _begin_snapshot(self) -> None:
+    def _begin_status(self) -> None:
         self._section = StatusSection.HEADER
         self._begin_excerpt()
         self.excerpts[-1].is_beginning = True
 
     def _begin_excerpt(self, *, is_forced: bool = False) -> None:
-        """Begin a new excerpt if the current one lists any state, as another output may follow."""
+        """Begin a new excerpt if the current one lists any node or resource, as another output may follow.
+
+        `is_forced` also ends an excerpt that has only shown a time so far.
+        """
         if self.excerpts[-1].lists_states or (is_forced and self.excerpts[-1].line):
             self.snapshot = Snapshot(self.snapshot.file, FORMAT)
             self.excerpts.append(Excerpt(self.snapshot, host=self.excerpts[-1].host))
             self._listed.clear()
 
-    def _begin_step(self, step: Step) -> None:
+    def _begin_command(self, step: Step) -> None:
         """End the output above the command `step`, whose prompt may name the host of the next output."""
-        if step.meaning or self._section is not StatusSection.FORECAST:  # a configuration has comments
+        if step.meaning or self._section is not StatusSection.FORECAST:  # a comment in `pcs config` is no prompt
             self._enter_section(None)
         if step.effect is Effect.FENCING_HISTORY:  # its entries have no heading
             self._enter_section(StatusSection.FENCING)
@@ -205,7 +216,10 @@ class SnapshotReader:
         return Source(self.snapshot.file, line.number)
 
     def _note_if_undecoded(self, line: StatusLine, *, is_recognised: bool) -> None:
-        """Count an unknown `line` as undecoded, unless the status output has already ended."""
+        """Deal with a `line` that was not recognised: a caption, a retyped failure, or prose that ends the output.
+
+        Any other unknown line within the output is counted as undecoded.
+        """
         if is_recognised:
             self._after_blank = False
             return
@@ -244,7 +258,8 @@ class SnapshotReader:
         is_in_list = self._section in (StatusSection.NODES, StatusSection.RESOURCES)
         return is_in_list and (line.bullet or _RESOURCE_WORDS.search(line.bare) is not None)
 
-    def _read_entry(self, lines: Sequence[StatusLine], position: int) -> int:
+    def _read_failed_action(self, lines: Sequence[StatusLine], position: int) -> int:
+        """Read the failed action at `position` in `lines`, or else a plain line; return the number of lines used."""
         failure, line_count = read_entry(lines, position)
         line = lines[position]
         if failure is None:
@@ -292,6 +307,7 @@ class SnapshotReader:
         return node is not None
 
     def _add_nodes(self, states: Sequence[NodeState], heading: str | None) -> None:
+        """Add the nodes `states`. `heading` is a node with a line to itself, under which resources may follow."""
         names = [node.name for node in states]
         if self._section is StatusSection.NODES:  # one list may have a node twice, under an old and a new id
             self._listed.update((StatusSection.NODES, name) for name in names)
@@ -304,12 +320,13 @@ class SnapshotReader:
         self._parents.clear()
 
     def _read_resources(self, line: StatusLine) -> bool:
+        """Read `line` as a group, clone or bundle, a list of instances, or a resource; return whether that worked."""
         while self._parents and self._parents[-1].indent >= line.indent:
             self._parents.pop()
         enclosing = self._parents[-1] if self._parents else None
         parent = resources.read_parent(line.bare, line.indent, enclosing)
         if parent is not None:
-            if self._node is None and enclosing is None and ":" not in parent.id:
+            if self._node is None and enclosing is None and ":" not in parent.id:  # "g:0" is an instance of a clone
                 self._note_entries(StatusSection.RESOURCES, [parent.id])
             if parent.hides_members:
                 self.snapshot.incomplete_groups.append(parent.id)
@@ -331,17 +348,18 @@ class SnapshotReader:
         states = resources.read_resource(line.bare, parent, self._node)
         if states is None:
             return resources.is_ignored_line(line.bare) or line.bare == "Resources:"
-        if self._is_listed_once(states[0], parent or self._last_parent):
+        if self._expects_single_line(states[0], parent or self._last_parent):
             self._note_entries(StatusSection.RESOURCES, [states[0].id])
         self._add_resources(states)
         if self._node is None:
             self._section = StatusSection.RESOURCES
         return True
 
-    def _is_listed_once(self, state: ResourceState, parent: Parent | None) -> bool:
-        """Say whether a status should have only one line for the resource of `state`.
+    def _expects_single_line(self, state: ResourceState, parent: Parent | None) -> bool:
+        """Say whether a second line for the resource of `state` would mean that another output has begun.
 
-        grep leaves the lines of a clone without their heading.
+        One status may repeat a resource that is listed by node, orphaned, or in a cloned `parent`. Consecutive lines
+        for one resource are taken for a clone, too, since grep leaves them without their heading.
         """
         follows_itself = not self._after_blank and any(last.id == state.id for last in self.snapshot.resources[-1:])
         return not (self._node or state.orphaned or follows_itself or (parent and parent.is_cloned))
@@ -351,6 +369,7 @@ class SnapshotReader:
         self._names.update(state.id for state in states)
 
     def _parent_of(self, line: StatusLine) -> Parent | None:
+        """Return the group or clone of the resource in `line`: by indentation, or else by the clone's child."""
         if self._parents:
             return self._parents[-1]
         name = line.bare.split(maxsplit=1)[0].partition(":")[0]
@@ -395,10 +414,13 @@ class SnapshotReader:
 
 @dataclass
 class PastedStatuses:
-    """The statuses and parts of statuses in a text, before deciding which of the text's commands were run."""
+    """The excerpts in a text, not yet joined into statuses, as that depends on which typed commands were run.
+
+    Call one method, once: `in_order` for a session with changes, or `at_one_moment` for a text without any.
+    """
 
     reader: SnapshotReader | None = None
-    locations: list[Snapshot] = field(default_factory=list)  # of single resources
+    locations: list[Snapshot] = field(default_factory=list)  # answers like "resource web is running on: node01"
     operations: list[OperationRecord] = field(default_factory=list)
     failures_in_prose: set[Source] = field(default_factory=set)  # those of the operations that are in no status
     undecoded: list[Source] = field(default_factory=list)
@@ -410,7 +432,10 @@ class PastedStatuses:
         return self.reader.excerpts if self.reader else []
 
     def in_order(self, change_lines: Sequence[int]) -> list[Snapshot]:
-        """Return the statuses of a session, each with a range of lines.  No status spans one of `change_lines`."""
+        """Return all statuses from top to bottom, each with a range of lines.
+
+        `change_lines` are the lines of the commands that changed something. Excerpts are never joined across one.
+        """
         joined = self._joined(change_lines)
         self._set_positions(joined, self.reader.step_lines if self.reader else [])
         add_inactive_resources(joined)
@@ -429,18 +454,21 @@ class PastedStatuses:
         return joined
 
     def _set_positions(self, statuses: Sequence[Excerpt], step_lines: Sequence[int]) -> None:
-        """Give each of `statuses` a range of lines, from the header or the command above, up to the next status."""
+        """Record which lines of the text belong to each of `statuses`; commands were typed at `step_lines`.
+
+        A status begins a few lines above its first time or state, but not above its command, and ends at the next.
+        """
         end = self.line_count + 1
         for status in reversed(statuses):
             status.snapshot.line = status.line or 1
-            steps_above = bisect_left(step_lines, status.line)
-            command_line = step_lines[steps_above - 1] if steps_above else 1
+            commands_above = bisect_left(step_lines, status.line)
+            command_line = step_lines[commands_above - 1] if commands_above else 1
             begin = max(status.line - _LINES_ABOVE_TIME, command_line)
             status.snapshot.own_lines = range(begin, max(end, status.line + 1))
             end = begin
 
     def at_one_moment(self) -> list[Snapshot]:
-        """Return the newest status, preceded by the views from the other sides of a split."""
+        """Return the newest status, preceded by the latest that each other side of a split cluster printed."""
         statuses = [status.finished() for status in self._joined()]
         if not statuses:
             return []

@@ -29,7 +29,7 @@ from parsers.text.xml_tree import XmlElement
 
 FORMAT = "crm_mon-xml"
 
-# xml.sax.saxutils has the same, and loads half of the standard library.
+# xml.sax.saxutils could undo these escapes, but importing it loads half of the standard library.
 _ESCAPES = {"&apos;": "'", "&quot;": '"', "&lt;": "<", "&gt;": ">", "&amp;": "&"}
 _PARENTS = frozenset({"group", "clone", "bundle"})
 
@@ -144,6 +144,7 @@ def _attributes(node: XmlElement) -> dict[str, str]:
 
 
 def _histories(root: XmlElement) -> Iterator[tuple[str, XmlElement]]:
+    """Yield (node name, `<resource_history>` element) for each resource on each node under `root`."""
     for node in _section_children(root, "node_history", "node"):
         for history in node.findall("resource_history"):
             yield node.attrib.get("name", ""), history

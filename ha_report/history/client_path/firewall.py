@@ -1,4 +1,12 @@
-"""Asks whether a node's firewall lets clients reach the ports of a service."""
+"""Asks whether a node's firewall lets clients reach the ports of a service.
+
+A *tie* is the resources that are kept on one node with an address, and `Listening` has the sockets of its services. A
+*front* is another program's socket that may answer on the address, as a proxy does. *Peers* are the other nodes, whose
+firewalls show what was intended.
+
+The verdict is BROKEN if no client can get through, DIFFERS if a port looks wrongly closed but clients may still be
+served, and NOTED if a closed port may well be intended.
+"""
 
 from collections.abc import Iterable, Sequence
 from itertools import islice
@@ -46,9 +54,11 @@ class _Firewall:
         self._data, self._node, self._address = data, node, address
 
     def access(self, port: Port, node: str | None = None) -> Access:
+        """Return what the firewall does with packets to `port`; that of the peer `node`, if given."""
         return port_access(self._data, node or self._node, *port, self._address).access
 
     def drops_all(self, ports: Sequence[Port]) -> bool:
+        """Say whether all of `ports` are dropped; False if there are too many to judge."""
         return len(ports) <= MAX_PORTS and all(self.access(port) is Access.DROPPED for port in ports)
 
     def is_opened_only_by_peer(self, port: Port) -> bool:
@@ -101,22 +111,28 @@ def check_firewall(
 ) -> Check:
     """Check the firewall of `node` for the ports in `listening`, on which the services listen at present.
 
-    A closed port beside an open one may be a backend's or an administrator's, so only a peer's rule makes it suspect.
+    An outage needs a service with all its ports dropped, one of which clients are known to use. If a peer admits that
+    port, the rules of `node` are taken for the mistake. If none does, every other way to serve clients must be ruled
+    out. Short of that, the ports are judged one by one: a closed port beside an open one may be a backend's or an
+    administrator's.
     """
     if sets_rules_at_start(data, tie, node):
         return Check(Question.FIREWALL)
     serving, firewall = listening.serving(address), _Firewall(data, node, address)
     ports = {name: ports_of(sockets) for name, sockets in serving.items()}
+    # The ports that clients use, without those that a portblock resource blocks and none unblocks.
     used = {
         name: [port for port in firewall.used_ports(own) if {*portblock_actions(data, tie, address, port)} != {"block"}]
         for name, own in serving.items()
     }
     dropped = {name: used[name] for name, own in ports.items() if firewall.drops_all(own)}
+    # The fronts that clients can still reach.
     fronts = [each for each in listening.fronts if takes(each, address) and not firewall.drops_all(ports_of([each]))]
+    # Every service is closed off, and no likely proxy is reachable either.
     is_shut = len(dropped) == len(ports) and set(fronts).isdisjoint(listening.likely_fronts)
     blocked = firewall.fault(Verdict.BROKEN, dropped, peers)
     closed = [each for name in dropped for each in serving[name] if Port(each.protocol, each.port) in blocked.ports]
-    if closed and blocked.nodes:
+    if closed and blocked.nodes:  # a peer admits the ports
         if is_shut or (has_web_port(closed) and not fronts):
             return blocked._replace(verdict=Verdict.DIFFERS) if _may_be_bypassed(data, tie, node) else blocked
     elif is_shut and has_fixed_tcp_port(closed):
@@ -140,7 +156,7 @@ def _may_be_bypassed(data: ClusterData, tie: Tie, node: str) -> bool:
 def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) -> Check | None:
     """Return a fault if a rule on `node` still drops a port of `address` that portblock has unblocked.
 
-    The socket may be the kernel's.
+    All of the node's sockets count, not only the services', since the kernel may own the port, as for NFS or iSCSI.
     """
     if not tie.port_blockers or sets_rules_at_start(data, tie, node):
         return None
@@ -158,7 +174,12 @@ def _check_left_blocked(data: ClusterData, tie: Tie, node: str, address: str) ->
 def check_present_firewall(
     data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
 ) -> Check:
-    """Check the firewall of the `node` on which the services run, including redirections that lead to no socket."""
+    """Check the firewall of the `node` on which the services run, including redirections that lead to no socket.
+
+    A redirection to a port without a socket is BROKEN if it takes away the only port that could serve clients, and
+    DIFFERS otherwise. It is only NOTED if neither the rule nor anything else shows that clients use the port on
+    `address`.
+    """
     check = _check_left_blocked(data, tie, node, address) or check_firewall(data, tie, listening, node, address, peers)
     if check.is_fault or tie.is_balanced:
         return check
@@ -198,7 +219,11 @@ def _is_dead_end(data: ClusterData, node: str, protocol: str, destination: Desti
 def _check_of_single_ports(
     firewall: _Firewall, used: dict[str, list[Port]], fixed: dict[str, list[Port]], peers: Sequence[str]
 ) -> Check:
-    """Check the ports `used` by clients, or else all `fixed` ones, for a service with no proved outage."""
+    """Judge the ports one by one, where no outage is proved. `used` and `fixed` list ports by service.
+
+    `used` are those that clients are known to use; `fixed` are all that are not ephemeral. A used port that only a peer
+    opens DIFFERS. Any other dropped port is NOTED, and the fixed ports are looked at only if none is known to be used.
+    """
 
     def is_dropped(port: Port) -> bool:
         return firewall.access(port) is Access.DROPPED

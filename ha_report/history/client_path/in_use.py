@@ -48,6 +48,8 @@ def _is_configured_on_peer(data: ClusterData, socket: Listener, address: str) ->
     """Say whether some node's configuration binds the port of `socket` to `address`, unlike `socket`.
 
     A setting without a port may be for another socket, unless a node has the socket's address in its place.
+
+    Example: the server listens on 127.0.0.1:5432 here, but its configuration on another node binds all addresses.
     """
     by_node = [needs_of(data, node, str(socket.resource)).endpoints("binds") for node in known_nodes(data)]
     is_set_without_port = any((need.host, need.port) == (socket.address, None) for binds in by_node for need in binds)

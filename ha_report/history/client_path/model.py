@@ -1,4 +1,9 @@
-"""The path of one address on one node, as plain data."""
+"""The path of one address on one node, as plain data.
+
+A *path* is what a client's packet must pass to reach a service at a cluster address: the node's interface, its
+firewall, and a listening socket. Each condition is a `Question`, and a `Check` answers it with a `Verdict`. A *peer* is
+another node of the cluster.
+"""
 
 from enum import Enum
 from typing import NamedTuple
@@ -25,9 +30,9 @@ class Verdict(Enum):
     """The answer to a question."""
 
     HOLDS = "holds"
-    BROKEN = "broken"
-    DIFFERS = "differs"  # from the peers or from the usual, but clients may get through
-    NOTED = "noted"  # a port is closed or elsewhere, which may well be intended
+    BROKEN = "broken"  # the files prove that the condition is not met
+    DIFFERS = "differs"  # the node differs from its peers or from the usual, but clients may get through
+    NOTED = "noted"  # a port is closed or bound to another address, which may well be intended
     UNKNOWN = "unknown"  # the files do not show it, or the question does not apply
 
 
@@ -47,9 +52,9 @@ class Check(NamedTuple):
     services: tuple[str, ...] = ()  # those that listen elsewhere, are blocked, or are not kept with the address
     nodes: tuple[str, ...] = ()  # those that have the address, the route or the open port, or that run the service
     ports: tuple[Port, ...] = ()  # those that are blocked
-    listeners: tuple[Listener, ...] = ()  # the sockets that do not take the address
+    listeners: tuple[Listener, ...] = ()  # the sockets that do not accept connections to the address
     route: Route | None = None  # the default route of a peer
-    dead_end: Destination | None = None  # where the firewall sends the ports; `nodes` then have such a rule, too
+    dead_end: Destination | None = None  # a redirection to a port without a socket; `nodes` then have it, too
 
     @property
     def is_fault(self) -> bool:
@@ -70,9 +75,9 @@ class Path(NamedTuple):
     node: str
     interface: Interface | None  # the one that has the address, or would get it
     services: tuple[str, ...]  # the resources that listen on it where it runs
-    ports: tuple[Port, ...]  # theirs
+    ports: tuple[Port, ...]  # the ports on which they listen
     checks: tuple[Check, ...]
-    time_us: int | None = None  # of the look at the node
+    time_us: int | None = None  # when the node was examined
 
     def check(self, question: Question) -> Check:
         """Return the answer to a question."""

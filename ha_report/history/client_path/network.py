@@ -1,4 +1,8 @@
-"""Checks the nodes' networks: that only the right node has an address, and has a link and a default route."""
+"""Checks the nodes' networks: that only the right node has an address, and has a link and a default route.
+
+Each check answers HOLDS, BROKEN, DIFFERS (suspect, but clients may get through), or by default UNKNOWN. A `NodeNetwork`
+is what ip or ifconfig printed on one node; its `collection` is the set of files that it was collected with.
+"""
 
 from collections.abc import Iterable
 
@@ -30,6 +34,9 @@ def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredReso
     """Check whether the node of `network` has `address`.
 
     The kernel lists, but does not use, an address that failed IPv6's duplicate address detection.
+
+    A missing address is BROKEN only if the output lists all interfaces, which "lo" is the sign of. In an excerpt it
+    DIFFERS at most.
     """
     if assigned := network.find_address(address):
         is_refused = ":" in address and any(" dadfailed" in line.text for line in _lines_on(data, network, address))
@@ -64,6 +71,7 @@ def _listed_by_ip(data: ClusterData, node: str, collection: str) -> list[Address
 
 
 def _lines_on(data: ClusterData, network: NodeNetwork, address: str) -> tuple[Evidence, ...]:
+    """Return the lines in which ip lists `address` for the node of `network`."""
     rows = _listed_by_ip(data, network.node, network.collection)
     return quotes(data, [row.source for row in rows if ip_of(row.address) == ip_of(address)])
 
@@ -96,6 +104,7 @@ def check_alone(data: ClusterData, resource: str, address: str) -> Check:
 
 
 def _is_cut_off(network: NodeNetwork, assigned: Address) -> bool:
+    """Say whether the interface that has the address `assigned` is down in `network`."""
     interface = interface_named(network, assigned.interface)
     return interface is not None and interface.up is False
 
@@ -107,8 +116,11 @@ def interface_named(network: NodeNetwork, name: str) -> Interface | None:
 
 
 def interface_for(network: NodeNetwork, resource: ConfiguredResource, address: str) -> Interface | None:
-    """Return the interface that an address would get on a spare node."""
-    if "nic" in resource.by_rule:
+    """Return the interface that `resource` would put `address` on, on the node of `network`; None if unknown.
+
+    That is the one in the parameter nic, or else one in the address's subnet, preferably with a link.
+    """
+    if "nic" in resource.by_rule:  # a rule chooses the value, so it may differ between nodes
         return None
     nic = resource.parameters.get("nic")
     names = [nic] if nic else [name for name, _ in network.in_segment(address)]
@@ -120,6 +132,9 @@ def check_carrier(data: ClusterData, network: NodeNetwork, interface: Interface 
     """Check whether `interface`, which carries `address`, has a link.
 
     Linux answers for its addresses on all interfaces, so another one in the same network may stand in.
+
+    A /32 or /128 address outside the node's networks may be routed to it through another interface. In both cases a
+    missing link only DIFFERS.
     """
     if interface is None:
         return Check(Question.CARRIER)

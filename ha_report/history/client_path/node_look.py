@@ -26,7 +26,10 @@ _CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a s
 
 @per_cluster
 def sampled_status(data: ClusterData) -> Snapshot | None:
-    """Return the last output of crm_mon that lists resources, or else the CIB of a running cluster."""
+    """Return the last output of crm_mon that lists resources, or else the CIB of a running cluster.
+
+    The nodes' networks and sockets are compared with this status, so they count only if collected along with it.
+    """
     outputs = (each for each in reversed(data.snapshots) if each.resources and each.format != "cib")
     status = last_status(data)
     fallback = None
@@ -40,6 +43,7 @@ def network_now(data: ClusterData, node: str) -> NodeNetwork | None:
     """Return the network of `node`, if collected together with the last status."""
     if (status := sampled_status(data)) is None:
         return None
+    # A bundle has the layout COLLECTION/NODE/FILE.
     node_folder = status.file.rpartition("/")[0]
     collection = node_folder.rpartition("/")[0]
     status_us = None if status.format == "cib" else status.time_us  # a CIB has the time of its last change
@@ -60,7 +64,10 @@ def was_started_after(data: ClusterData, resource: str, node: str, network: Node
 
 @per_cluster
 def _started_during_collection(data: ClusterData) -> set[tuple[str, str | None]]:
-    """Return each resource and node that the last status shows as started, and one taken there moments earlier did not."""
+    """Return (resource, node) for each start that happened while the files were being collected.
+
+    The last status shows the resource as started there, and another output, taken moments earlier, does not.
+    """
     last = sampled_status(data)
     if last is None or last.format == "cib" or last.time_us is None:
         return set()

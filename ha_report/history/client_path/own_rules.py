@@ -1,6 +1,8 @@
 """Finds a service's own changes to the firewall: by portblock resources, or by the commands of a systemd unit.
 
 Source: heartbeat/portblock of resource-agents.
+
+A `Tie` is the resources that groups and colocations keep on one node with an address.
 """
 
 from collections.abc import Iterator

@@ -1,4 +1,9 @@
-"""Runs all checks for each started address, on the present node and on each spare node."""
+"""Runs all checks for each started address, on the present node and on each spare node.
+
+A *path* is the result for one address on one node: whether the node has the address, a link and a route, whether a
+service listens there, and whether the firewall admits it. A *tie* is the resources that groups and colocations keep
+with the address. A check that proves that no client gets through is BROKEN; it is weakened to DIFFERS where some may.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources, resource_of
@@ -58,12 +63,19 @@ def paths_to(data: ClusterData) -> dict[str, list[Path]]:
 
 
 def _is_plain_address(resource: ConfiguredResource) -> bool:
-    """Say whether the parameter ip is the address that the node's own network gets."""
+    """Say whether `resource` puts exactly the parameter ip on the node, so that the node's addresses must show that.
+
+    That is not so for a clone with an address per instance, in a network namespace, or if a rule chooses the value.
+    """
     is_unique = resource.parameters.get("unique_clone_address", "").lower() in TRUE
     return not (is_unique or resource.parameters.get("network_namespace") or "ip" in resource.by_rule)
 
 
 def _present_path(data: ClusterData, resource: ConfiguredResource, address: str, node: str) -> Path:
+    """Return the path of `address` on `node`, where the address `resource` runs.
+
+    The path has no checks if the node's network was not collected with the status, or may have changed in between.
+    """
     network, tie = network_now(data, node), tie_of(data, resource.id)
     if network is None or resource.id in unconfirmed_addresses(data) or _is_changing(data, tie, resource.id, network):
         last = network_at(data, node, None)
@@ -91,12 +103,17 @@ def _present_path(data: ClusterData, resource: ConfiguredResource, address: str,
 
 
 def _time_of(data: ClusterData, network: NodeNetwork) -> int | None:
+    """Return when the node was examined: the time of crm_mon's output, or else that of `network`."""
     status = sampled_status(data)
     return status.time_us if status and status.format != "cib" and status.time_us else network.time_us
 
 
 def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwork) -> bool:
-    """Say whether the cluster was at work on the service, so that the node may have been seen in another state."""
+    """Say whether the cluster was at work on the address `resource`, so that `network` may not match the status.
+
+    It was if an operation in `tie` is pending, or the address started after either was taken. It is about to be if the
+    address is managed, and is disabled or on a node in standby.
+    """
     if has_pending_operation(data, tie.members) or was_started_after(data, resource, network.node, network):
         return True
     run = history_of(data).last(resource).get(network.node)
@@ -110,7 +127,8 @@ def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwor
 def _allowing_for_move(data: ClusterData, held: Check, tie: Tie, node: str) -> Check:
     """Return the check `held`, weakened if the address may have moved between the status and the look at `node`.
 
-    The sign of a move is that the address's service has left too.
+    That needs all uncloned services of `tie` to have no socket on `node`, and a further sign: another node has the
+    address, or none of those services runs on `node` any more.
     """
     if held.verdict is not Verdict.BROKEN:
         return held

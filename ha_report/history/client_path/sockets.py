@@ -1,6 +1,14 @@
 """Checks a node's sockets for whether a service listens on the address that belongs to it.
 
-One that does not is down only if clients are known to use its port there, and nothing else could answer them.
+A service that does not is down only if clients are known to use its port there, and nothing else could answer them.
+
+- A *tie* is the resources that groups and colocations keep on one node. Its *services* are those that serve clients.
+- A socket *takes* an address if it accepts connections to it.
+- A service's socket is *astray* if the services do not offer its port on the cluster address, like 127.0.0.1:80.
+- A *front* is another program's socket that may answer on the cluster address and pass clients on, as a proxy does.
+
+The verdict is BROKEN if no client can get through, DIFFERS if that is in doubt, and NOTED if the setup may well be
+intended.
 """
 
 from collections.abc import Iterable, Sequence
@@ -25,7 +33,7 @@ from ha_report.history.client_path.node_look import (
 from ha_report.history.client_path.ties import Tie, tie_of
 from ha_report.history.nodes.last_look import latest_lines
 
-MAX_PORTS = 20  # that are judged for one service; each is a walk through the rules of every node
+MAX_PORTS = 20  # the most that are judged for one service, as each needs a walk through every node's firewall rules
 _PROXIES = lazy_compile(
     r"(?:nginx|haproxy|httpd|apache2|envoy|caddy|traefik|stunnel|hitch|varnish|cache-main|squid|pound|socat|xinetd"
     r"|pgbouncer|pgpool|proxysql|maxscale|mysqlrouter|docker-proxy|conmon|systemd-socket).*"
@@ -61,13 +69,13 @@ def is_local(socket: Listener) -> bool:
 
 
 def is_proxy(socket: Listener) -> bool:
-    """Say whether a socket is of a kind that usually passes clients on to a backend."""
+    """Say whether `socket` may pass clients on to a backend: the kernel's, a known proxy's, or one on a web port."""
     is_of_kernel = socket.pid is None
     return is_of_kernel or socket.port in WEB_PORTS or _PROXIES.fullmatch(socket.program or "") is not None
 
 
 def has_web_port(sockets: Iterable[Listener]) -> bool:
-    """Say whether one of `sockets` has port 80 or 443, which is for clients and not a proxy or an administrator."""
+    """Say whether one of `sockets` has port 80 or 443. Such a port is taken to be meant for clients."""
     return any(each.port in WEB_PORTS for each in sockets)
 
 
@@ -77,12 +85,14 @@ def has_fixed_tcp_port(sockets: Iterable[Listener]) -> bool:
 
 
 class Listening(NamedTuple):
-    """The sockets on a node that matter to the addresses of one tie."""
+    """The sockets on one node that could answer on the addresses of one tie."""
 
-    own: dict[str, list[Listener]]  # those of the tied services
-    fronts: list[Listener]  # those of other programs that could answer on the addresses
-    has_silent_service: bool  # a tied service runs there without any socket
-    may_serve_unseen: bool  # by such a service, on a high port of UDP, or as a router
+    own: dict[str, list[Listener]]  # the sockets of the tie's services, by resource
+    fronts: list[Listener]  # the sockets of other programs that could answer on the tie's addresses
+    has_silent_service: bool  # one of the tie's services runs on the node, but has no known socket
+    # Clients may be served in a way that `own` does not show: a service has no known socket, or has a UDP socket on an
+    # ephemeral port (which `own` leaves out), or the node is a router.
+    may_serve_unseen: bool
 
     @property
     def likely_fronts(self) -> list[Listener]:
@@ -97,7 +107,7 @@ class Listening(NamedTuple):
 
 @per_cluster
 def listening_for(data: ClusterData, tie: Tie, node: str) -> Listening:
-    """Sort the sockets of `node` into the sockets of the services in `tie`, and other programs' possible fronts."""
+    """Return the sockets on `node` that belong to the services in `tie`, and other programs' possible fronts."""
     sockets = sockets_on(data, node)
     own = grouped((each for each in sockets if each.resource in tie.services), lambda each: str(each.resource))
     addresses = {cluster_addresses(data).get(name) for name in tie.addresses} - {None}
@@ -109,11 +119,17 @@ def listening_for(data: ClusterData, tie: Tie, node: str) -> Listening:
 
 
 def _may_be_front(data: ClusterData, socket: Listener, addresses: set[Ip | None]) -> bool:
-    is_of_node = socket.port in _PORTS_OF_NODES or _PROGRAMS_OF_NODES.fullmatch(socket.program or "") is not None
+    """Say whether `socket`, of a program outside the tie, could answer clients on one of the tie's `addresses`.
+
+    One that is bound to such an address could, unless it is a UDP socket of a daemon that any node runs. One that
+    listens on all addresses could, unless it belongs to such a daemon, or to a resource with a cluster address of its
+    own.
+    """
+    is_node_daemon = socket.port in _PORTS_OF_NODES or _PROGRAMS_OF_NODES.fullmatch(socket.program or "") is not None
     if not is_on_all_addresses(socket):  # ntpd binds each address that it finds
-        return ip_of(socket.address) in addresses and (socket.protocol == "tcp" or not is_of_node)
+        return ip_of(socket.address) in addresses and (socket.protocol == "tcp" or not is_node_daemon)
     has_own_address = socket.resource is not None and bool(tie_of(data, socket.resource).addresses)
-    return not (is_of_node or has_own_address)
+    return not (is_node_daemon or has_own_address)
 
 
 @per_cluster
@@ -140,17 +156,24 @@ def _is_router(data: ClusterData, node: str) -> bool:
 
 
 def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Check:
-    """Check whether the services in `tie` listen on `address` on `node`."""
+    """Check whether the services in `tie` listen on `address` on `node`.
+
+    Astray sockets matter only if no socket on `address` is known to be for clients. Then:
+    1. If clients are known to use the port of an astray socket, `_verdict_on_astray` judges how bad that is.
+    2. If a service has a fixed port but no socket on `address`, and no proxy of the tie is there, that is NOTED.
+
+    Otherwise the check HOLDS if some socket surely takes the address, and is UNKNOWN if none does.
+    """
     listening = listening_for(data, tie, node)
     serving = listening.serving(address)
     taking = [each for own in serving.values() for each in own]
     astray = _astray_sockets(data, listening, taking)
     if astray and not any(is_for_clients(data, each, address) for each in taking[:MAX_PORTS]):
         if used := [each for each in astray if is_for_clients(data, each, address)]:
-            return _check_on(_verdict_on_astray(data, tie, node, used, taking), used)
+            return _check_citing(_verdict_on_astray(data, tie, node, used, taking), used)
         unreached = [each for each in astray if each.resource not in serving and not has_ephemeral_port(each)]
         if unreached and not any(map(is_proxy, taking)):
-            return _check_on(Verdict.NOTED, unreached)
+            return _check_citing(Verdict.NOTED, unreached)
     # /proc does not show whether a socket on all IPv6 addresses has IPV6_V6ONLY.
     of_family = (each for each in taking if each.address != "::" or ":" in address)
     sure = tuple(each.source for each in of_family if not _is_bound_to_other_interface(data, node, each, address))
@@ -170,9 +193,10 @@ def _is_bound_to_other_interface(data: ClusterData, node: str, socket: Listener,
 
 
 def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Listener]) -> list[Listener]:
-    """Return the services' sockets whose ports are not among the sockets `taking` connections to the address.
+    """Return the services' sockets in `listening` whose port none of the sockets in `taking` has.
 
-    Return none if the services are bound to one of the cluster's addresses.
+    `taking` are the services' sockets that accept connections to the address. Return none if any service is bound to
+    one of the cluster's addresses, as its sockets were then placed on purpose.
     """
     sockets = [each for own in listening.own.values() for each in own]
     if any(ip_of(each.address) in _floating_addresses(data) for each in sockets):
@@ -185,18 +209,23 @@ def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Li
 def _verdict_on_astray(
     data: ClusterData, tie: Tie, node: str, used: Sequence[Listener], taking: Sequence[Listener]
 ) -> Verdict:
-    """Return the verdict on the sockets `used` by clients that do not accept connections on the cluster address.
+    """Judge whether clients are locked out because the sockets in `used` do not take the cluster address.
 
-    `taking` are the services' sockets that do accept them.
+    `used` are astray sockets whose ports clients are known to use. `taking` are the services' other sockets, which do
+    take the address.
     """
     listening = listening_for(data, tie, node)
     exposed = [each for each in used if not is_local(each)]
-    is_incomplete = not all(name in resources_on(data, node) for name in tie.services)  # its front may be stopped
+    is_incomplete = not all(name in resources_on(data, node) for name in tie.services)  # a proxy may be stopped
     has_front = listening.likely_fronts or any(map(is_proxy, taking)) or is_incomplete
+    # A proxy, a balancer, a NAT rule or a server without a socket may serve the clients.
     if has_front or tie.is_balanced or tie.may_serve_without_socket or translates_addresses(data, node):
         return Verdict.NOTED
+    # Sockets on loopback alone are normal for the backend of anything else that may answer.
     if not exposed and (taking or listening.fronts or listening.has_silent_service):
         return Verdict.NOTED
+    # What is left is an outage, unless the service is reachable in another way, the sockets may not be a server's, or
+    # they may be a backend's.
     may_be_backend = listening.fronts or listening.may_serve_unseen or _has_foreign_address(data, node, exposed)
     serves_others = taking or any(map(is_on_all_addresses, used))
     is_in_doubt = serves_others or not has_fixed_tcp_port(used) or (may_be_backend and not has_web_port(used))
@@ -209,6 +238,7 @@ def _has_foreign_address(data: ClusterData, node: str, sockets: Sequence[Listene
     return network is None or not all(network.find_address(each.address) for each in sockets)
 
 
-def _check_on(verdict: Verdict, sockets: Sequence[Listener]) -> Check:
+def _check_citing(verdict: Verdict, sockets: Sequence[Listener]) -> Check:
+    """Return the listener check with `verdict`, naming the astray `sockets` and the services that own them."""
     services = tuple(dict.fromkeys(str(each.resource) for each in sockets))
     return Check(Question.LISTENER, verdict, tuple(each.source for each in sockets), services, listeners=tuple(sockets))

@@ -1,4 +1,9 @@
-"""Finds the resources that groups and colocations tie to an address, and what the agents imply about its purpose."""
+"""Finds the resources that groups and colocations tie to an address, and what the agents imply about its purpose.
+
+A *tie* is a set of primitives that are kept on one node, such as a group of vip, fs and web, and a database that is
+colocated with the group. It tells which services an address is for. A *top* is an outermost resource: a group, a clone,
+or a primitive outside both.
+"""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -22,6 +27,7 @@ _BALANCERS = lazy_compile(r"(?i)(?:azure-lb|aws|gcp-|aliyun|openstack|powervs|ib
 _WITHOUT_SOCKETS = lazy_compile(
     r"(?i)IPsrcaddr|Route|conntrackd|ipsec|VirtualDomain|Xen|docker.*|podman.*|lxc|lxd.*|nfs.*|exportfs|iSCSI.*|nvmet.*"
 )
+# Agents that only support a service; no client connects to them.
 _SUPPORTING = lazy_compile(
     r"IP(?:addr2?|v6addr|srcaddr)|SendArp|Route|Filesystem|LVM.*|lvmlockd|drbd|controld|Raid1|iscsi|sfex|symlink|portblock"
     r"|pingd?|ethmonitor|MailTo|Delay|Dummy|iface-.*"
@@ -34,9 +40,9 @@ class Tie:
 
     members: tuple[str, ...]
     addresses: frozenset[str]  # the members that are addresses
-    services: frozenset[str]  # those that clients may connect to
-    is_balanced: bool
-    may_serve_without_socket: bool
+    services: frozenset[str]  # the members that clients may connect to
+    is_balanced: bool  # a member is a load balancer or a cloud's agent, which decides where packets go
+    may_serve_without_socket: bool  # a member, such as a VM, an NFS export or a route, needs no socket on the node
     port_blockers: tuple[str, ...]  # the members that close ports wherever the service is not ready
 
 
@@ -92,6 +98,7 @@ def _components(data: ClusterData) -> dict[str, tuple[str, ...]]:
 
 
 def _is_shared_clone(data: ClusterData, top: str) -> bool:
+    """Say whether `top` is a plain clone without an address, which unrelated services may all depend on."""
     names = primitives_in(data, top)
     has_address = any(agent_type(agent_of(data, name)) in ADDRESS_AGENTS for name in names)
     return not has_address and any(runs_everywhere(data, name) for name in names)

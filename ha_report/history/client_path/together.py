@@ -1,4 +1,9 @@
-"""Checks whether an address runs on the same node as its service, and whether the configuration ensures that."""
+"""Checks whether an address runs on the same node as its service, and whether the configuration ensures that.
+
+A *tie* is the resources that groups and colocations keep on one node. A *lone* address has no service in its tie,
+usually because a colocation was forgotten, so its service has to be guessed from the sockets. *Servers* are the
+services that the address may be for. A *front* is another program's socket that could answer on the address.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked
@@ -26,8 +31,11 @@ _Servers = dict[tuple[str, str], list[Listener]]  # by resource and node
 def check_together(data: ClusterData, resource: str, node: str, address: str) -> Check:
     """Check whether the service that belongs to the address `resource` runs on `node`.
 
-    Nothing names the service of an address that has no constraint.  A service without an address is taken for it,
-    if that has a web port or binds the address.
+    If the possible servers all run elsewhere, and nothing else on `node` is likely to answer, the verdict is:
+    - NOTED, if clients are not known to use any of their ports;
+    - BROKEN, if `node` has no front, and they are surely meant: tied to the address, ordered with it, or the only
+      match;
+    - DIFFERS otherwise.
     """
     tie = tie_of(data, resource)
     if any(name in resources_on(data, node) for name in tie.services):
@@ -40,11 +48,13 @@ def check_together(data: ClusterData, resource: str, node: str, address: str) ->
     if answering or not sockets_on(data, node) or translates_addresses(data, node):
         return Check(Question.TOGETHER)
     if not any(is_for_clients(data, each, address) for sockets in servers.values() for each in sockets):
-        return _check_on(data, resource, Verdict.NOTED, servers)
+        return _check_citing(data, resource, Verdict.NOTED, servers)
     is_only_pair = len({tie_of(data, name) for name, _ in servers}) == 1 and len(_lone_addresses(data)) <= 1
     is_server = any(map(has_fixed_tcp_port, servers.values()))
     is_meant = tie.services or (is_only_pair and is_server) or _ordered_with(data, resource, servers)
-    return _check_on(data, resource, Verdict.BROKEN if is_meant and not listening.fronts else Verdict.DIFFERS, servers)
+    return _check_citing(
+        data, resource, Verdict.BROKEN if is_meant and not listening.fronts else Verdict.DIFFERS, servers
+    )
 
 
 def check_kept_together(data: ClusterData, resource: str, address: str) -> Check:
@@ -52,13 +62,16 @@ def check_kept_together(data: ClusterData, resource: str, address: str) -> Check
     if tie_of(data, resource).services:
         return Check(Question.TOGETHER, Verdict.HOLDS)
     servers = _possible_servers(data, resource, address, may_have_address=True)
-    return _check_on(data, resource, Verdict.DIFFERS, servers) if servers else Check(Question.TOGETHER)
+    return _check_citing(data, resource, Verdict.DIFFERS, servers) if servers else Check(Question.TOGETHER)
 
 
 def _possible_servers(data: ClusterData, resource: str, address: str, *, may_have_address: bool = False) -> _Servers:
-    """Return the running services that the address `resource` may be meant for.
+    """Return the running services that the address `resource` may be meant for, with the sockets that take `address`.
 
-    A service on the same node as another address without a service may use that one instead.
+    These are the services of its tie. For a lone address, they are the services without an address that have a web port
+    or bind `address`. Those bound to the address are preferred, then those ordered with it.
+
+    A service on the same node as another lone address may use that one, and counts only with `may_have_address`.
     """
     tie, latest = tie_of(data, resource), next(configurations(data), None)
     has_constraints = latest is not None and latest.source_format != TYPED_COMMANDS
@@ -80,6 +93,7 @@ def _possible_servers(data: ClusterData, resource: str, address: str, *, may_hav
 
 
 def _ordered_with(data: ClusterData, resource: str, servers: _Servers) -> _Servers:
+    """Return the `servers` that an order constraint links to the address `resource`, in either direction."""
     return {
         (name, node): sockets
         for (name, node), sockets in servers.items()
@@ -96,6 +110,7 @@ def _servers(data: ClusterData) -> _Servers:
 
 
 def _is_main_instance(data: ClusterData, socket: Listener, node: str) -> bool:
+    """Say whether `socket` belongs to a service that is started or promoted on `node`, and is no plain clone."""
     name = socket.resource
     if name is None or name not in tie_of(data, name).services or runs_everywhere(data, name):
         return False
@@ -107,7 +122,7 @@ def _lone_addresses(data: ClusterData) -> frozenset[str]:
     return frozenset(each.id for each, _ in address_resources(data) if not tie_of(data, each.id).services)
 
 
-def _check_on(data: ClusterData, resource: str, verdict: Verdict, servers: _Servers) -> Check:
+def _check_citing(data: ClusterData, resource: str, verdict: Verdict, servers: _Servers) -> Check:
     configured = resource_of(data, resource)
     sources = [*(sockets[0].source for sockets in servers.values()), *([configured.source] if configured else [])]
     return Check(

@@ -1,4 +1,8 @@
-"""Finds the bad results of `--try-addresses` that no other fault of a path explains."""
+"""Finds the bad results of `--try-addresses` that no other fault of a path explains.
+
+With that option, the collection tests the cluster's addresses from the nodes: which machines answer for each, and
+whether the other nodes can connect. A *path* has the checks of one address on its node, such as of link and firewall.
+"""
 
 from collections.abc import Iterator
 

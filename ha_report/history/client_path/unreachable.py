@@ -1,4 +1,8 @@
-"""Finds the resources that run but that no client can reach, and since when."""
+"""Finds the resources that run but that no client can reach, and since when.
+
+A *path* has the checks of one address on its node: link, listener, firewall and so on. A check *cuts* the path if it
+proves that no client gets through.
+"""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -18,7 +22,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.logs.reader.merged_logs import log_reader
 
-# Of avahi-daemon, ntpd and sudo.
+# How avahi-daemon, ntpd and sudo (for `ip addr del`) log the removal of an address.
 _REMOVAL = lazy_compile(
     r"(?:Withdrawing address record for |Deleting interface #\d+ \S+ |\bip (?:-\w+ )?a\w* d\w* (?:dev \S+ )?)([0-9a-f.:]{3,45})"
 )
