@@ -1,4 +1,9 @@
-"""Builds the lines of an all-clear that say which checks the IP addresses passed, and which could not be made."""
+"""Builds the lines of an all-clear that say which checks the IP addresses passed, and which could not be made.
+
+An "all-clear" is the line "Nothing is down". A `Path` is the way from one cluster address to the services that listen
+behind it. It has a check for each `Question`, such as whether the node holds the address; the verdict HOLDS means that
+the check passed. An address's "tie" says which services it belongs to.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -129,5 +134,6 @@ def _is_alone_by_arp(data: ClusterData, path: Path) -> bool:
 
 
 def _accepts_peer(data: ClusterData, path: Path) -> bool:
+    """Say whether connections to the address of `path` were tried from another node, and all succeeded."""
     connections = connections_to(data, path.address)
     return bool(connections) and all(each.error is None for each in connections)

@@ -1,4 +1,8 @@
-"""Groups the findings of an answer that share a cause, so that the cause is reported once."""
+"""Groups the findings of an answer that share a cause, so that the cause is reported once.
+
+If one full disk makes db1, db2 and db3 fail, the answer explains db1 and adds "db2 and db3 failed in the same way as
+db1". The "ending" of a failure is only how the operation ended, such as a timeout.
+"""
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 
@@ -47,6 +51,7 @@ def _is_comparable(finding: Finding) -> bool:
 
 
 def _clauses(finding: Finding) -> tuple[str, ...]:
+    """Return the words of the cause that was chosen for `finding`."""
     return tuple(tested.clause for tested in finding.claim.reasoning.tested if tested.is_chosen)
 
 

@@ -1,4 +1,9 @@
-"""Divides an answer into blocks: one for each cause that keeps services down, with that cause's proof and steps."""
+"""Divides an answer into blocks: one for each cause that keeps services down, with that cause's proof and steps.
+
+The "leading" block is that of the headline. It always exists, even if nothing is down, and takes whatever belongs to no
+other block. A `Subject` is an incident with its findings, and the `Choice` says which subject the answer is about (see
+`subject.py`). `Causes` has the findings that the answer shows (see `causes.py`).
+"""
 
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, field
@@ -75,6 +80,7 @@ def blocks_of(
 ) -> tuple[tuple[Block, ...], bool]:
     """Return the blocks of the answer on `choice`, and whether a service that is down was left out.
 
+    Services are left out only if the user has named an incident, and they are down because of another.
     The headline's block comes first.  The others follow in the order in which the plan restores their services.
     """
     division = _Division(data, choice, causes, plan)
@@ -107,6 +113,7 @@ def findings_that_need_clues(data: ClusterData, choice: Choice) -> list[Finding]
 
 
 def _down_services(data: ClusterData, state: ServiceState) -> list[_DownService]:
+    """Return the services that `state` shows as down, not promoted or possibly down, each with the outages."""
     outages = [outage for outage in state.outages if outage.trouble in (*_OUT_OF_SERVICE, "unsure")]
     by_service = grouped(outages, lambda outage: service_name(data, outage.name))
     services = []
@@ -264,6 +271,7 @@ class _Division:
         return list(dict.fromkeys(drafts))
 
     def _drafts_of(self, resources: Sequence[str]) -> list[_Draft]:
+        """Return the blocks to which the services of `resources` were added, each once."""
         drafts = [self._by_resource[name] for name in resources if name in self._by_resource]
         return list(dict.fromkeys(drafts))
 
@@ -275,6 +283,7 @@ def _is_bare_node_trouble(finding: Finding) -> bool:
 
 
 def _block(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState, draft: _Draft) -> Block:
+    """Return the finished block for `draft`, with the state line and the reasons node by node."""
     outages: list[Outage] = []
     resources: list[str] = []
     for service in draft.services:

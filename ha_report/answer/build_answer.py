@@ -1,4 +1,8 @@
-"""Builds the answer on a subject.  Its causes are decided first and once; every other part is made from them."""
+"""Builds the answer on a subject.  Its causes are decided first and once; every other part is made from them.
+
+The "subject" is the incident, or the lone finding, that the answer is about. `subject.py` picks it, and returns it in a
+`Choice` together with the other troubles that are going on. `causes.py` then decides which finding is the headline.
+"""
 
 from collections.abc import Sequence
 
@@ -105,6 +109,7 @@ def plan_request(data: ClusterData, choice: Choice, causes: Causes, findings: Se
 
 
 def _state_lines(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState) -> tuple[StateLine, ...]:
+    """Return the lines above the headline on what is down or running, followed by the caveats about the input."""
     incident, fault = choice.subject.incident, causes.fault
     # Any failure would contradict the line that none was recorded, and a healthy headline says so itself.
     omits_nothing_failed_line = bool(data.failed_operations or fault.finding or incident or fault.is_healthy)
@@ -153,7 +158,10 @@ def _data_warnings(data: ClusterData, causes: Causes, warnings: Sequence[DataWar
 
 
 def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
-    """Return the findings whose steps make the plan, the fault first."""
+    """Return the findings whose steps make the plan, the fault first.
+
+    A finding that is listed twice keeps its first position.
+    """
     findings = [causes.fault.finding, causes.fault.reminder]
     if causes.data_loss is None:
         findings.append(causes.headline.finding)
@@ -161,7 +169,7 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
     for related in causes.related_troubles:
         if related.finding.number not in causes.survived:
             findings.append(related.finding)
-    # A headline on a loss of data gets its place only here.  Any other keeps its earlier place.
+    # A headline on a loss of data is first added here, so that it comes after the related troubles.
     findings += [causes.headline.finding, *explanatory_findings(subject.findings)]
     by_number = {finding.number: finding for finding in findings if finding}
     return list(by_number.values())

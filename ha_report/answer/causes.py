@@ -1,4 +1,14 @@
-"""Decides what an answer says about causes: the headline, the troubles beside it, and the obstacles on each node."""
+"""Decides what an answer says about causes: the headline, the troubles beside it, and the obstacles on each node.
+
+The words used here:
+- subject: what the answer is about, either an incident with its findings or a lone finding. A `Choice` has the subject,
+  the other subjects that are going on, and all findings `considered`. It `is_chosen` if the user named the incident.
+- fault: the headline on how the subject began, such as "node01 was lost".
+- lead: a headline that outranks the fault, such as "web is banned from node02" if that is why web is still down.
+- related trouble: a finding shown beside the headline under a label, such as "Also blocking" or "Earlier".
+- other trouble: a finding on something else that is wrong at the same time.
+- survived: said of a finding whose resources have all run again since the trouble.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -32,7 +42,7 @@ class Causes(NamedTuple):
     fault: Headline  # on how the subject began; it is the headline, too, unless something else is more urgent
     related_troubles: tuple[RelatedTrouble, ...]  # of the same incident, or in the way of the same services
     other_troubles: tuple[Finding, ...]
-    findings: tuple[Finding, ...]  # all of them, the headline's first
+    findings: tuple[Finding, ...]  # the headline's finding, then the related troubles, then the other troubles
     data_loss: DataLoss | None
     services: tuple[ServiceObstacles, ...]  # those of the incident, and all that are down
     survived: frozenset[int | None]  # the numbers of the findings whose services have run since
@@ -54,7 +64,7 @@ class _Lead(NamedTuple):
     headline: Headline
     fault_label: str
     data_loss: DataLoss | None = None
-    passed: tuple[Finding, ...] = ()  # troubles in between, which no longer matter
+    passed: tuple[Finding, ...] = ()  # troubles between the fault and this headline that are over, and are not shown
 
 
 def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Causes:
@@ -63,6 +73,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     services = obstacles_of_services(data, _services_of(data, choice), findings)
     related = list(related_troubles_of(data, choice.subject, fault.finding))
     others = _other_troubles(data, choice, fault, related)
+    # Findings from outside the incident may keep services down too.  Those on the subject's services count as related.
     behind_obstacles = _numbers_of_findings_behind(services)
     down = choice.subject.down_resources
     for finding in _earlier_obstacles(data, choice, services, others):
@@ -73,7 +84,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
         else:
             related.append(RelatedTrouble(ALSO_BLOCKING, finding))
     lead = _lead(data, choice, fault, related, others)
-    if lead:
+    if lead:  # the fault gives up the headline, and becomes the first related trouble
         related = [each for each in related if not _is_among(each.finding, (lead.headline.finding, *lead.passed))]
         if fault.finding:  # a fault without a finding appears only in the events
             related.insert(0, RelatedTrouble(lead.fault_label, fault.finding))
@@ -128,7 +139,11 @@ def _is_among(finding: Finding, findings: Sequence[Finding | None]) -> bool:
 
 
 def _services_of(data: ClusterData, choice: Choice) -> list[ClientService]:
-    """Return the services whose present state belongs to the answer."""
+    """Return the services whose present state belongs to the answer on `choice`.
+
+    If the user named the incident, these are only its services that are still down. Otherwise they are all services of
+    the incident, and any others that should be running but are not.
+    """
     incident = choice.subject.incident
     if choice.is_chosen:
         resources = sorted(choice.subject.down_resources)
@@ -147,7 +162,15 @@ def _services_of(data: ClusterData, choice: Choice) -> list[ClientService]:
 def _lead(
     data: ClusterData, choice: Choice, fault: Headline, related: Sequence[RelatedTrouble], others: Sequence[Finding]
 ) -> _Lead | None:
-    """Return the headline that outranks `fault`: what keeps a service down, or else a loss of data; None if neither."""
+    """Return the headline that outranks `fault`; None if the fault stays the headline.
+
+    The candidates are, in order:
+    1. the obstacle that matters now (see `present_obstacle`), unless it only describes the effect of a certain fault;
+    2. without such an obstacle, the disabling of a service after it had recovered;
+    3. a loss of data, once nothing is down.
+
+    The fault is then labelled "Earlier" if it is over, and otherwise "How it began".
+    """
     incident = choice.subject.incident
     if incident is None:
         return None
@@ -158,7 +181,8 @@ def _lead(
                 if has_passed(data, trouble.finding, obstacle):
                     passed.append(trouble.finding)
             return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=tuple(passed))
-        if not is_the_news(fault.finding, obstacle, related):
+        fault_outranks_obstacle = is_the_news(fault.finding, obstacle, related)
+        if not fault_outranks_obstacle:
             return _Lead(headline_on(obstacle), Phrase("How it began"))
     elif disabling := _later_disabling(data, choice, incident, others):
         return _Lead(headline_on(disabling), Phrase("Earlier"))
@@ -171,12 +195,16 @@ def _lead(
 def _later_disabling(
     data: ClusterData, choice: Choice, incident: Incident, others: Sequence[Finding]
 ) -> Finding | None:
-    """Return the finding among `others` that a service was disabled after recovering from `incident`, if any."""
+    """Return the finding among `others` that a service was disabled after recovering from `incident`, if any.
+
+    For example, web failed and was restarted, and then somebody set its target-role to Stopped.
+    """
     if incident.lasts or choice.is_chosen:
         return None
     disabled = set()
     for outage in incident.outages:
         for fact in outage.facts:
+            # A HELD fact says that the cluster leaves the resource alone or stopped; an intended one was asked for.
             holds = present_state(data).facts_of_resource(str(fact.resource), FactKind.HELD)
             if any(hold.is_intended and order_of(hold) > order_of(fact) for hold in holds):
                 disabled.add(fact.resource)
@@ -189,7 +217,11 @@ def _later_disabling(
 def _earlier_obstacles(
     data: ClusterData, choice: Choice, services: Sequence[ServiceObstacles], others: Sequence[Finding]
 ) -> list[Finding]:
-    """Return the findings from outside the incident that keep one of `services` down, such as a leftover ban."""
+    """Return the findings from outside the incident that keep one of `services` down, such as a leftover ban.
+
+    They are the `others` that a service has survived, the failures that still ban a service from a node, and the
+    findings on outages that nothing else would end.
+    """
     survived = [each for each in others if was_survived(data, each)]
     found = [*survived, *_findings_behind_bans(services), *_findings_on_remaining_outages(data, choice, others)]
     own = {finding.number for finding in choice.subject.findings}
@@ -210,7 +242,11 @@ def _findings_behind_bans(services: Sequence[ServiceObstacles]) -> list[Finding]
 
 
 def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Sequence[Finding]) -> list[Finding]:
-    """Return the findings that restore a service which neither the subject's findings nor `others` restore."""
+    """Return the findings that restore a service which neither the subject's findings nor `others` restore.
+
+    The considered findings of `choice` are taken in turn, and one is kept only if its steps bring back a resource that
+    no finding before it does.
+    """
     found = []
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
@@ -233,7 +269,7 @@ def _other_troubles(
 
     If there is no subject and the cluster is not healthy, any finding may be the clue, so all but advice are returned.
     """
-    has_no_subject = choice.subject == Subject()
+    has_no_subject = choice.subject == Subject()  # an empty subject: nothing was worth a headline
     if has_no_subject and not fault.is_healthy:
         return [each for each in choice.considered if not each.claim.is_about_future]
     own = {finding.number for finding in choice.subject.findings}
@@ -243,21 +279,22 @@ def _other_troubles(
     others = []
     for subject in choice.others:
         for finding in _main_causes(data, subject):
-            is_told = finding.number in own or _rests_on(finding, shown)
-            if not is_told and not _is_earlier_effect(finding, fault.finding):
+            is_told = finding.number in own or _repeats_shown_proof(finding, shown)
+            if not is_told and not _is_past_lag_from_same_cause(finding, fault.finding):
                 others.append(finding)
     return others
 
 
-def _is_earlier_effect(finding: Finding, leading: Finding | None) -> bool:
+def _is_past_lag_from_same_cause(finding: Finding, leading: Finding | None) -> bool:
     """Say whether `finding` is on a replica's past lag, with the same symptom and node as `leading`."""
+    # The finding on a lag names its resource only while the lag lasts.
     is_past_gap = finding.claim.scope.is_about_replicas and finding.resource is None
     if leading is None or not is_past_gap:
         return False
     return finding.symptom is not None and (finding.symptom, finding.node) == (leading.symptom, leading.node)
 
 
-def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
+def _repeats_shown_proof(finding: Finding, shown: set[Evidence]) -> bool:
     """Say whether `finding` is a mere warning that quotes one of the lines already `shown` as proof."""
     has_nothing_to_do = finding.severity == "warning" and not finding.steps
     is_mere_warning = finding.claim.at_end.is_live_warning or has_nothing_to_do
@@ -265,7 +302,11 @@ def _rests_on(finding: Finding, shown: set[Evidence]) -> bool:
 
 
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
-    """Return the findings of `subject` that keep a service down; without any, the first finding that is not over."""
+    """Return the findings that stand for `subject` when the answer is about another subject.
+
+    Of the subject's fault and related troubles, only those that are not over count. All that keep a service down are
+    returned, the present obstacle first. If none does, only the first is returned.
+    """
     fault = finding_on_fault(data, subject)
     findings = [fault] if fault else []
     findings += [related.finding for related in related_troubles_of(data, subject, fault)]

@@ -3,6 +3,10 @@
 The clues come in sections, such as what was "said" and what was "done".  The sections take turns, so that none crowds
 out the others.  If the cause is known, a clue that mentions none of its objects is marked as a bystander: it is probably
 unrelated.  A "part" here is always a `Part` of the finding's explanation, which the clues should not repeat.
+
+The other sections are what an operation "waited" for, what "differs" between nodes, and what was "unusual". A clue is
+"minor" if it is neither a complaint nor about the service. Its `place` is its position in the display; a clue without
+one is not chosen. The "objects" of a cause are the things that it is about, such as a path or a port.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -73,7 +77,11 @@ def shown_trouble(data: ClusterData, finding: Finding) -> Trouble | None:
 
 
 def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: CauseObjects | None) -> TroubleEvidence:
-    """Return `evidence` with the clues that mention none of the cause's `objects` marked as bystanders."""
+    """Return `evidence` with the clues that mention none of the cause's `objects` marked as bystanders.
+
+    Without known objects, no clue is newly marked, and the unusual messages of a program that `finding` quotes lose the
+    mark.
+    """
     if objects is None:
         quoted = {part.speaker for part in finding.wording.parts if part.words}  # such a program is no bystander
         unusual = []
@@ -115,7 +123,7 @@ def _map_sections(evidence: TroubleEvidence, new: Callable[[str, Sequence[Clue]]
 class _ClueOrder(NamedTuple):
     """The sort key of a chosen clue."""
 
-    round: int
+    round: int  # in each round, every section offers its next clue; a minor clue waits one round longer
     is_minor: bool
     rank_in_section: int
     turn_of_section: int

@@ -46,6 +46,7 @@ def _is_worth_telling(deadline: Deadline, now_us: int | None) -> bool:
 
 
 def _sentence(data: ClusterData, deadline: Deadline, response: str, now_us: int | None) -> str:
+    """Return when the operation of `deadline` times out, as exactly as is known, and the cluster's `response`."""
     words = {"operation": _operation_phrase(deadline.pending), "response": response}
     if deadline.timeout_ms is None:
         return Phrase("if {operation} times out, {response}. These files do not show the timeout", **words)
@@ -89,12 +90,14 @@ def _response_clause(data: ClusterData, pending: PendingOperation, after: AfterT
 
 
 def _other_services(data: ClusterData, pending: PendingOperation, resources: Sequence[str]) -> list[str]:
+    """Return the names of the services of `resources`, except the service of the `pending` operation."""
     own = service_of(data, pending.resource)
     services = (service_of(data, name) for name in resources)
     return list(dict.fromkeys(service.name for service in services if service and service != own))
 
 
 def _action_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout) -> str:
+    """Return what the cluster does about the failure of `pending`, by the on-fail policy in `after`."""
     words = {"resource": pending.resource, "node": pending.node}
     match after.response:
         case OnFail.FENCE_NODE if after.lacks_fence_device:

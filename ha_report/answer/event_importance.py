@@ -1,4 +1,8 @@
-"""Builds the table of all events, rated by severity and importance, and the rows for changes and quoted lines."""
+"""Builds the table of all events, rated by severity and importance, and the rows for changes and quoted lines.
+
+The severity of an event is "error", "warning" or "notice". Its weight says how much it matters to a reader: 3 for an
+error, 2 for a warning or an important kind of event, 1 for an ordinary event, and 0 for routine.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
@@ -119,6 +123,7 @@ def quoted_rows(
 def _severity_and_weight(
     kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_failure_line: bool
 ) -> tuple[str, int]:
+    """Return the severity and weight of an event.  `is_failure_line`: a failed operation cites the event's line."""
     severity = severity_of(kind, level, failed=is_failure_line and kind.startswith(RESULT_KINDS))
     is_probe = operation == "monitor" and interval_ms == 0
     if severity == "error":

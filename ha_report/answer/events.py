@@ -1,4 +1,13 @@
-"""Builds the event table of an answer, from the incident, the recorded failures and the obstacles on the nodes."""
+"""Builds the event table of an answer, from the incident, the recorded failures and the obstacles on the nodes.
+
+Each row is a "link" (`AccountLink`): a statement of some facts, with a time and a role such as fault or response. A
+link without a time states what holds when the files end. The table starts with the links of the answer's "subject",
+which is usually an incident. Events from outside are added, and the least needed rows are then dropped down to
+`MAX_ROWS`.
+
+If the input is a pasted terminal session (a "transcript"), its commands and statuses may replace the table. These are
+the transcript's "steps", as opposed to the steps of the plan in a `Block`.
+"""
 
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
@@ -52,9 +61,9 @@ class _Need(IntEnum):
     """How much a row is needed.  If there are too many, the oldest of the least needed goes."""
 
     CONTEXT = 0  # what surrounds a trouble of another incident
-    ON_RECORD = 1  # a failure that gets no step
-    OF_INCIDENT = 2
-    HAS_STEP = 3
+    ON_RECORD = 1  # a recorded failure that no step of the plan cleans up
+    OF_INCIDENT = 2  # any other link of the answer's incident
+    HAS_STEP = 3  # a failure that a step of the plan cleans up
     ESSENTIAL = 4  # the fault, the outcome, the origin of an obstacle, the last stop or move
 
 
@@ -137,6 +146,10 @@ def _events_of_transcript(data: ClusterData, own: Sequence[AccountLink]) -> Even
 def _events_of_subject(
     data: ClusterData, causes: Causes, account: IncidentAccount | None, state_lines: Sequence[StateLine]
 ) -> tuple[AccountLink, ...]:
+    """Return the links of the incident's `account`, or else of an unnoticed outage, or else of planned work.
+
+    Planned work is left out if the headline is an error.
+    """
     if account:
         return incident_events(data, account, state_lines, causes.findings)
     if unnoticed := unnoticed_events(data, causes.headline.finding):
@@ -180,10 +193,10 @@ def _add_surroundings(
                 troubles.append(obstacle.fact)
     table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
     if incident is not None and table.rows:
-        _add_last_turns(data, table, incident, services)
+        _add_last_starts_and_stops(data, table, incident, services)
 
 
-def _add_last_turns(
+def _add_last_starts_and_stops(
     data: ClusterData, table: "_Table", incident: Incident, services: Sequence[ServiceObstacles]
 ) -> None:
     """Add to `table` the last start or move of each of `services`, and any later stop that still lasts."""
@@ -363,6 +376,7 @@ class _Table:
         return tuple(row.link for position, row in enumerate(self.rows) if position not in dropped)
 
     def _ban_rows(self, bans: Sequence[Fact], services: Sequence[ServiceObstacles]) -> list[_Row]:
+        """Return undated rows for `bans`: obstacles if the service is down, and otherwise aftermath."""
         down = _resources_of([own for own in services if own.is_down])
         rows = []
         for statement in describe_facts(bans, None)[:MAX_ROWS]:

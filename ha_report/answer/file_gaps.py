@@ -1,4 +1,7 @@
-"""Chooses the gaps in the files that bear on an answer."""
+"""Chooses the gaps in the files that bear on an answer.
+
+A "gap" is a finding that data is missing, such as a node's log or a stretch of time.
+"""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
@@ -62,7 +65,11 @@ def _is_beside_the_point(gap: Finding, causes: Causes) -> bool:
 
 
 def bears_on(gap: Finding, incidents: Iterable[Incident], findings: Iterable[Finding] = ()) -> bool:
-    """Say whether the lines that `gap` reports as missing may be from the time of `incidents` or `findings`."""
+    """Say whether the lines that `gap` reports as missing may be from the time of `incidents` or `findings`.
+
+    If the gap concerns only certain failures (`unlogged_us`), one of them must be at that time. If it has times of its
+    own (`gap_times_us`), one must be near. A gap without either always counts.
+    """
     periods = []
     for incident in incidents:
         begin_us, end_us = incident.span

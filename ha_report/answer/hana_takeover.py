@@ -16,6 +16,9 @@ def takeover_lines(data: ClusterData, without_replica: Collection[str]) -> dict[
     """Return a line, by resource, on whether each HANA database could fail over.
 
     A database gets none if it has no primary, or if the state of its other site is unknown.
+
+    The resources in `without_replica` are known to have no instance that could take over, so they are never called in
+    sync.
     """
     lines = {}
     for database in hana_databases(data):
@@ -37,6 +40,7 @@ def _runs_in_sync(data: ClusterData, resource: str, site: HanaSite) -> bool:
 
 
 def _obstacle(data: ClusterData, resource: str, site: HanaSite) -> str | None:
+    """Return the first reason why the secondary `site` could not take over `resource`; None if none is known."""
     if site.is_unregistered:
         return Phrase("{node} is not registered as a secondary", node=site.node)
     if site.runs is False or site.node not in present_state(data).location(resource).running:

@@ -1,4 +1,9 @@
-"""Builds the headline of the chosen subject from its first fault, and lists the later troubles that are not over."""
+"""Builds the headline of the chosen subject from its first fault, and lists the later troubles that are not over.
+
+A `Subject` is what an answer is about: an incident with its findings, or a lone finding. The headline is the title of
+the finding on the first fault. If no finding explains that fault, the headline is worded from the incident's account. A
+"bare outage" is a fault of which the files show only that a service went down.
+"""
 
 from collections.abc import Iterator
 
@@ -61,7 +66,12 @@ def headline_on(finding: Finding) -> Headline:
 
 
 def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = None) -> Statement:
-    """Return the statement of the fault of `account`, adding any known reason for a bare outage or a lost quorum."""
+    """Return the statement of the fault of `account`, adding any known reason for a bare outage or a lost quorum.
+
+    `orderly_stop` is the result of `orderly_stop_text`, and replaces the fault's own words. An outage is explained by
+    its last obstacle if it has one. If nobody is known to have caused or ended it either, the statement says that no
+    reason was found.
+    """
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
     if fault.kind in OUTAGES and has_obstacle:
@@ -120,7 +130,11 @@ def _came_and_went_unexplained(account: IncidentAccount) -> bool:
 
 
 def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[RelatedTrouble]:
-    """Yield the lasting troubles of `subject` besides `fault`, beginning with any that keep a service down."""
+    """Yield the lasting troubles of `subject` besides `fault`, beginning with any that keep a service down.
+
+    A trouble that is separate from the first fault is always listed. Another finding on that fault is listed only if it
+    explains the outage of further resources, and was not caused by `fault`.
+    """
     if subject.incident is None:
         return
     explained = set(fault.claim.outages) if fault else set()

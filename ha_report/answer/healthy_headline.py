@@ -43,9 +43,11 @@ _NO_MESSAGES = Phrase("The files contain no cluster messages.")
 def no_failure_headline(
     data: ClusterData, findings: Sequence[Finding], all_findings: Sequence[Finding], state: ServiceState
 ) -> Headline:
-    """Return the headline of an answer without a subject.
+    """Return the headline of an answer that has no incident or finding to report.
 
-    `findings` are the part of `all_findings` that was considered for the subject.
+    `findings` are the part of `all_findings` that was considered for the headline. The cluster is called healthy only
+    if a status shows that. Otherwise the headline says what the files allow: that they miss the period, were not fully
+    read, show no failed operation, or have no cluster data.
     """
     files_read = [entry for entry in data.inputs if not entry.skipped]
     problems = signs_of_trouble(data, all_findings)
@@ -185,6 +187,7 @@ def has_dated_messages(data: ClusterData) -> bool:
 
 
 def _nothing_failed_sentence(data: ClusterData, findings: Sequence[Finding]) -> str:
+    """Return the sentence for a healthy cluster, claiming no more about the past than the logs show."""
     was_repaired = any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings)
     had_trouble = any(incident.troubles for incident in incidents_of(data)) or facts_of(data, FactKind.FENCING_FAILED)
     if was_repaired or had_trouble:

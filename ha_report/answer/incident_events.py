@@ -1,4 +1,9 @@
-"""Shortens the account of an incident, or of an outage that the cluster has not noticed, to a few events."""
+"""Shortens the account of an incident, or of an outage that the cluster has not noticed, to a few events.
+
+An account is a chain of "links", each a statement with a time and a role such as fault or repair. An `ExplainedLink`
+pairs a link with the finding on it, if there is one. A link's `tie` says what connects it with the incident; `Tie.TIME`
+means only that it happened at that time.
+"""
 
 from collections.abc import Collection, Sequence
 
@@ -94,6 +99,7 @@ def _is_said_above(explained: ExplainedLink, stated: set[str], shown_numbers: Co
 
 
 def _is_worded_as_finding(link: AccountLink) -> bool:
+    """Say whether the text of `link` would only repeat the title of the finding on that link."""
     return link.kind in (None, FactKind.FENCING_NOTIFIED)
 
 
@@ -106,7 +112,11 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
 
 
 def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return the events of the outage in `finding` that the cluster has not noticed; none if nothing would be new."""
+    """Return the events of the outage in `finding` that the cluster has not noticed; none if nothing would be new.
+
+    Such an outage is a "lapse". The one shown is the first that still lasts and is of a service that `finding` names,
+    or else the first whose lines `finding` cites.
+    """
     if finding is None:
         return ()
     services = services_named_by(data, finding) if finding.claim.outages else set()

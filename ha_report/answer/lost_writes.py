@@ -1,4 +1,8 @@
-"""Puts a loss of data before the fault that led to it, once the service is running again."""
+"""Makes a loss of data the headline, in place of the fault that led to it, once the service is running again.
+
+A `Setback` is a promotion after which the service may lack writes that it had acknowledged, as when an outdated replica
+takes over.
+"""
 
 from collections.abc import Sequence
 

@@ -1,6 +1,9 @@
 """Explains node by node why a service runs nowhere, if the nodes have different reasons.
 
 If all have the same reason, or the cause is cluster-wide, the headline gives it, and such lines would mislead.
+
+For example, under "Why no node runs web", one line says that node01 is offline, and another that web is banned from
+node02 after a failed start. `own` is always one service with its obstacles on each node, from `node_obstacles.py`.
 """
 
 from collections.abc import Hashable, Sequence
@@ -33,7 +36,7 @@ from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import NodeLine, NodeLines
 
 MAX_LINES = 4
-_MIN_REASONS = 2  # the headline gives a single one
+_MIN_REASONS = 2  # a single reason is already in the headline
 _NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state lines show a standby; such a ban is intended
 _HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
 _REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
@@ -54,6 +57,9 @@ def node_lines_of(
     """Return the lines on why each node does not run the service of `own`; None if no such lines are needed.
 
     `findings` are the ones that the answer shows.
+
+    Lines are given only for two or more different reasons, not counting a standby or a configured ban, and only if all
+    nodes fit in `MAX_LINES`. A node without a known reason is accepted only if the files cannot tell.
     """
     present = present_state(data)
     unpromoted = [name for name in own.service.resources if name in present.unpromoted]
@@ -126,6 +132,10 @@ def _scheduler_reasons(data: ClusterData, name: str) -> list[Reason]:
 
 
 def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> _Reasons:
+    """Sort the nodes of `own` by what keeps the service off each: an obstacle, a scheduler's reason, or unknown.
+
+    The scheduler is asked about the first of the `unpromoted` resources, or else the first that is `down`.
+    """
     by_node: dict[str | None, Reason] = {}
     for reason in _scheduler_reasons(data, unpromoted[0] if unpromoted else down[0]):
         for root in without_dependencies(reason):
@@ -218,6 +228,7 @@ def _reason_line(
 
 
 def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str]) -> Phrase:
+    """Return the sentence that failures have banned the resource of `obstacle` from `nodes`."""
     resource = str(obstacle.fact.resource)
     words = {"resource": resource, "nodes": listed(nodes)}
     if obstacle.origin.operation is Operation.START:

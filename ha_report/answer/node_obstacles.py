@@ -22,11 +22,11 @@ from ha_report.results.finding import Finding
 class ObstacleKind(Enum):
     """Why a node cannot take a service.  If several hold, the first counts."""
 
-    AWAY = "away"
-    FAILURES = "failures"
-    MANUAL_BAN = "manual ban"
+    AWAY = "away"  # the node is not in the cluster
+    FAILURES = "failures"  # a resource is banned there until its failures are cleared
+    MANUAL_BAN = "manual ban"  # a constraint that a move or ban command has left
     STANDBY = "standby"
-    CONFIGURED_BAN = "configured ban"
+    CONFIGURED_BAN = "configured ban"  # any other location constraint
 
 
 class NodeObstacle(NamedTuple):
@@ -82,6 +82,7 @@ def obstacles_of_services(
 
 
 def _bans_of(data: ClusterData, service: ClientService, findings_by_fact: Mapping[str, Finding]) -> list[NodeObstacle]:
+    """Return an obstacle for each ban from a single node of a resource of `service`, or of a parent."""
     names: set[str] = set()
     for resource in service.resources:
         names.update(name_and_parent_names(data, resource))

@@ -1,4 +1,8 @@
-"""Says how to pursue a cause that is still open: which files to attach, and where to read the logs."""
+"""Says how to pursue a cause that is still open: which files to attach, and where to read the logs.
+
+A cause is "open" if no finding names it, if it is only possible, or if the finding has a part of the aspect OPEN: a
+sentence on a cause that the files neither confirm nor rule out.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -14,7 +18,11 @@ from reports.content.report_data import Report
 
 
 def attachment_request(report: Report) -> str | None:
-    """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
+    """Return a sentence on which files would reveal the cause of an error; None if the cause is known.
+
+    The sentence asks for the first thing that is missing: for a lost node, what it logged last and its BMC's log; for
+    any other trouble, a log of that time, then the cluster's configuration, and then the program's own files.
+    """
     headline, finding = report.answer.main_headline, report.answer.main_finding
     if finding is None or headline.severity != "error":
         return None
@@ -75,12 +83,16 @@ def _periods(files: Iterable[InputFile]) -> list[tuple[int, int]]:
 
 
 def time_to_look_at(report: Report) -> datetime | None:
-    """Return the time of the main finding of `report`, if the cause is uncertain and a log covers that time."""
+    """Return the time around which the user should read the logs, to find the cause of the main finding of `report`.
+
+    Returns None if reading on would add little, or if no log covers that time.
+    """
     finding = report.answer.main_finding
     if finding is None or finding.is_cause_settled:
         return None
-    if finding.observed:
+    if finding.observed:  # the clues around the trouble were collected, so their time and their logs are known
         return finding.observed.time if finding.observed.has_logs else None
+    # Without clues, a cause that is certain is enough, even if it falls short of the stricter `is_cause_settled`.
     if finding.time is None or finding.is_cause_certain:
         return None
     time_us = microseconds(finding.time)

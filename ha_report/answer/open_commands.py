@@ -1,4 +1,7 @@
-"""The first line of an answer to a paste that ends with commands: what was asked for, and that no result is shown."""
+"""The first line of an answer to a paste that ends with commands: what was asked for, and that no result is shown.
+
+Such commands are "open": no status follows them. A resource is "released" if they may have let the cluster start it.
+"""
 
 from collections.abc import Iterator
 
@@ -35,6 +38,7 @@ def released_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line on the stopped resources that the cluster may have started after the paste's last commands."""
     released = may_have_started(data)
     lineage = lineage_of(data)
+    # Name the outermost group or clone instead of its members, if all of them were released.
     tops = {name: lineage.levels(name)[-1] for name in sorted(released)}
     names = dict.fromkeys(top if released.issuperset(lineage.primitives(top)) else name for name, top in tops.items())
     if names:

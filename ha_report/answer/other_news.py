@@ -1,4 +1,9 @@
-"""Reports what the headline's incident would hide: an outage that has just ended, leftover bans, an earlier failure."""
+"""Reports what the headline's incident would hide: an outage that has just ended, leftover bans, an earlier failure.
+
+An answer is about one incident, its "subject". The "other news" is what a reader should still hear of the rest. `Told`
+has what the answer already says, so that nothing is said twice. The files are an "excerpt" if they are known to leave
+out some of the past; incidents are then not referred to by number, as the whole logs may number them differently.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -134,6 +139,10 @@ def _shown_numbers(told: Told) -> set[int | None]:
 def _recent_outage_line(
     data: ClusterData, incident: Incident, state_lines: Sequence[StateLine], *, is_excerpt: bool
 ) -> StateLine | None:
+    """Return the line on the ended outage of `incident`; None if there is none, or `state_lines` have the same.
+
+    For an excerpt, the line names only the services, without the incident's number and the times.
+    """
     label = Phrase("Recent outage (incident {number})", number=str(incident.number))
     line = next(outage_lines_of(data, label, [incident]), None)
     if line is None or any(line.facts == each.facts for each in state_lines):
@@ -184,7 +193,11 @@ def _recent_outage(data: ClusterData, blocks: Sequence[Block], state: ServiceSta
 
 
 def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
-    """Yield the line on services that are still banned from nodes, after failures or by a manual ban."""
+    """Yield the line on services that are still banned from nodes, after failures or by a manual ban.
+
+    A service that is down is left out, as its bans are among the reasons for its outage, unless a standby hides the
+    ban.
+    """
     by_service = grouped(_untold_bans(data, told), lambda ban: service_name(data, str(ban.resource)))
     down = {service_name(data, name) for name in present_state(data).impaired}
     texts = []

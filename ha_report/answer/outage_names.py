@@ -1,4 +1,7 @@
-"""Names what is down by its service, as the list of incidents and the plan do."""
+"""Names what is down by its service, as the list of incidents and the plan do.
+
+An `Outage` is one resource or group in trouble now. Its `trouble` is the kind, such as "down" or "not promoted".
+"""
 
 from collections.abc import Sequence
 
@@ -11,7 +14,7 @@ from ha_report.history.service_state_model import Outage
 from ha_report.incidents.client_services import ClientService, service_of
 from reports.text.formatting import list_text
 
-_OF_ONE_RESOURCE = ("runs twice", "not promoted")
+_OF_ONE_RESOURCE = ("runs twice", "not promoted")  # these troubles are named by the resource, not by the service
 _MAX_SHOWN = 3  # a longer list is cut, so it begins with the services that have failed
 
 

@@ -69,7 +69,10 @@ def _is_proven(outage: ServiceOutage) -> bool:
 
 
 def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) -> str:
-    """Describe `outages`: the service with the longest one and that service's downtime, then the other services."""
+    """Describe `outages`: the service with the longest one and that service's downtime, then the other services.
+
+    `first` is the first of the incidents that the outages belong to.
+    """
     longest = max(outages, key=lambda outage: likely_length_us(outage.length))
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
     down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
@@ -79,6 +82,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
     began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
     up_us = longest.end.latest_us if longest.end else None
     # The list of incidents dates each by its first trouble.  A later beginning here would seem to contradict that.
+    # Such an outage is therefore dated by its end.
     is_dated_by_end = len(own) == 1 and began_later and length
     if is_dated_by_end and up_us:
         what = Phrase.joined([longest.service, length], ", ")

@@ -1,4 +1,8 @@
-"""The events of an answer that is about no incident: the latest planned work."""
+"""The events of an answer that is about no incident: the latest planned work.
+
+Planned work is something that was asked for, such as a standby or a move. It is held in an `Incident` too, whose
+`request` is the fact that shows the asking, if the files have one. A "link" is one row of the event table.
+"""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -59,7 +63,11 @@ def _bears_on(work: Incident, finding: Finding) -> bool:
 
 
 def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
-    """Yield the request for planned work, and how that ended."""
+    """Yield a link on how the planned `work` began, and one on how that ended; a link may be None.
+
+    The beginning is the request, or else the first stop. The end is that of a request that lasted, such as a standby,
+    or else the start that followed the stop.
+    """
     yield from islice(trigger_links(data, work, None), 1)
     if work.request is None and work.main_outage:
         stop = work.main_outage.facts[0]  # it stands in for the unknown request

@@ -1,4 +1,9 @@
-"""Finds the trouble that matters now, if that is not the fault with which the incident began."""
+"""Finds the trouble that matters now, if that is not the fault with which the incident began.
+
+For example, an incident begins with the loss of node01, but web is still down because it failed to start on node02.
+That failed start is the "present obstacle", and gets the headline. The `Choice` has the answer's incident with its
+findings (the "subject"). The "root" of a finding is found by following its causes back, up to the first certain one.
+"""
 
 from collections.abc import Sequence
 
@@ -25,8 +30,13 @@ from reports.summary.answer_data import RelatedTrouble
 
 
 def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
-    """Return the finding that leads the answer on `choice` instead of the first fault; None if the fault leads."""
-    incident, own = choice.subject
+    """Return the finding that leads the answer on `choice` instead of the first fault; None if the fault leads.
+
+    If the incident is over, that is a replica that still cannot start, a disabled resource that the failed one waits
+    for, or (if the user asks about the present) a new failure after the repair. If the incident lasts, it is an
+    operation that is still pending, or else whatever keeps the services down.
+    """
+    incident, own = choice.subject.incident, choice.subject.findings
     if incident is None:
         return None
     fault = finding_on_fault(data, choice.subject)
@@ -110,6 +120,7 @@ def _outage_facts(incident: Incident) -> list[Fact]:
 
 
 def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
+    """Say whether `finding` claims to keep resources down, and they have not all run again since."""
     return bool(finding.claim.outages) and not was_survived(data, finding)
 
 
@@ -171,13 +182,18 @@ def _is_standing_cause(finding: Finding) -> bool:
 
 
 def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool:
-    """Say whether `later` is a separate trouble, rather than a repeat or a vaguer view of the lasting `fault`."""
+    """Say whether `later` is a separate trouble, rather than a repeat or a vaguer view of the lasting `fault`.
+
+    A new failed start after a repair is separate. Otherwise, a finding with the same cause is not, and one on another
+    resource or with a named cause is. What remains is a failure of the same resource without a named cause.
+    """
     if _is_new_attempt(data, later, fault):
         return True
     if cause_key(later) == cause_key(fault):
         return False
     if later.resource != fault.resource or later.basis.names_cause:
         return True
+    # With not even a message to quote, `later` is the vaguer view, unless the fault has none either.
     if later.basis is Basis.NONE:
         return fault.basis is Basis.NONE
     # The error that a monitor has found is still there at the next start; what ended a process need not be.
@@ -209,7 +225,7 @@ def _had_recovered(incident: Incident) -> bool:
     facts = _outage_facts(incident)
     if not facts:
         return False
-    first_end_us = facts[0].span[1]
+    _, first_end_us = facts[0].span
     return all(first_end_us < order_of(fact) for fact in facts if fact.lasts)
 
 

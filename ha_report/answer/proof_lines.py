@@ -1,4 +1,8 @@
-"""Orders the evidence for display: the deciding line with its key words highlighted, two more lines, then the rest."""
+"""Orders the evidence for display: the deciding line with its key words highlighted, two more lines, then the rest.
+
+The "deciding" line is the one that best proves a finding. Each `_..._candidates` function offers lines for that role,
+with the words to highlight, and `proofs_of` lists these functions in order of precedence. The first offer wins.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -76,6 +80,8 @@ def _build_proof(
     """Arrange `evidence` as a proof, led by the first of `candidates` or else by the first line.
 
     A candidate is a line with the words to highlight.
+
+    `events` has the known event at each line. `results` are the lines that record a failed operation.
     """
     if not evidence:
         return Proof((), (), ())

@@ -59,6 +59,9 @@ def spare_node_lines(
     """Yield the line on services that have no node left to fail over to.
 
     Every other node has failed to start the service, is offline or in standby, or has a ban.
+
+    If the headline's `finding` already says so of its resource, that resource alone is named. Otherwise the obstacles
+    of each of `services` decide.
     """
     if nodes_being_started(data) or ends_with_interruption(data):
         return
@@ -92,7 +95,11 @@ def spare_node_lines(
 
 
 def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
-    """Return the node that runs a whole service, if every other has an obstacle, and not only by design."""
+    """Return the one node that runs all of the service of `own`, if no other node could take over; else None.
+
+    Every other node must have an obstacle. If all of these are configured bans, the lack of a spare is intended, and
+    None is returned too.
+    """
     present, resources = present_state(data), own.service.resources
     if own.is_down or not multi_node_resources(data).isdisjoint(resources):
         return None
@@ -181,6 +188,7 @@ def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: se
 
 
 def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield a line if the fencing of a node that is down has failed, or else if no fence device is running."""
     down = {node.name for node in state.members.down}
     failed = []
     if down:
@@ -193,6 +201,10 @@ def _fencing_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[Stat
 
 
 def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
+    """Yield the lines on replicas that are missing or do not follow their primary.
+
+    A "gap" is a time in which a running replica does not follow; only those that still last are listed.
+    """
     names = resources_without_replica(data)
     gaps = lasting_gaps(data)
     if has_hana(data):
@@ -215,6 +227,7 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
 
 
 def _drbd_risk_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+    """Yield the lines on degraded DRBD devices, with "may be" if the only evidence is an output of unknown age."""
     rows = grouped((row for _, row in drbd_connections(data)), attrgetter("device"))
     undated = [
         device

@@ -1,4 +1,9 @@
-"""Builds the state lines on what was checked beyond Pacemaker's status, and on what an all-clear rests on."""
+"""Builds the state lines on what was checked beyond Pacemaker's status, and on what an all-clear rests on.
+
+An "all-clear" is the line "Nothing is down". An "instance" is a (resource, node) pair. It is "ailing" if the cluster
+shows it as running, while other evidence says that it does not work. The database "looks" are the results of the status
+queries that the collector sent to each instance.
+"""
 
 from collections.abc import Iterable, Iterator
 

@@ -1,4 +1,9 @@
-"""Builds the state lines above the headline: what is down and since when, what recovered, and node counts."""
+"""Builds the state lines above the headline: what is down and since when, what recovered, and node counts.
+
+A `StateLine` has a kind ("bad", "doubtful", "good", "plain", "caveat" or "source"), a label such as "Down now", a text,
+and the ids of the facts that prove it. The `ServiceState` sums up the cluster at the end of the files. Its `hidden` is
+the number of resources that a status counts but does not name.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
@@ -79,6 +84,10 @@ def state_lines_of(
     """Return the state lines, the most severe first.
 
     `is_sure` is false if the headline reports an error of a service that the cluster considers healthy.
+
+    `has_failures` suppresses the line that nothing failed, and `has_logs` chooses that line's words. If the answer
+    `is_about_present`, past outages are listed only for `headline_incident`. `is_healthy` lets a past outage without a
+    failure be called "Interrupted" rather than "Was down".
     """
     lines = [
         *open_command_lines(data),
@@ -330,6 +339,11 @@ def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> I
 
 
 def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
+    """Yield the verdict on a cluster in which no service is known to be in trouble.
+
+    The first reason for doubt that applies is given, such as an incomplete status or a stop under way. Only without any
+    is the verdict "Nothing is down", followed by the checks on which that rests.
+    """
     if is_state_unknown(state):
         yield StateLine("doubtful", UNKNOWN_STATE, _unread_resources_text(data))
     elif not state.hidden and _is_outdated_by_command(data):
@@ -361,6 +375,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
 
 
 def _is_outdated_by_command(data: ClusterData) -> bool:
+    """Say whether a command typed after the last status may have stopped or started something."""
     return ends_with_interruption(data) or bool(may_have_started(data))
 
 

@@ -1,6 +1,10 @@
 """The events outside an answer's incident that bear on its services.
 
 They reach back to the oldest obstacle that still stands, and on to the last stop or move.
+
+Each event is a "link" (`AccountLink`), which becomes a row of the event table. `subject` is the answer's incident, and
+`own` is one service with its obstacles on each node. A "return" is a start, promotion or move that brings a service
+back.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -71,6 +75,8 @@ def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident)
     """Return the links on the last start or move of the service of `own`.
 
     If that came after the incident `subject`, the request for it is included.
+
+    If nothing explains a long pause before that start, the link says how long the service was down instead.
     """
     outage = _last_outages(data).get(own.service.name)
     if outage is None or order_of(outage.facts[0]) < subject.span[0]:

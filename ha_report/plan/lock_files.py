@@ -1,7 +1,8 @@
 """Treats the lock file of a former PostgreSQL primary as an obstacle, which the scheduler knows nothing of.
 
-The pgsql agent leaves PGSQL.lock on a node whose primary did not stop cleanly, and refuses to start there while the
-file exists. That node's data is a "locked copy". A "recipe" is the steps that make a copy follow the primary again.
+The pgsql agent creates PGSQL.lock when it promotes a node, and removes it only if the primary stops while no standby is
+running. It refuses to start where the file remains. That node's data is a "locked copy". A "recipe" is the steps that
+make a copy follow the primary again.
 """
 
 from collections.abc import Hashable, Iterable, Iterator
@@ -20,7 +21,7 @@ from ha_report.results.step import Step, Steps
 def with_primaries_unlocked(data: ClusterData, steps: Steps) -> Steps:
     """Return `steps` with the last primary unlocked before the first start there, unless a standby takes over.
 
-    The last primary is the node that was promoted most recently.
+    The last primary is the node that took the last writes.
     """
     for resource, node in locked_copies(data):
         if node == latest_primary(data, resource) and not any(unlocks(data, step, resource, node) for step in steps):

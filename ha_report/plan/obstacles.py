@@ -153,6 +153,7 @@ class Removals:
         return Removal(Procedure(preparing, repair.resuming), doubt, tuple(causes))
 
     def _of_setting(self, reason: Reason) -> Removal | None:
+        """Return the removal that changes the setting behind `reason`; None if that cannot be rehearsed."""
         steps = () if self.needs_hands(reason) else self._remedies(reason)
         enables = any(action.name == "target-role" for step in steps for action in step.actions)
         enables_node = enables and reason.kind in ("guest-offline", "remote-offline")

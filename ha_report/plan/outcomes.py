@@ -32,7 +32,7 @@ from ha_report.results.command import Command, Interruption
 from ha_report.results.step import Outcome, Step, Steps, Transition, commands_in
 
 _MAX_REHEARSED_STEPS = 40  # each runs the scheduler
-_KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are annotated
+_KINDS = ("start", "demote", "promote", "move", "restart", "stop")  # in the order in which they are told
 # If the CIB is the same after these, they have nothing to do.
 _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
 
