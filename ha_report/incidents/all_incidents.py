@@ -1,4 +1,9 @@
-"""Turns each group of troubles and outages into an incident or into planned work."""
+"""Turns each group of troubles and outages into an incident or into planned work.
+
+`grouping.py` makes the groups.  Each is a list of pieces in order of time, so `group[0]` is how it began.  A piece
+holds either a trouble or the outage of a service.  For an outage, `piece.shared` lists the outages of the single
+resources, and `shared[0]` is the first stop.  A *request* is what made a healthy cluster act, such as a standby.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from operator import attrgetter
@@ -41,7 +46,11 @@ from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 @per_window
 def incidents_of(data: ClusterData) -> list[Incident]:
-    """Return the incidents in order of time, with undated incidents last."""
+    """Return the incidents in order of time, with undated incidents last.
+
+    With --from or --to, the incidents are found in all events (`data.whole`).  Those in the window are then numbered
+    from 1 again.
+    """
     incidents: list[Incident] = []
     if data.whole:
         for incident in incidents_of(data.whole):
@@ -58,20 +67,24 @@ def incidents_of(data: ClusterData) -> list[Incident]:
 
 
 def planned_work_of(data: ClusterData) -> list[Incident]:
-    """Return the planned work in order of time.  Everything that one request moved counts as one entry."""
+    """Return the planned work in order of time.  Everything that one request moved counts as one entry.
+
+    A standby, shutdown, maintenance or unmanaged time gets an entry even if it stopped nothing.  The outages that it
+    caused are added to that entry.  Nodes that were shut down together count as one request.
+    """
     by_request: dict[Fact, list[TroublePiece]] = {}
-    firsts = first_shutdowns(data)
+    first_shutdown_of = first_shutdowns(data)
     for period in planned_periods(data):
-        by_request.setdefault(firsts.get(period, period), []).append(_period_piece(period))
+        by_request.setdefault(first_shutdown_of.get(period, period), []).append(_period_piece(period))
     for holds in unmanaged_periods(data):
-        by_request[holds[0]] = list(map(_period_piece, holds))
+        by_request[holds[0]] = list(map(_period_piece, holds))  # the fact on the first resource stands for the request
     work = []
     for group in groups_of(data):
         if not _is_planned(data, group) or is_outside_logs(data, group):
             continue
         request = request_of(data, group)
         if request:
-            by_request.setdefault(firsts.get(request, request), []).extend(group)
+            by_request.setdefault(first_shutdown_of.get(request, request), []).extend(group)
         else:
             work.append(_incident(data, group, None, None))
     work += [_incident(data, group, None, request) for request, group in by_request.items()]
@@ -80,6 +93,7 @@ def planned_work_of(data: ClusterData) -> list[Incident]:
 
 
 def _period_piece(period: Fact) -> TroublePiece:
+    """Wrap `period`, such as a standby, as a piece, so that `_incident` can treat planned work like any group."""
     return TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)
 
 
@@ -105,6 +119,7 @@ def are_of_one_incident(data: ClusterData, first: Failure, second: Failure) -> b
 
 @per_cluster
 def _positions_by_trouble(data: ClusterData) -> dict[str, int]:
+    """Map the id of each trouble to the position of that trouble's group."""
     positions = {}
     for position, group in enumerate(groups_of(data)):
         for trouble in troubles_in(group):
@@ -113,9 +128,14 @@ def _positions_by_trouble(data: ClusterData) -> dict[str, int]:
 
 
 def _is_planned(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
-    """Say whether `group` is planned work, which a request explains.
+    """Say whether `group` is planned work rather than an incident.
 
-    A request that leaves a service down without disabling it makes an incident instead.
+    A group that begins with a disabled or deleted resource is always planned.  Any other is planned if all this holds:
+
+    - Nothing failed, every service is back, and the first stop was not hidden by a gap in the logs.
+    - The service was not left stopped behind the cluster's back, and no resource was active on two nodes.
+    - A request explains the first stop.
+    - That request did not leave a service with nowhere to run.
     """
     if is_intended(group[0]):
         return True
@@ -171,6 +191,11 @@ def _stops_without_node(data: ClusterData, outage: ServiceOutage, request: Fact)
 
 
 def _incident(data: ClusterData, group: Sequence[TroublePiece], number: int | None, request: Fact | None) -> Incident:
+    """Build the incident with this `number` from the pieces in `group`; with None as the number, planned work.
+
+    The incident's facts are the troubles, the facts that the pieces share, and the moves and restarts that ended the
+    outages.  The outage of a deleted resource is not counted as an outage.
+    """
     troubles = sorted(troubles_in(group), key=cause_first)
     outages = []
     facts: dict[str, Fact] = {}
@@ -211,6 +236,11 @@ def _quorum_losses(data: ClusterData, stops: Iterable[Fact]) -> list[Fact]:
 
 
 def _last_known_end_us(group: Sequence[TroublePiece], outages: Sequence[ServiceOutage]) -> int | None:
+    """Return the latest known end among the pieces of `group` and the `outages`; None if no end is known.
+
+    If an outage may have ended in a gap of the logs, its piece ends where the gap begins.  The latest possible end of
+    the outage then counts, too.
+    """
     ends_us = {piece.end_us for piece in group}
     for outage in outages:
         if outage.seen_until_us:
@@ -220,6 +250,12 @@ def _last_known_end_us(group: Sequence[TroublePiece], outages: Sequence[ServiceO
 
 
 def _begin(group: Iterable[TroublePiece]) -> Bounds:
+    """Return the bounds of the time at which `group` began, ignoring undated pieces.
+
+    A piece may begin before its first fact was logged, as an outage reaches back to the last good monitor.  So the
+    lower bound is the earliest beginning of a piece, and the upper bound is the first time at which a piece had surely
+    begun.
+    """
     dated = [piece for piece in group if piece.begin_us != END_OF_TIME]
     known_by_us = first_of(*(last_of(piece.begin_us, piece.first_fact.time_us) for piece in dated))
     return within(first_of(*(piece.begin_us for piece in dated)), known_by_us)

@@ -32,7 +32,11 @@ def _is_after_cut(data: ClusterData, time_us: int | None) -> bool:
 
 
 def is_bygone(data: ClusterData, troubles: Sequence[Fact]) -> bool:
-    """Say whether `troubles` lie outside a bundle's logs, with no effect that reaches the logs or still lasts."""
+    """Say whether `troubles` lie outside a bundle's logs, with no effect that reaches the logs or still lasts.
+
+    Either all came after the end of the period that was collected, and left nothing behind.  Or all came before the
+    logs begin, and their effects were over by then.
+    """
     if troubles and all(_is_after_cut(data, trouble.time_us) for trouble in troubles):
         return not any(fact.lasts for fact in with_effects(data, troubles))
     if not troubles or not all(is_before_logs(data, trouble.time_us) for trouble in troubles):
@@ -58,7 +62,11 @@ def is_outside_logs(data: ClusterData, group: Sequence[TroublePiece]) -> bool:
 
 
 def split_at_crash(data: ClusterData, group: list[TroublePiece]) -> list[list[TroublePiece]]:
-    """Split `group` in two if failures from before the logs share only an outage with a crash in the logs."""
+    """Split `group` in two if failures from before the logs share only an outage with a crash in the logs.
+
+    An outage of unknown beginning overlaps every old failure, and so joins it to a recent crash.  The first group gets
+    the old failures and the outages that ended before the crash; the second gets the rest.
+    """
     troubles = troubles_in(group)
     old = [fact for fact in of_kind(troubles, FactKind.FAILED) if is_before_logs(data, fact.time_us)]
     if not old:
@@ -108,6 +116,7 @@ def _is_crash(trouble: Fact) -> bool:
 
 
 def _reaches_logs(data: ClusterData, fact: Fact) -> bool:
+    """Say whether `fact` still held when the logs of the bundle begin, or came later."""
     if fact.end is None:
         return True
     return not is_before_logs(data, fact.end.earliest_us or order_of(fact))

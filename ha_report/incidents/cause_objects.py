@@ -2,6 +2,10 @@
 
 An action also concerns an object if it touches what contains it: its directory, its file system, its package, its
 network, or the configuration of its service.
+
+An *object* is something that the cause names: a path, address, port, unit, account or setting.  If the cause is
+"/var/lib/shop belongs to root", a `chown` of /var/lib/shop concerns it, and an upgrade of vim does not.  In the names
+of the methods, *shares* means "has an object in common with the cause".
 """
 
 import posixpath
@@ -56,12 +60,17 @@ class CauseObjects:
         self._data = data
         self._finding = finding
         self._trouble = trouble
+        # The object that was proved faulty, the values in the cause's sentences, and the message that it quotes.
         self._culprit = finding.claim.reasoning.faulty_object or ""
         self._values = without_wording(*finding.claim.chosen_clauses)
         self._message = _quoted_message(finding)
 
     def shares_clue(self, part: str, clue: Clue) -> bool:
-        """Say whether `clue`, from the evidence section `part`, is about an object of the cause or what holds one."""
+        """Say whether `clue`, from the evidence section `part`, is about an object of the cause or what holds one.
+
+        The sections are "said" (the service's own messages), "waited" (what a slow operation waited for), "unusual"
+        (lines of other programs) and "differs" (differences between nodes or times).  Any other holds what was done.
+        """
         clue = clue._replace(text=without_wording(clue.text))
         if part == "said":  # every message of a service may name the service
             is_only_testimony = not self._message.words and clue.program != "systemd"
@@ -111,17 +120,24 @@ class CauseObjects:
         return is_milder and level_of(clue.proof[0].text) is LogLevel.FATAL
 
     def _shares_outsiders_line(self, clue: Clue) -> bool:
+        """Say whether `clue`, a line of the kernel or another program, concerns an object or the cause's network."""
         if speaks_for_machine(clue.program) and self._is_held_by_kernel(clue.text):
             return True
         text = f"{clue.program} {clue.text}"
         return self._is_named_in(text, self._own_names) or self._is_on_network(text, clue)
 
     def _shares_wait(self, clue: Clue) -> bool:
+        """Say whether `clue`, on what an operation waited for, fits the cause.
+
+        A measurement must be of the subsystem in which the fault lies.  Any other clue must name an object, unless the
+        cause quotes no message.
+        """
         if clue.is_measure:
             return self._lies_in(clue.subsystem) or self._is_of_whole_machine
         return not self._message.words or self._is_named_in(clue.text)
 
     def _lies_in(self, subsystem: Subsystem | None) -> bool:
+        """Say whether the fault lies in `subsystem`.  A faulty file counts as storage."""
         is_of_file = self._has_file or "/" in self._values.split()  # the root is too short to be found as a path
         is_of_storage = is_of_file or _STORAGE.search(self._culprit)
         if subsystem is Subsystem.STORAGE and is_of_storage:
@@ -129,6 +145,7 @@ class CauseObjects:
         return subsystem is not None and subsystem.value == self._culprit
 
     def _shares_difference(self, clue: Clue) -> bool:
+        """Say whether `clue`, a difference such as a file with another owner, concerns an object of the cause."""
         if clue.time:
             return self._is_named_in(clue.text) or self._is_in_own_settings(clue.text)
         if self._is_shortage and len(clue.proof) > 1:
@@ -138,6 +155,12 @@ class CauseObjects:
         return self._is_named_in(clue.text) or self._is_on_network(clue.text, clue)
 
     def _shares_action(self, clue: Clue) -> bool:
+        """Say whether the command, job or package in `clue` may have touched an object of the cause.
+
+        It may if it names an object, a path within one, or its package, or if both concern the network.  If the whole
+        machine is at fault, any action counts that is not minor.  Otherwise, an action on the service's own files or
+        programs counts if it is recent or was a person's.
+        """
         if self._is_named_in(clue.text) or self._is_within_path(clue.text):
             return True
         is_on_package = clue.package is not None and self._is_in_package(clue.package)
@@ -152,7 +175,11 @@ class CauseObjects:
         return may_have_harmed and self._is_in_own_settings(clue.text)
 
     def _shares_setting(self, change: Change) -> bool:
-        """Say whether an edit can matter to the cause: one to parameters, or to what must run before the resource."""
+        """Say whether an edit can matter to the cause: one to parameters, or to what must run before the resource.
+
+        A ban always matters.  An edit of groups, orders or colocations matters unless the resource had started and the
+        cause is certain.  An edit of an operation matters only after a timeout that more time might have avoided.
+        """
         name, trouble = change.name_text, self._trouble
         if trouble.failure is None or name.startswith(("params ", "agent")):
             return True
@@ -189,6 +216,7 @@ class CauseObjects:
         return bool(paths) or Error.READ_ONLY in self._message.errors
 
     def _is_within_path(self, text: str) -> bool:
+        """Say whether `text` names a path below one of the cause's paths, other than a system directory."""
         directories = [path for path in self._paths if not is_system_directory(path)]
         return any(is_below(path, *directories) for path in Message(text).paths)
 
@@ -199,6 +227,7 @@ class CauseObjects:
         return self._is_of_network and is_network_clue
 
     def _is_in_package(self, package: str) -> bool:
+        """Say whether a stem of `package`, such as "ssl" in libssl3, occurs in the cause or the service's names."""
         named = " ".join((self._message.words, *self._paths, *self._words, *self._own_names)).lower()
         stems = set(_STEM_OF_PACKAGE.findall(package.lower())) - _COMMON_STEMS
         return any(stem in named for stem in stems)
@@ -243,6 +272,7 @@ class CauseObjects:
         return frozenset(words - self._nodes - {"root", self._trouble.resource.lower()})
 
     def _named_words(self) -> Iterator[str]:
+        """Yield the words that may name an object, from the cause's values, the faulty object and the message."""
         values: list[str] = []
         for clause in self._finding.claim.chosen_clauses:
             values += [value for value in values_in(clause) if " " not in value]

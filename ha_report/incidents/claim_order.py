@@ -1,4 +1,4 @@
-"""Compares two findings by their times and their incidents."""
+"""Compares two findings by their times and their incidents, to tell whether one can have caused the other."""
 
 from __future__ import annotations
 

@@ -43,9 +43,9 @@ class ClientService(NamedTuple):
 def services_of(data: ClusterData) -> list[ClientService]:
     """Return the services.  Without a configuration, only the groups in a status bind resources together."""
     names = [name for name in _resource_names(data) if _serves_clients(data, name)]
-    firsts = representatives((top_of(data, name) for name in names), _bindings(data))
+    first_by_top = representatives((top_of(data, name) for name in names), _bindings(data))
     services = []
-    for members in grouped(names, lambda name: firsts[top_of(data, name)]).values():
+    for members in grouped(names, lambda name: first_by_top[top_of(data, name)]).values():
         name = _service_name(data, members)
         services.append(ClientService(name, tuple(members)))
     return services
@@ -138,6 +138,8 @@ def _bindings(data: ClusterData) -> Iterator[tuple[str, str]]:
     """Yield the pairs of top-level resources that a colocation binds into one service.
 
     A clone that several services rest on is a service of its own.
+
+    So a colocation with a plain (not promotable) clone binds only if all that depends on the clone is one service.
     """
     direct, on_clones = [], []
     for edge in filter(_binds, constraint_edges(data)):

@@ -1,4 +1,8 @@
-"""Gives the phases of an outage, why the service had nowhere to run, and what ended the outage."""
+"""Gives the phases of an outage, why the service had nowhere to run, and what ended the outage.
+
+Together, these are the *course* of the outage.  A service is *stranded* while it has nowhere to run, and the
+*obstacles* are the bans, standbys and absent nodes that strand it.
+"""
 
 from collections.abc import Mapping, Sequence
 from operator import attrgetter
@@ -70,6 +74,11 @@ def other_courses_of(data: ClusterData, incident: Incident) -> tuple[RecoveryCou
 def _course_of_outage(
     data: ClusterData, incident: Incident, outage: ServiceOutage, since_trigger_us: int | None = None
 ) -> RecoveryCourse:
+    """Return the course of `outage`; an empty one if the logs show no phases.
+
+    `since_trigger_us` is the time from the change that caused the fault until the fault was detected.  If given, it
+    replaces the estimated length of the detection when the longest phase is chosen.
+    """
     phases = phases_of(data, incident, outage)
     if not phases:
         return RecoveryCourse()
@@ -127,7 +136,15 @@ def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]
 def _ending(
     data: ClusterData, incident: Incident, outage: ServiceOutage, phases: Sequence[OutagePhase]
 ) -> Statement | None:
-    """Return a statement on what ended the last wait in `phases` for a fencing, or for a node to run on."""
+    """Return a statement on what ended the last wait in `phases` for a fencing, or for a node to run on.
+
+    A wait for a fencing is explained only if somebody confirmed the fencing by hand.  For a wait for a node, the answer
+    is the first of these, unless a start failed afterwards:
+
+    1. The end of an obstacle that no failure caused, such as a standby, or the edit that ended it.
+    2. The last clean-up or change just before the wait ended, if it concerns the service.
+    3. The end of any other obstacle, such as a ban for failures that expired.
+    """
     waits = [phase.last for phase in phases if phase.kind in _WAITS]
     if not waits:
         return None
@@ -166,6 +183,7 @@ def _lifted_obstacle(data: ClusterData, outage: ServiceOutage, wait: PhaseStretc
 
 
 def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: int) -> bool:
+    """Say whether a resource of `outage` failed to start after `time_us`, before that resource was back."""
     ends_us = {fact.resource: fact.span[1] for fact in outage.facts}
     for fact in incident.troubles:
         back_us = ends_us.get(fact.resource, 0)
@@ -175,6 +193,7 @@ def _failed_to_start_after(incident: Incident, outage: ServiceOutage, time_us: i
 
 
 def _may_release(data: ClusterData, action: Fact) -> bool:
+    """Say whether `action` can free a stranded service: a clean-up, an edit, a ticket, or a `_REPAIR_COMMAND`."""
     if action.change_kind == COMMAND:
         return _REPAIR_COMMAND.search(change_of(data, action).command_text) is not None
     return action.kind is FactKind.CLEANED_UP or action.change_kind in (*CONFIGURATION_KINDS, TICKET)

@@ -1,4 +1,9 @@
-"""Finds the request with which a group of troubles and outages began."""
+"""Finds the request with which a group of troubles and outages began.
+
+A *request* is what made a healthy cluster stop or move a service: an edit, a standby, a shutdown or a clean-up.  The
+return of a node or the end of a ban counts, too, as the service may then move back.  A group is a list of pieces in
+order of time, so `group[0]` is how it began.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple

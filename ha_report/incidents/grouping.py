@@ -1,4 +1,8 @@
-"""Groups the troubles and outages that belong to one incident, and keeps a record of the rules that decided it."""
+"""Groups the troubles and outages that belong to one incident, and keeps a record of the rules that decided it.
+
+First the joining rules link pairs of pieces, and all pieces that links connect form a group.  Then each splitting rule
+may divide a group again.  Each final group becomes an incident or planned work, in `all_incidents.py`.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
@@ -87,6 +91,7 @@ def _joined(data: ClusterData, pieces: Sequence[TroublePiece]) -> _Grouping:
     for rule, find_links in _JOINING_RULES.items():
         for link in find_links(data, pieces):
             rules_by_link.setdefault(link, rule)
+    # This rule comes last, as it needs the groups that the other rules have made.
     for link in joining.links_by_rebalancing(data, pieces, _connected(len(pieces), list(rules_by_link))):
         rules_by_link.setdefault(link, _REBALANCING)
     connected = _connected(len(pieces), list(rules_by_link))
@@ -102,6 +107,7 @@ def _joined(data: ClusterData, pieces: Sequence[TroublePiece]) -> _Grouping:
 
 
 def _connected(count: int, links: Sequence[joining.Link]) -> list[list[int]]:
+    """Return the positions from 0 to `count` - 1, divided into the sets that `links` connect."""
     positions = range(count)
     return list(grouped(positions, representatives(positions, links).get).values())
 

@@ -1,6 +1,10 @@
 """The rules that join troubles and outages into one incident.
 
 Each rule takes the pieces (see `trouble_pieces.py`), and yields links: pairs of positions in that list.
+
+A piece's *subjects* are what it is about: a family of connected resources, or the membership of the nodes.  Its
+`shared` facts are the outages and other effects that it may have in common with other pieces.  Several rules keep
+`holders`, which maps a fact or a cause to the position of the first piece that has it.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -177,6 +181,7 @@ def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
             continue
         if failure.operation is not Operation.MONITOR or failure.time_us is None:
             continue
+        # The last good check is where the outage may have begun, but at most TROUBLE_ONSET before the failure.
         well_us = max([failure.time_us - TROUBLE_ONSET, *(outage.span[0] for outage in piece.shared[:1])])
         for command in facts_during(data, (well_us - QUICK_COMMAND, failure.time_us), FactKind.CHANGED):
             is_local_command = command.change_kind == COMMAND and command.node == failure.node
@@ -185,7 +190,11 @@ def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
 
 
 def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[Link]:
-    """Link each of `pieces` to the last-ending one with the same subject, unless the cluster had settled since."""
+    """Link each of `pieces` to the last-ending one with the same subject, unless the cluster had settled since.
+
+    A piece is *troubled* if it is a trouble, an effect of one, or an UNSEEN time, or if it continues a troubled piece.
+    Any other is an orderly stop or move.
+    """
     effects = set()
     for piece in pieces:
         if piece.trouble:
@@ -212,7 +221,15 @@ def links_by_time(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator
 
 
 def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
-    """Say whether `piece` continues what ended at `end_us`.  Completed or newly requested planned work does not."""
+    """Say whether `piece` continues an earlier piece, which ended at `end_us`.
+
+    `is_trouble` says whether `piece` is troubled, and `after_trouble` whether the earlier piece is.
+
+    - Pieces that overlap belong together, unless a failure came well after orderly work and only seems to overlap it.
+    - After a pause of more than SETTLED, they never do.
+    - After a shorter pause, an orderly stop continues the earlier piece unless somebody made a new request.  A trouble
+      continues only another trouble.
+    """
     if piece.begin_us < end_us:
         return after_trouble or not _failed_after_settling(piece, end_us)
     if piece.begin_us - end_us > SETTLED:
@@ -244,7 +261,12 @@ class _Edge(NamedTuple):
 def links_by_rebalancing(
     data: ClusterData, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
 ) -> Iterator[Link]:
-    """Link each unrequested move among `pieces` to the trouble or outage just before, which shifted the load."""
+    """Link each unrequested move among `pieces` to the trouble or outage just before, which shifted the load.
+
+    `groups` are the positions of the pieces that the other rules have joined.  A *move* is a group without a trouble,
+    in which the scheduler chose every stop.  It is linked to the piece that last began or ended in the SETTLED time
+    before.  A move that left a service down can only be linked to a trouble that is not over.
+    """
     moves: list[list[int]] = []
     unsettled: set[int] = set()  # the pieces of troubles that are not over
     edges: list[_Edge] = []

@@ -1,6 +1,9 @@
 """Links the outages that the cluster brought about together, where no configuration says which resources belong together.
 
 Such a link needs an orderly stop: two failures are never joined only because they are close in time.
+
+Like the rules in `joining.py`, these yield *links*: pairs of positions in the list of pieces.  A stop is *orderly* if
+neither a failure of the resource itself nor the loss of its node began it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -55,6 +58,7 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
         return
     stops = dict(_orderly_stops(data, pieces))
     latest: dict[str | None, int] = {}
+    # In order of time.  Within one instant, orderly stops come last, so that they can follow a failure.
     for position, piece in sorted(enumerate(pieces), key=lambda each: (order_of(each[1].first_fact), each[0] in stops)):
         fact = piece.first_fact
         is_on_unknown_node = fact.node is None and len(known_nodes(data)) > 1

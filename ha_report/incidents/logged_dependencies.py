@@ -36,7 +36,11 @@ def logged_dependencies(data: ClusterData) -> Iterator[tuple[str, str]]:
 
 
 def _starts_that_follow_recovery(data: ClusterData) -> Iterator[tuple[str, str]]:
-    """Yield (dependent, failed resource) where a pending start followed the failed resource to a new node."""
+    """Yield (dependent, failed resource) where a pending start followed the failed resource to a new node.
+
+    For example, the scheduler plans "Start web (node01)".  A later transition has "Recover fs (node01 -> node02)" and
+    then "Start web (node02)".  So web has to run where fs does.
+    """
     targets: dict[str, str] = {}  # of the starts that are planned, by resource
     recovery = None
     for plan in events_of(data, "action-planned", "transition-calculated"):

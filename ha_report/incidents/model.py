@@ -21,12 +21,12 @@ class ServiceOutage(NamedTuple):
     facts: tuple[Fact, ...]  # the outages of its parts, in order of time
     begin: Bounds
     end: Bounds | None  # None: it is not over when the files end
-    length: Bounds  # up to the end of the files; no upper bound if it is not over
-    elapsed: Bounds  # the same, but one that is not over counts as ending with the files
+    length: Bounds  # the least and the most downtime; no upper bound if it is not over
+    elapsed: Bounds  # like `length`, but an outage that is not over counts as ending with the files
     candidate_segments: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
     is_intended: bool = False  # somebody disabled or deleted a part
     includes_planned_stop: bool = False  # see `with_planned_stop()`
-    stopwatch: Stopwatch = STEADY  # measures any part of it
+    stopwatch: Stopwatch = STEADY  # measures times within the outage, allowing for steps of the clock
     # If it may have begun or ended in a long gap of the logs: the first and last time at which the logs show it.
     seen_from_us: int | None = None
     seen_until_us: int | None = None
@@ -55,7 +55,7 @@ class Incident(NamedTuple):
     number: int | None  # of an incident, from 1 in order of time; None for planned work
     begin: Bounds
     end_us: int | None  # when the cluster had settled; None if it has not, or if no time is known
-    lasts: bool
+    lasts: bool  # it is not over when the files end
     # Failures, lost nodes and the like, in order of time.
     troubles: tuple[Fact, ...]
     outages: tuple[ServiceOutage, ...]  # in order of time

@@ -1,6 +1,9 @@
 """Begins a new incident where a service had run again, and something else then ended that run.
 
 The fault of an outage is whatever ended the service's last run, even if another trouble came only seconds before.
+
+A group is first cut into *spells*, between which nothing was down.  A spell then begins a new incident if it takes down
+a service that had recovered, is another kind of fault than before, and shares no fact with the earlier spells.
 """
 
 from collections.abc import Sequence
@@ -70,7 +73,12 @@ def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
 def _is_new_fault(
     data: ClusterData, spell: Sequence[TroublePiece], recovered: set[str], earlier_faults: set[tuple[object, ...]]
 ) -> bool:
-    """Say whether `spell` took down a `recovered` service, and is neither an orderly move nor in `earlier_faults`."""
+    """Say whether `spell` took down one of the `recovered` services for a new reason.
+
+    The reason is new if the spell's first trouble is not among `earlier_faults` (see `_kind_of_fault`), and has nothing
+    to do with a resource running twice.  In a spell without a trouble, it is new if the service was left stopped,
+    rather than moved.  An outage of replicated data never counts as new.
+    """
     outages = [piece.outage for piece in spell if piece.outage and piece.outage.service in recovered]
     if not outages:
         return False

@@ -1,4 +1,8 @@
-"""Says why a service could run on no node at some time, also if the reason has gone since."""
+"""Says why a service could run on no node at some time, also if the reason has gone since.
+
+There are three sources, tried in this order: facts such as bans and standbys that together close every node (the
+*obstacles*); our model of the scheduler, run on the CIB of that time; and, without such a CIB, the DC's log.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -59,7 +63,7 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span, clos
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
     is_now = outage.end is None and time_us == data.window_us[1]
     candidates = present_state(data).facts(*kinds) if is_now else facts_during(data, (time_us, time_us), *kinds)
-    left = set(known_nodes(data)).difference(closed)
+    open_nodes = set(known_nodes(data)).difference(closed)
     obstacles = []
     for fact in candidates:
         is_for_other_resource = bool(fact.resource) and fact.resource not in names
@@ -69,13 +73,13 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span, clos
         if fact.kind is FactKind.NO_QUORUM:
             banned = set(fact.others) if _needed_quorum(data, time_us) else set()
         elif fact.kind is FactKind.HELD or fact.node is None:
-            return [fact]
+            return [fact]  # this alone keeps the resource off every node
         else:
             banned = {fact.node}
-        if banned & left:
+        if banned & open_nodes:
             obstacles.append(fact)
-            left -= banned
-    return [] if left else obstacles
+            open_nodes -= banned
+    return [] if open_nodes else obstacles
 
 
 def _needed_quorum(data: ClusterData, time_us: int) -> bool:
@@ -86,6 +90,7 @@ def _needed_quorum(data: ClusterData, time_us: int) -> bool:
 
 
 def _had_begun(obstacle: Fact, time_us: int) -> bool:
+    """Say whether `obstacle` was already in force at `time_us`."""
     # Somebody banned the resource before the logs begin, so they show only the removal of the constraint.
     is_old_ban = obstacle.ban_cause is BanCause.CONSTRAINT and obstacle.time_us is None and not obstacle.lasts
     return is_old_ban or order_of(obstacle) <= time_us
@@ -111,6 +116,7 @@ def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
 
 
 def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) -> Statement:
+    """Return the sentence on the obstacle `fact`, naming the edit that created the obstacle if the files show one."""
     is_undated_mode = fact.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) and fact.begin.earliest_us is None
     if is_undated_mode and outage.end is None:
         state = describe_state([fact], None)
@@ -218,6 +224,7 @@ def _as_of_then(reason: str, outage: ServiceOutage) -> Phrase:
 
 
 def _is_refusal(answer: PlacementAnswer) -> bool:
+    """Say whether the scheduler's `answer` has a reason why the resource cannot run, stay or be promoted there."""
     if not answer.reasons:
         return False
     if answer.verdict == NodeVerdict.RUNS and not answer.stays:

@@ -1,4 +1,9 @@
-"""Splits an outage into its phases."""
+"""Splits an outage into phases, such as 20 s of detection, 15 s of fencing and 5 s of starting.
+
+The outage is first cut into consecutive *stretches*. A stretch is the detection of the fault, a piece of the cluster's
+*work* (a fencing or an operation), or a pause between these.  A pause is NOWHERE_TO_RUN if the files show why no node
+could take the service, and UNKNOWN otherwise.  All stretches of one kind make up a *phase*.
+"""
 
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
@@ -114,6 +119,7 @@ def _stretch_size(stretch: PhaseStretch) -> _StretchSize:
 
 
 def _end_of_phases_us(data: ClusterData, outage: ServiceOutage) -> int | None:
+    """Return the latest end of `outage`, or the end of the files if the outage is still open there; None if unknown."""
     if outage.end is None:
         return data.window_us[1]
     if outage.end.latest_us is None and _is_near_end_of_files(data, outage.end.earliest_us):
@@ -164,7 +170,11 @@ def _longest_lengths(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -
 
 
 def noticed_trouble(incident: Incident, outage: ServiceOutage) -> Fact | None:
-    """Return the failure or absence with which an outage began."""
+    """Return the trouble of `incident` with which `outage` began, or None.
+
+    That is the first of: the dated loss of a node that the first stop follows, a failure just before that stop, or the
+    failed monitor that the stop follows, even if it was logged at another time.
+    """
     first = outage.facts[0]
     begin_us = order_of(first)
     since_us = (outage.begin.earliest_us or begin_us - SETTLED) - ROUNDING
@@ -198,6 +208,11 @@ def maintenance_before(data: ClusterData, failure: Fact, outage: ServiceOutage) 
 
 
 def _noticed_us(data: ClusterData, trouble: Fact, work: Sequence[PhaseStretch], begin_us: int) -> int:
+    """Return when the cluster noticed `trouble`, which ends the detection of the outage that began at `begin_us`.
+
+    That is normally the time of the fact.  For a lost node, it is when the others reported the loss.  For a failure
+    that had been repeating before the outage, it is the first stop in `work`, or the last repeat if that is earlier.
+    """
     if trouble.kind is FactKind.FAILED and order_of(trouble) < begin_us - ROUNDING:
         # Of repeated failures, only the first and the last have a time; the others are known by the stop after them.
         noticed_us = trouble.span[1]

@@ -40,7 +40,10 @@ _CAUSES[StopCause.NO_QUORUM] = PeriodCause.PLACEMENT
 
 
 class PresentState(FinalResources):
-    """Adds to the history what the configuration intends, and the facts that date and prove each state."""
+    """Adds to the history what the configuration intends, and the facts that date and prove each state.
+
+    `down`, `impaired`, `unpromoted`, `is_down()` and `location()` come from the base class.
+    """
 
     @property
     def settings(self) -> Settings:
@@ -181,7 +184,12 @@ class PresentState(FinalResources):
         return min(times_us, default=None)
 
     def _dated(self, outage: Outage) -> Outage:
-        """Return `outage` with the time and cause of the first member that was affected."""
+        """Return `outage` with the time and cause of the first member that was affected.
+
+        A second run and an unreachable service have times of their own.  Otherwise the time is the beginning of the
+        ongoing outage, or else the loss of a node that may still run a member.  If neither is known, only the time of
+        the first recorded failure is given, as `failed_us`.
+        """
         members = primitives_in(self._data, outage.name)
         if outage.trouble == "runs twice":
             return outage._replace(since_us=self._second_run_us(members))
@@ -232,6 +240,7 @@ def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
     first = periods[-1]
     if first.end_us is not None or first.fact.is_intended:
         return None
+    # Go back over adjoining periods of alternating kinds, such as an UNSEEN time that turned into a DOWN one.
     for earlier in reversed(periods[:-1]):
         if earlier.end_us != first.begin_us or earlier.fact.kind is first.fact.kind:
             break
@@ -240,6 +249,7 @@ def _lasting_period(data: ClusterData, name: str) -> OutagePeriod | None:
 
 
 def _is_only_shown(data: ClusterData, outage: Fact) -> bool:
+    """Say whether `outage` has no known cause, and is dated only by the last status or by the end of the files."""
     if outage.stop_cause is not None:
         return False
     status = last_status(data)

@@ -1,4 +1,4 @@
-"""The services that were down and run again."""
+"""Lists the services that were down and are running again at the end of the files, for the summary of the state."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence

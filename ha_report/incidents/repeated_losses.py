@@ -1,4 +1,8 @@
-"""Keeps the losses of a node apart if the cluster had recovered between them, however vague their beginnings are."""
+"""Keeps the losses of a node apart if the cluster had recovered between them, however vague their beginnings are.
+
+The time of a crash is often known only within wide bounds, so its piece may overlap an earlier loss and be joined to
+it.  These two rules of `grouping.py` divide such a group again.
+"""
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
@@ -19,8 +23,9 @@ def split_at_recoveries(_data: ClusterData, group: list[TroublePiece]) -> list[l
     returns_us = sorted(_returns_before_losses(group))
     if not returns_us:
         return [group]
-    unrest = TimeIndex(filterfalse(_is_merely_unseen, group), lambda piece: (_known_by_us(piece), piece.end_us))
-    cuts_us = [time_us + SETTLED for time_us in returns_us if not unrest.touches(time_us + 1, time_us + SETTLED)]
+    troubled = TimeIndex(filterfalse(_is_merely_unseen, group), lambda piece: (_known_by_us(piece), piece.end_us))
+    # Cut after each return that was followed by a quiet time.
+    cuts_us = [time_us + SETTLED for time_us in returns_us if not troubled.touches(time_us + 1, time_us + SETTLED)]
     return list(grouped(group, lambda piece: bisect_left(cuts_us, _known_by_us(piece))).values())
 
 
@@ -40,6 +45,7 @@ def split_at_new_partition(_data: ClusterData, group: list[TroublePiece]) -> lis
 
 
 def _returns_before_losses(group: Sequence[TroublePiece]) -> Iterator[int]:
+    """Yield each time at which a node of `group` rejoined the cluster, if that node was later lost again."""
     last_absences: dict[str | None, Fact] = {}
     for fact in of_kind(troubles_in(group), FactKind.ABSENT):
         before = last_absences.get(fact.node)
@@ -56,4 +62,5 @@ def _is_merely_unseen(piece: TroublePiece) -> bool:
 
 
 def _known_by_us(piece: TroublePiece) -> int:
+    """Return the time by which `piece` had certainly begun."""
     return order_of(piece.first_fact)

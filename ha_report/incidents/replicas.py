@@ -1,4 +1,8 @@
-"""Says what the replicas meant for a recovery: why a copy took over or did not, and whether SAP's ERS held the locks."""
+"""Says what the replicas meant for a recovery: why a copy took over or did not, and whether SAP's ERS held the locks.
+
+The ASCS is SAP's central instance, which holds the lock table, and the ERS keeps a replica of that table.  In the
+functions, `outage` is the time without a primary, and `successor` is the node that was promoted next, if any.
+"""
 
 from collections.abc import Iterator
 
@@ -48,6 +52,11 @@ def _successor(data: ClusterData, resource: str, outage: Fact) -> str | None:
 
 
 def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iterator[Statement]:
+    """Yield why each other copy of `resource` did or did not take over when `outage` began.
+
+    A copy is judged as it was shortly before the outage, or at the loss itself if the primary reports on its replicas.
+    One that caught up in between is skipped, as is one whose state was not confirmed after a gap.
+    """
     lost_us, table = order_of(outage), replicated_resources(data)[resource]
     if table.is_multi_primary:
         return
@@ -72,6 +81,7 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
 
 
 def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
+    """Return a sentence if `copy` was refused as out of sync, or took over in a state worth telling; else None."""
     table = replicated_resources(data)[str(outage.resource)]
     words = {"name": "HANA" if table is HANA else outage.resource, "node": copy.node, "state": copy_label(data, copy)}
     if copy.node != successor:
@@ -122,6 +132,7 @@ def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str |
 
 
 def _lock_statements(data: ClusterData, transfer: Fact) -> Iterator[Statement]:
+    """Yield whether the ERS kept running, and so kept SAP's locks, during `transfer`, a move or restart of the ASCS."""
     replica = enqueue_replicas(data)[str(transfer.resource)]
     state = replica_during(data, replica, transfer)
     if state is None:

@@ -1,4 +1,8 @@
-"""Reduces each outage of a resource to one beginning and one end, for the JSON, the tables and the timeline."""
+"""Reduces each outage of a resource to one beginning and one end, for the JSON, the tables and the timeline.
+
+A fact has only bounds, such as "stopped between 10:00:00 and 10:00:20", but a row or a bar needs single times.  The
+outages are the facts of two kinds: DOWN (the resource did not run) and UNSEEN (the files do not show whether it ran).
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -23,7 +27,7 @@ from ha_report.results.downtime_row import DowntimeRow
 
 
 class OutagePeriod(NamedTuple):
-    """A DOWN or UNSEEN fact, with one time for each end of its segments."""
+    """One outage of a resource, with a single time for the beginning and a single time for the end."""
 
     fact: Fact
     begin_us: int
@@ -85,7 +89,7 @@ def _outages_of(data: ClusterData, name: str) -> list[_Outage]:
     outages = []
     for fact_id, segments in by_id.items():
         fact = fact_with_id(data, fact_id)
-        if fact.resource == name:  # a part that failed but was never stopped has the fact of another part
+        if fact.resource == name:  # a resource that failed but was never stopped borrows the fact of another
             outages.append(_Outage(fact, segments))
     return sorted(outages, key=_order)
 
@@ -96,7 +100,10 @@ def _order(outage: _Outage) -> tuple[int, bool]:
 
 
 def _periods_of(data: ClusterData, name: str, outages: Sequence[_Outage]) -> Iterator[OutagePeriod]:
-    """Yield periods that end when a start succeeded, or else when the resource was last known to be down."""
+    """Yield a period for each of the `outages` of the resource `name`, unless the outage is undated or has no length.
+
+    A period ends when a start succeeded, or else when the resource was last known to be down.
+    """
     run_ends = sorted(run.end_us for run in stays_of(data).get(name, ()) if run.end_us != END_OF_TIME)
     starts = {run.begin for run in facts_of_resource(data, name, FactKind.RAN) if run.was_started}
     last_end_us = None
@@ -119,9 +126,14 @@ def _periods_of(data: ClusterData, name: str, outages: Sequence[_Outage]) -> Ite
 
 
 def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], run_ends: Sequence[int]) -> int | None:
-    """Return one time for the beginning of `outage`: the last of `run_ends` within bounds, or the latest bound.
+    """Return one time for the beginning of `outage`, or None if the files give none.
 
-    Using the end of the run makes the run and the outage adjoin.
+    `segments` are those that rest on the outage, and `run_ends` are the sorted times at which the resource left a node.
+
+    1. The outage began between the start of its first segment and the time when the resource was certainly down.
+    2. If a run ended in that range, the last such end is chosen, so that the run and the outage adjoin.  Otherwise the
+       end of the range is chosen.
+    3. An UNSEEN time that follows a failed monitor begins no earlier than that failure.
     """
     down_us = None
     for segment in segments:
@@ -130,7 +142,7 @@ def _begin_us(data: ClusterData, outage: Fact, segments: Sequence[Segment], run_
             break
     latest_us = down_us or since_failed_check(data, outage).begin.latest_us
     if latest_us is None and outage.kind is FactKind.UNSEEN:
-        latest_us = outage.span[1]
+        latest_us = outage.span[1]  # it had begun by the time at which it ended
     if latest_us is None:
         return None
     earliest_us = segments[0].begin_us

@@ -49,6 +49,7 @@ def lapses_in_all_bundles(data: ClusterData, finders: Sequence[Finder]) -> Itera
         for lapse in bundle.lapses:
             sightings.setdefault(_identity(lapse), []).append(_Sighting(position, lapse))
 
+    # Sightings are of one lapse if they are in the same bundle, or in consecutive ones that are close in time.
     def continues(run: list[_Sighting], sighting: _Sighting) -> bool:
         before = run[-1].position
         pause_us = bundles[sighting.position].time_us - bundles[before].time_us
@@ -60,6 +61,7 @@ def lapses_in_all_bundles(data: ClusterData, finders: Sequence[Finder]) -> Itera
 
 
 def _examine(data: ClusterData, then: ClusterData, time_us: int, finders: Sequence[Finder]) -> _Bundle:
+    """Run `finders` on `then`, the data of one bundle in the series `data`.  `time_us` stands in for missing times."""
     lapses: list[Lapse] = []
     for find in finders:
         lapses += map(data.series.citing_kept_files, find(then))
@@ -68,6 +70,7 @@ def _examine(data: ClusterData, then: ClusterData, time_us: int, finders: Sequen
 
 
 def _item(file: str) -> tuple[str, ...]:
+    """Return the folder and the name of `file`, by which the same file is recognised in another bundle."""
     return tuple(file.split("/")[-2:])
 
 

@@ -1,4 +1,13 @@
-"""Joins the outages of resources into those of their services, and measures them by their segments."""
+"""Joins the outages of resources into those of their services, and measures them by their segments.
+
+A service is down while any of its *parts*, the resources, is down.  Outages of parts that overlap form one
+*interruption*, which becomes one `ServiceOutage`.  The functions here pass it on in these forms:
+
+- `facts`: the outages of the parts, as the history has them.
+- `counted`: the same, each adjusted to begin when the part stopped serving, such as at its failed monitor.
+- `whole`: one fact that spans them all.
+- `seen`: the first and last time at which the logs show the outage.  Each is None unless a long gap lies on that side.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -42,11 +51,11 @@ def service_outages(data: ClusterData) -> list[ServiceOutage]:
         by_service.setdefault((service, fact.is_intended, is_deletion(fact)), []).append(fact)
     outages: list[ServiceOutage] = []
     for (service, *_), facts in by_service.items():
-        parts = _joined(data, interruptions(facts, lambda fact: seen_span(data, fact)[1]))
-        for position, part in enumerate(parts):
-            before = parts[position - 1] if position > 0 else []
-            after = parts[position + 1] if position + 1 < len(parts) else []
-            outages.append(_service_outage(data, service, part, before, after))
+        runs_of_facts = _joined(data, interruptions(facts, lambda fact: seen_span(data, fact)[1]))
+        for position, interruption in enumerate(runs_of_facts):
+            before = runs_of_facts[position - 1] if position > 0 else []
+            after = runs_of_facts[position + 1] if position + 1 < len(runs_of_facts) else []
+            outages.append(_service_outage(data, service, interruption, before, after))
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
 
 
@@ -80,16 +89,16 @@ def _outages_by_fact(data: ClusterData) -> dict[str, ServiceOutage]:
     return outages
 
 
-def _joined(data: ClusterData, parts: Sequence[list[Fact]]) -> list[list[Fact]]:
-    """Return `parts`, joining each interruption with the next if the next may have begun first.
+def _joined(data: ClusterData, runs_of_facts: Sequence[list[Fact]]) -> list[list[Fact]]:
+    """Return `runs_of_facts`, joining each interruption with the next if the next may have begun first.
 
     That happens when an address moves during a demotion.
     """
     joined: list[list[Fact]] = []
-    for part in parts:
-        facts = part
-        first_seen_us = min(seen_span(data, fact)[0] for fact in part)
-        begin_us = max(onset_us(spanning_outage(part).begin), first_seen_us)
+    for interruption in runs_of_facts:
+        facts = interruption
+        first_seen_us = min(seen_span(data, fact)[0] for fact in interruption)
+        begin_us = max(onset_us(spanning_outage(interruption).begin), first_seen_us)
         while joined and begin_us < onset_us(spanning_outage(joined[-1]).begin):
             facts = joined.pop() + facts
         joined.append(facts)
@@ -126,7 +135,11 @@ def _with_unproven_end(data: ClusterData, outage: Fact, unproven_us: int, next_u
 
 
 def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple[Fact, Bounds]:
-    """Return `whole` with bounds widened for gaps in the logs, and the inner ends of the long gaps on either side."""
+    """Return `whole` with the bounds widened over adjacent gaps in the logs, and the `seen` times of the outage.
+
+    For example, if a gap ends at 10:00 and the service is then found stopped, the outage may have begun anywhere in the
+    gap, and is seen from 10:00.  The beginning is not widened after the loss of a node, as the service ran until then.
+    """
     first = facts[0]
     if first.time_us is None or not coverage_of(data).has_any_log:
         return whole, Bounds()
@@ -137,7 +150,7 @@ def _across_gaps(data: ClusterData, facts: Sequence[Fact], whole: Fact) -> tuple
         from_us = first.time_us
     begins_us, ends_us = zip(whole.span, *beginnings, *gaps, strict=True)
     begin, end = whole.begin, whole.end
-    if not any(fact.stop_cause is StopCause.LOST_NODE for fact in facts):  # else it ran until then
+    if not any(fact.stop_cause is StopCause.LOST_NODE for fact in facts):
         begin = Bounds(min(begins_us) or None, begin.latest_us)
     seen_end_us = None
     if end:
@@ -160,6 +173,11 @@ def _measured(
     whole: Fact,
     seen: Bounds = UNKNOWN_TIME,
 ) -> ServiceOutage:
+    """Build the outage of `service`, with candidate segments and length.  See the module for the other arguments.
+
+    The segments are marked as disabled if a member stopped only because an earlier one of its group was disabled.  They
+    are marked as perhaps planned while a request that is in no file may explain the stop.
+    """
     candidates = tuple(_candidate_segments(counted, whole, seen))
     was_asked_for = is_intended(data, facts)
     if was_asked_for and not facts[0].is_intended:
@@ -188,17 +206,23 @@ def _measured(
 
 
 def _perhaps_planned_until(candidates: Sequence[Segment], until_us: int) -> Iterator[Segment]:
+    """Yield `candidates` cut at `until_us`, with the earlier parts marked as `may_be_planned`."""
     for candidate in candidates:
         yield from clipped([candidate._replace(may_be_planned=True)], (START_OF_TIME, until_us))
         yield from clipped([candidate], (until_us, END_OF_TIME))
 
 
 def _end_of_files_us(data: ClusterData, whole: Fact) -> int:
+    """Return the time up to which the outage `whole` is measured: the end of the files if ongoing, else no limit."""
     return (data.window_us[1] or START_OF_TIME) if whole.lasts else END_OF_TIME
 
 
 def _candidate_segments(counted: Sequence[Fact], whole: Fact, seen: Bounds) -> Iterator[Segment]:
-    """Yield when each part was certainly down, and then when the service may have been."""
+    """Yield when each part was certainly down, and then when the service may have been.
+
+    The caller overlays them, so of two that overlap, the earlier one wins.  Possible downtime outside `seen` is yielded
+    last, as OUT_OF_SIGHT.
+    """
     for fact in sorted(counted, key=lambda fact: fact.kind is FactKind.NOT_PROMOTED):
         span = certain_span(fact)
         if span and fact.kind is not FactKind.UNSEEN:

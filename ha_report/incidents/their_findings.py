@@ -61,6 +61,7 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
 
 
 def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None, Finding]:
+    """Map the number of an incident to the repeat of `finding` there, if the finding is about a recurring fault."""
     repeats = {}
     for repeat in finding.links.repeats:
         for incident in incidents_about(data, repeat):
@@ -69,6 +70,7 @@ def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None
 
 
 def _findings_that_keep_down(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
+    """Return the `findings` that keep a resource of `incident` down, unless their resources have run since."""
     down = {fact.resource for fact in facts_of_outages(incident.outages)}
     obstacles = []
     for finding in findings:

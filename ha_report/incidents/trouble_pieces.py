@@ -1,4 +1,9 @@
-"""Wraps each trouble and each outage as a piece: the unit that is grouped into incidents."""
+"""Wraps each trouble and each outage as a piece: the unit that is grouped into incidents.
+
+Two fields let `joining.py` connect pieces.  `shared` holds the facts that a piece may have in common with others: a
+failed monitor and the outage that it caused both list the same DOWN fact.  `subjects` says what a piece is about: a
+*family* (the resources that groups and constraints connect), or MEMBERSHIP for the nodes.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import filterfalse
@@ -44,7 +49,7 @@ class TroublePiece(NamedTuple):
     begin_us: int  # END_OF_TIME if it is not known
     end_us: int
     subjects: frozenset[str | None]  # families of resources, and MEMBERSHIP
-    shared: Sequence[Fact]
+    shared: Sequence[Fact]  # for an outage, the outages of its resources; for a trouble, its likely effects
     trouble: Fact | None = None
     outage: ServiceOutage | None = None
     lasts: bool = False
@@ -71,7 +76,7 @@ def trouble_pieces(data: ClusterData) -> list[TroublePiece]:
 
 
 def outage_piece(data: ClusterData, outage: ServiceOutage) -> TroublePiece:
-    """Return the piece for an outage."""
+    """Return the piece for `outage`, without any long gap of the logs in which the outage may have begun or ended."""
     first = outage.facts[0]
     end = first.begin if is_deletion(first) else outage.end
     end_us = end.time_us if end else None
@@ -136,6 +141,7 @@ def onset_us(begin: Bounds) -> int:
 
 
 def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
+    """Return the piece for `fact`, a failure or a run on two nodes, sharing the resource's outages at that time."""
     name, span = str(fact.resource), (order_of(fact), fact.span[1])
     shared = _outages_of(data, name).overlapping(*span)
     if fact.kind is FactKind.RAN_TWICE:
@@ -154,7 +160,12 @@ def _resource_piece(data: ClusterData, fact: Fact) -> TroublePiece:
 
 
 def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
-    """Return the subjects of `fact`.  A fence device's failure that was brief, or is of any age, concerns no node."""
+    """Return the subjects of `fact`, a trouble of a resource.
+
+    For a user's resource, that is its family.  A resource of the cluster itself, such as a fence device, is its own
+    subject, and also concerns MEMBERSHIP. It does not if the failure was brief, or is dated only by the scheduler's
+    repeating it, and so may be of any age.
+    """
     name = str(fact.resource)
     if is_user_service(data, name):
         return frozenset({family_of(data, name)})
@@ -165,6 +176,7 @@ def _subjects_of(data: ClusterData, fact: Fact) -> frozenset[str | None]:
 
 @per_cluster
 def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
+    """Return a time index of the outages of `resource`, without the UNSEEN times that are mere gaps in the logs."""
     outages = facts_of_resource(data, resource, *OUTAGES)
     counted = []
     for fact in outages:
@@ -201,7 +213,12 @@ def _is_trouble(fact: Fact) -> bool:
 
 
 def _node_piece(data: ClusterData, fact: Fact, failures: TimeIndex[TroublePiece]) -> TroublePiece:
-    """Return the piece for `fact`, a trouble of nodes, sharing the subjects of the `failures` there at that time."""
+    """Return the piece for `fact`, a trouble of nodes, sharing the subjects of the `failures` there at that time.
+
+    The piece ends as soon as the trouble is known, unless its kind is in `_UNSETTLING`.  Its shared facts are the
+    trouble's effects, and any pause of a node around that time.  A lost ping or a dead daemon also shares the stops
+    that followed on its node.
+    """
     begin_us = onset_us(fact.begin)
     if fact.kind in _FENCINGS and long_gaps(data, begin_us, order_of(fact)):
         begin_us = order_of(fact)  # its request is in no file

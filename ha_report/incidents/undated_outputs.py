@@ -1,4 +1,8 @@
-"""An output without a time proves a moment.  Beside a dated, healthy status, nothing shows that this moment is now."""
+"""Recognises pasted outputs that may be out of date.
+
+An output without a time, such as that of `corosync-cfgtool -s`, shows a fault at some moment.  If a dated status shows
+a healthy cluster, nothing proves that this moment is now.
+"""
 
 from collections.abc import Sequence
 
@@ -18,9 +22,11 @@ def are_of_unknown_age(data: ClusterData, lines: Sequence[Source]) -> bool:
 
 
 def is_undated(data: ClusterData, line: Evidence | Source, *, is_of_cluster: bool) -> bool:
-    """Say whether neither a time, a collector nor its place in a paste dates `line`.
+    """Say whether nothing dates `line`: no time, no collector, and no place in a paste.
 
-    A node's folder counts as collected at once, unless the status in it speaks against the line.
+    `is_of_cluster` is true if the line is about the whole cluster, which a status could contradict, and false if it is
+    about one node.  A line on one node is dated by any status in the same file, or by lying in a node's folder.  A line
+    on the cluster is dated by a status in the same file, unless it stands above that status's time.
     """
     if _SOS_OUTPUTS in line.file or line.file.startswith(tuple(data.manifests)):
         return False

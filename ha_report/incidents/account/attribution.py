@@ -1,4 +1,8 @@
-"""Decides whether a change may be said to have set an incident off.  Any other is only an event with its time."""
+"""Decides whether a change may be said to have set an incident off.  Any other is only an event with its time.
+
+The answer is a *tie*, which says what connects the change with the fault: Pacemaker's own record (RECORD), something
+that both concern (OBJECT), or nothing but the time (TIME).  Only the first two justify calling the change a cause.
+"""
 
 from collections.abc import Iterator
 
@@ -29,7 +33,7 @@ def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_
         return Tie.TIME
     if is_in_proof:
         return Tie.OBJECT
-    if fault is stop and aborting_change(data, fault) == change:
+    if fault is stop and aborting_change(data, fault) == change:  # the change made the scheduler plan the stop
         return Tie.RECORD
     if fault.resource and change.resource in name_and_parent_names(data, fault.resource):
         return Tie.OBJECT

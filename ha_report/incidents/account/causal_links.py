@@ -1,4 +1,8 @@
-"""Links each finding to the one that caused it.  The account follows these links back to the fault."""
+"""Links each finding to the one that caused it.  The account follows these links back to the fault.
+
+Findings are referred to by number.  The *link table* is knowledge/data/links.toml.  Each row names possible causes and
+effects, and a condition in `link_conditions.py` that must hold between the two.
+"""
 
 from __future__ import annotations
 
@@ -50,14 +54,14 @@ def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tupl
     Causes come from the link table, or from a faulty path or address that the finding's messages mention.
     """
     by_object: dict[tuple[str | None, str], list[int]] = defaultdict(list)
-    by_id: dict[str | None, list[int]] = defaultdict(list)
+    by_rule_or_symptom: dict[str | None, list[int]] = defaultdict(list)
     for number, finding in findings.items():
-        by_id[finding.rule].append(number)
-        by_id[finding.symptom].append(number)
+        by_rule_or_symptom[finding.rule].append(number)
+        by_rule_or_symptom[finding.symptom].append(number)
         for object_name in _faulty_objects(data, finding):
             by_object[finding.node, object_name].append(number)
     for target, effect in findings.items():
-        sources = list(_causes_in_table(data, findings, by_id, target))
+        sources = list(_causes_in_table(data, findings, by_rule_or_symptom, target))
         for object_name in _mentioned_objects(effect):
             providers = by_object.get((effect.node, object_name), ())
             sources += [source for source in providers if _was_broken_then(data, findings[source], effect)]
@@ -67,7 +71,7 @@ def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tupl
 
 
 def _causes_in_table(
-    data: ClusterData, findings: Mapping[int, Finding], by_id: Mapping[str | None, list[int]], target: int
+    data: ClusterData, findings: Mapping[int, Finding], by_rule_or_symptom: Mapping[str | None, list[int]], target: int
 ) -> Iterator[int]:
     """Yield the numbers of the findings that a row of the link table makes a cause of the finding `target`."""
     effect = findings[target]
@@ -75,7 +79,7 @@ def _causes_in_table(
         if effect.rule not in link.effects:
             continue
         for name in link.causes:
-            for source in by_id.get(name, ()):
+            for source in by_rule_or_symptom.get(name, ()):
                 if source != target and CONDITIONS[link.test](data, findings[source], effect):
                     yield source
 

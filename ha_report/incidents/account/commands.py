@@ -1,4 +1,8 @@
-"""Finds the commands behind what the cluster logs without a name, such as a confirmed fencing."""
+"""Finds the commands behind what the cluster logs without a name, such as a confirmed fencing.
+
+The commands come from sudo's log.  Each is a fact of the kind CHANGED, and is matched to its effect by its words and by
+having been typed shortly before.
+"""
 
 import re
 

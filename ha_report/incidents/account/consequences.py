@@ -50,7 +50,11 @@ class Consequences:
         return [*self._events, *lasting_links(self._data, self._incident, self._present)]
 
     def links_after(self, causes: Sequence[Fact]) -> Iterator[AccountLink]:
-        """Yield the links that resulted from the troubles in `causes`, naming only the resources concerned."""
+        """Yield the links that resulted from the troubles in `causes`, naming only the resources concerned.
+
+        A link belongs to the causes if it is about one of their effects or resources.  If such a resource is still
+        down, the nodes that are absent, in standby or in maintenance are added.
+        """
         resources = dict.fromkeys(fact.resource for fact in causes if fact.resource)
         keys = [*ids_of(*with_effects(self._data, causes)), *resources]
         yield from self._event_index.about(keys)

@@ -37,6 +37,7 @@ def recorded_delays(data: ClusterData, incident: Incident) -> Iterator[Statement
 
 
 def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
+    """Say whether a wait of `wait_us` is long enough, by itself and as a share, to explain the length of `outage`."""
     return wait_us >= max(QUICK_RECOVERY, _NOTABLE_SHARE * (outage.length.earliest_us or 0))
 
 
@@ -63,6 +64,7 @@ def _fencing_delays(data: ClusterData, incident: Incident, outage: ServiceOutage
 
 
 def _configured_waits(data: ClusterData, outage: ServiceOutage, fencing: Fact) -> Iterator[Statement]:
+    """Yield the notable waits that the configuration imposed on `fencing`: a fence delay, or the watchdog's timeout."""
     begin_us, fenced_us = outage.span[0], order_of(fencing)
     for node, line in delays_between(data, begin_us, fenced_us).items():
         if node in fencing.others and _is_notable(delay_s(line) * SECOND, outage):
@@ -105,6 +107,7 @@ def _also_waiting(data: ClusterData, incident: Incident, obstacles: list[Fact], 
 
 
 def _obstacle_clause(alike: Sequence[Fact]) -> str:
+    """Return one clause for the obstacles in `alike`, which are of one kind, such as "node02 was in standby"."""
     first = alike[0]
     nodes = abbreviated_list(sorted(str(fact.node) for fact in alike))
     if first.kind is FactKind.STANDBY:

@@ -1,4 +1,9 @@
-"""Finds the troubles with which an incident began, and the finding that explains them."""
+"""Finds the troubles with which an incident began, and the finding that explains them.
+
+One fault often shows as several troubles: a pulled cable gives a broken link, a split and a lost node.  Each is a
+*sign* of the fault, and together they are the *onset* of the incident. (`fact.onset` is something else: how the absence
+of a node began.)
+"""
 
 from collections.abc import Iterable, Sequence
 from itertools import islice
@@ -173,7 +178,18 @@ def root_of(finding: Finding, findings: Sequence[Finding]) -> Finding:
 
 
 def is_about_fault(data: ClusterData, incident: Incident, finding: Finding) -> bool:
-    """Say whether `finding` is about the beginning of `incident`, rather than about a consequence."""
+    """Say whether `finding` is about the beginning of `incident`, rather than about a consequence.
+
+    The first rule that applies decides:
+
+    1. An undated daemon error on a node that was fenced is not.
+    2. If the files do not show what came first, any finding is.
+    3. A finding that cannot explain the onset is not; one that names a sign of the onset is.
+    4. A finding on a failed resource is not, if the incident began with a node or the network.
+    5. One that names later troubles is only if these are all fencings, and no failed operation began the incident.
+    6. One that only reports an outcome, or a pending operation, is not.
+    7. Any other is if a recent fact that placed it in the incident is among the incident's first facts.
+    """
     onset, signs, troubles = _indexed_troubles(data, incident.number)
     if _may_follow_fencing(incident, finding):
         return False

@@ -1,4 +1,9 @@
-"""Finds why the cluster did not get over a planned stop or a single fault: a ban, a standby, or a broken spare."""
+"""Finds why the cluster did not get over a planned stop or a single fault: a ban, a standby, or a broken spare.
+
+Each such reason is a *hindrance*. It is a state that had already taken a spare node away, a maintenance that kept the
+cluster from reacting, or a second failure during the recovery.  The *main service* is the one with the incident's main
+outage. "Typed" means known only from a command in sudo's log.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -35,7 +40,9 @@ def hindrances_of(
 ) -> tuple[Hindrance, ...]:
     """Return what kept the main service of `incident` from recovering by itself, as `account` records it.
 
-    If the fault `follows_change`, a start that failed would probably have failed on a spare, too.
+    Only maintenance counts if the cluster recovered unaided, or if a start failed after a change (`follows_change`), as
+    it would probably have failed on a spare, too.  Otherwise the states come from the first source that has any: the
+    facts, the command that ended the outage, the standbys in sudo's log, or the scheduler's reasons.
     """
     outage, fault = incident.main_outage, account.fault.finding
     if outage is None or (fault and fault.claim.topic is Topic.HELD_BACK):  # whose headline says what holds it back
@@ -83,7 +90,10 @@ def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAcco
 def _earlier_states(
     data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount
 ) -> list[Fact]:
-    """Return the bans, standbys and absences that had already taken away the spares when `outage` began."""
+    """Return the bans, standbys and absences that had already taken away the spares when `outage` began.
+
+    If the service later came up on one of these nodes, only the states of that node are returned.
+    """
     begin_us = outage.begin.time_us or END_OF_TIME
     spares = []
     for fact in _obstacles(data, incident, outage, account):
@@ -105,6 +115,7 @@ def _is_effect(state: Fact, incident: Incident) -> bool:
 
 
 def _state_hindrance(data: ClusterData, state: Fact, outage: ServiceOutage) -> Hindrance:
+    """Return the hindrance for `state`, a standby, absence or ban that kept the service of `outage` off a spare."""
     if state.kind is FactKind.STANDBY:
         kind = HindranceKind.STANDBY
     elif state.kind is FactKind.ABSENT:

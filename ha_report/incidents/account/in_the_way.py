@@ -25,4 +25,5 @@ def stands_in_the_way(data: ClusterData, finding: Finding) -> bool:
     if failures and all(is_cleaned_up(data, failure) for failure in failures):
         return False
     facts = [fact_with_id(data, fact_id) for fact_id in claim.facts]
+    # A failed monitor or a lost node is spontaneous, and the cluster gets over it.  A split or a failed action blocks.
     return not facts or any(fact.kind is FactKind.SPLIT or not is_spontaneous(fact) for fact in facts)

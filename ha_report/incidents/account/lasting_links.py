@@ -1,4 +1,7 @@
-"""The links for what still holds when the files end: outages, bans, absent nodes, and where a failed resource runs."""
+"""The links for what still holds when the files end: outages, bans, absent nodes, and where a failed resource runs.
+
+`present_facts` chooses the facts, and `lasting_links` words them and gives each link a role.
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -49,7 +52,11 @@ def _can_keep_service_down(state: Fact, incident: Incident) -> bool:
 
 
 def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
-    """Return the facts of the links that hold at the end, outages first."""
+    """Return the facts of `incident` that still hold at the end of the files, outages first.
+
+    They are its own lasting facts, the bans and standbys that followed from them, and where each failed resource runs
+    now.  While a resource is down, the nodes that are absent, in standby or in maintenance are added.
+    """
     failed = dict.fromkeys(fact.resource for fact in incident.troubles if fact.resource)
     candidates = list(incident.facts)
     for fact in incident.facts:
@@ -119,10 +126,14 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
 
 
 def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:
-    """Yield the final facts on `resource`: any hold, and the nodes running the resource unless a response has that."""
+    """Yield how the failed `resource` stands at the end: whether held, and where running or promoted.
+
+    `outages` are its outages in `incident` that have ended.  A start or promotion that ended one of them already has a
+    link as a response, and is left out.  Of a promotable clone, the promoted instances are told, or else the replicas.
+    """
     arrivals = {fact.end for fact in outages}
     lasting = _ongoing_facts(data, resource)
-    if arrivals or incident.number != len(incidents_of(data)):  # where it went after that is another story
+    if arrivals or incident.number != len(incidents_of(data)):  # later moves do not belong to this incident
         lasting = [fact for fact in lasting if fact.span[0] <= incident.span[1] + SETTLED]
     yield from of_kind(lasting, FactKind.HELD)
     runs = of_kind(lasting, FactKind.RAN)

@@ -1,4 +1,7 @@
-"""Chooses among the troubles after the first fault: the setback, which prolonged the outage, and the lasting ones."""
+"""Chooses among the troubles after the first fault: the setback, which prolonged the outage, and the lasting ones.
+
+For example, node01 crashes (the fault), and the service then fails to start on node02 (the setback).
+"""
 
 from collections.abc import Sequence
 
@@ -32,6 +35,7 @@ def _setback(account: IncidentAccount) -> AccountLink | None:
     for link, finding in candidates:
         if finding.claim.outages:
             return link
+    # Only the link in which the main service came back has a `brief`.
     returns_us = [link.time.time_us or END_OF_TIME for link in account.links if link.brief]
     back_us = max(returns_us, default=END_OF_TIME)
     for link, _ in candidates:

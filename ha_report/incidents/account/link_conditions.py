@@ -1,4 +1,8 @@
-"""The conditions that the rows of knowledge/data/links.toml name.  Each says whether one finding caused another."""
+"""The conditions that the rows of knowledge/data/links.toml name.  Each says whether one finding caused another.
+
+Every condition takes the data, the possible cause and the effect.  `causal_links.py` calls it only for findings whose
+rules or symptoms the row names, so a condition checks just the place and the time.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +31,7 @@ from ha_report.results.finding import Finding
 
 
 def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
+    """Return the nodes of `finding` that are not known to be up at the end of the files."""
     sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
     return {node for node in sides or affected_nodes(data, finding) if is_node_up(data, node) is not True}
 
@@ -95,6 +100,7 @@ def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> b
 
 
 def _last_fencing_request(data: ClusterData, node: str | None, until_us: int) -> Fact | None:
+    """Return the last request to fence `node` up to `until_us`, or None."""
     if not node:
         return None
     for request in reversed(facts_of_node(data, node, FactKind.FENCING_REQUESTED)):

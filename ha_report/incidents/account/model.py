@@ -1,4 +1,8 @@
-"""An account, and its links."""
+"""An account: the chain of events of one incident, from what set it off to what it left behind.
+
+Each *link* is one sentence with a time and a role.  For example: "mara moved g_files" (trigger), "fs_scans could not
+stop" (fault), "node01 was fenced" (response).  An output with little room shortens the chain with `main_links`.
+"""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -41,6 +45,7 @@ class Tie(Enum):
     TIME = "time"
 
 
+# When an account is shortened, the earlier roles are kept first.
 _ROLES_BY_WEIGHT = (
     LinkRole.FAULT,
     LinkRole.OBSTACLE,
@@ -49,6 +54,7 @@ _ROLES_BY_WEIGHT = (
     LinkRole.REPAIR,
     LinkRole.AFTERMATH,
 )
+# The order of links that have the same time.
 _ROLES_AT_ONE_TIME = (
     LinkRole.TRIGGER,
     LinkRole.FAULT,
@@ -60,7 +66,7 @@ _ROLES_AT_ONE_TIME = (
 
 
 class AccountLink(NamedTuple):
-    """One step of an account."""
+    """One event of an account, or one state at the end of the files."""
 
     role: LinkRole
     time: Bounds  # when it played its role; unknown for a state at the end of the files
@@ -75,11 +81,11 @@ class AccountLink(NamedTuple):
     is_restated: bool = False  # a state at the end of the files that an earlier link already shows
     is_decisive: bool = False  # it let the service start again
     weight: int = 0  # its rank in a shortened account; the lowest is dropped last
-    brief: ResponseSummary | None = None  # its words in a row of `list`
+    brief: ResponseSummary | None = None  # its words in a row of `list`; only the main service's return has them
     other_brief: ResponseSummary | None = None  # the same, if it is the return of a service besides the main one
     downtime: Bounds = Bounds()  # of the outage that it ended
     title: str | None = None  # of the finding that explains it
-    claim: int | None = None  # the number of that finding's claim
+    claim: int | None = None  # the number of that finding
     proof: tuple[Evidence, ...] = ()  # of the title; masking needs the lines that it quotes
     was_in_vain: bool = False  # of a repair: the resource failed again
     is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
@@ -180,7 +186,7 @@ def link_of(role: LinkRole, time: Bounds, statement: Statement, facts: Sequence[
 
 
 def recurrence_link(role: LinkRole, facts: Sequence[Fact], clock: TimeFormatter) -> AccountLink:
-    """Return the link for the same thing happening several times to one subject."""
+    """Return one link for `facts`, in which the same thing happened several times to one resource or node."""
     link = link_of(role, facts[0].begin, describe_recurrence(facts, clock), facts)
     return link._replace(states_time=True, row_text=describe_recurrence(facts, clock, is_dated=True).text)
 

@@ -1,4 +1,8 @@
-"""The account of an outage that the cluster did not notice."""
+"""The account of a lapse: an outage that the cluster did not notice.
+
+A lapse has no incident, so its account is short: any planned work that led up to it, and the fault.  The last three
+functions help to match a lapse with the findings on it.
+"""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,9 @@
-"""The links for a pasted session: its commands and what its outputs showed, in the order of its lines."""
+"""The links for a pasted session: its commands and what its outputs showed, in the order of its lines.
+
+A paste often has no times, so the links are numbered instead.  A *step* of the transcript is a typed cluster command,
+another command (a *side command*), a status, or a listing of addresses.  A status is *one-sided* if it shows only how
+one side of a split saw the cluster.
+"""
 
 from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
@@ -87,12 +92,17 @@ def main_session_links(links: Sequence[AccountLink], most: int) -> list[AccountL
 
 
 def _links(data: ClusterData, transcript: Transcript) -> Iterator[AccountLink]:
+    """Yield the links for the steps of `transcript`, in order.
+
+    A command becomes a trigger.  A status gives links for its new failures, its new fencings, and what has changed
+    since the status before.  A one-sided status, and the one after it, are described in full instead.
+    """
     shown = _LastShown()
     was_split = False
     seen_failures: set[Fact] = set()
     fencings = _listed_fencings(data, transcript)
     moving = set() if transcript.statuses else _moving_addresses(transcript)
-    holders: dict[str, str] = {}
+    holders: dict[str, str] = {}  # the host that last listed each floating address
     for step in transcript.steps:
         if isinstance(step, TypedCommand):
             fact = change_facts(data)[change_by(step)]
@@ -143,6 +153,7 @@ def _side_link(command: SideCommand) -> AccountLink:
 
 
 def _without_failed(data: ClusterData, status: Snapshot, failure_links: Sequence[AccountLink]) -> Snapshot:
+    """Return `status` without the resources that failed in `failure_links`, so that their next state counts as new."""
     failed = {fact_with_id(data, link.statement.facts[0]).resource for link in failure_links}
     return replace(status, resources=[row for row in status.resources if base_name(row.id) not in failed])
 
@@ -166,6 +177,7 @@ def _listed_fencings(data: ClusterData, transcript: Transcript) -> deque[_Listed
 
 
 def _precedes(fencing: _ListedFencing, status: ShownStatus) -> bool:
+    """Say whether `fencing` had happened by the time of `status`, by the order of the paste or by the clock."""
     return fencing.status <= status.source or order_of(fencing.fact) <= (status.snapshot.time_us or START_OF_TIME)
 
 
@@ -250,6 +262,7 @@ def _attempts_by_line(data: ClusterData) -> dict[Source, Fact]:
 
 
 def _status_link(data: ClusterData, previous: Snapshot | None, status: ShownStatus) -> AccountLink | None:
+    """Return the link on how `status` differs from `previous`, or on all of `status` without one; None if no news."""
     clauses = describe_changes(previous, status.snapshot)
     if not clauses:
         return None

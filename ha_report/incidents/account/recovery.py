@@ -1,4 +1,8 @@
-"""Decides whether people or the cluster ended an incident.  Without a record of either, it says nothing."""
+"""Decides whether people or the cluster ended an incident.  Without a record of either, it says nothing.
+
+The *main service* is the one with the incident's main outage.  Its *arrival* is the link in which it came back, and is
+the only link that has a `brief`.
+"""
 
 from collections.abc import Sequence
 
@@ -55,7 +59,11 @@ def _arrival_in(account: IncidentAccount) -> AccountLink | None:
 
 
 def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> Recovery | None:
-    """Return who brought the main service back."""
+    """Return who brought the main service of `incident` back; None if still down, or if the files do not tell.
+
+    It was people if a repair in `account` took effect.  It was the cluster if a fault took the service down, and the
+    cluster's own actions fill the time until the arrival.
+    """
     outage = incident.main_outage
     if outage is None or not outage.has_logged_end:
         return None
@@ -75,6 +83,7 @@ def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount)
 
 
 def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
+    """Say whether `stop` followed from a failure, a lost node or lost quorum, rather than from a request."""
     return stop.stop_cause in _FAULTS or bool(stop.follows or aborting_failure(data, stop))
 
 

@@ -1,4 +1,8 @@
-"""Chooses, among the changes before a recovery, those that touch what had failed."""
+"""Chooses, among the changes before a recovery, those that touch what had failed.
+
+Each comes with a *tie*, which says how firmly it is connected with the fault: OBJECT if it touched the faulty object or
+the service's configuration, and TIME if it only may have helped.
+"""
 
 from collections.abc import Sequence
 
@@ -80,6 +84,7 @@ def with_commands_before(
 
 
 def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
+    """Say whether `change` is to a file, and came right after one of `commands` on the same node."""
     if change.change_kind != FILE:
         return False
     for command in commands:
@@ -102,6 +107,12 @@ def _is_near(data: ClusterData, change: Fact, incident: Incident, trouble: Fact)
 
 
 def _touches_subject(data: ClusterData, change: Change, trouble: Fact, messages: Sequence[str]) -> bool:
+    """Say whether `change` touches what failed in `trouble`.  `messages` are the lines that prove the findings.
+
+    A reboot or a new kernel touches everything.  For a failed operation, `can_repair` decides.  For any other trouble,
+    an edit of the configuration must name the resource, and a change to the node must concern the network or the
+    cluster software.
+    """
     if change.kind in (BOOT, KERNEL):
         return True
     failure = failures_by_fact(data).get(trouble.id)

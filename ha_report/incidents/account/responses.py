@@ -1,4 +1,8 @@
-"""The links for what the cluster did: fencing, losing quorum, restarting services, and readmitting nodes."""
+"""The links for what the cluster did: fencing, losing quorum, restarting services, and readmitting nodes.
+
+An *arrival* is the start, move or promotion that ended an outage, and a *part* is one resource of a service.  A link's
+`brief` is its short form for a row of `list`.  Only the arrival after which the main service stayed up keeps one.
+"""
 
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
@@ -50,15 +54,16 @@ def response_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
 
 
 def _arrival_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
+    """Yield the links for each service's arrivals in `incident`: the first, the last, and the one that lasted."""
     main_service = incident.main_outage.service if incident.main_outage else None
-    transfers = {fact.follows: fact for fact in of_kind(incident.facts, *TRANSFERS)}
+    transfers_by_outage = {fact.follows: fact for fact in of_kind(incident.facts, *TRANSFERS)}
     for service, outages in grouped(incident.outages, attrgetter("service")).items():
         ended = [outage for outage in outages if outage.end]
         recovery = _recovery_among(outages)
         for outage in ended:
             if outage not in (ended[0], recovery, ended[-1]):
                 continue  # the failures in between are counted in their own link
-            link = _arrival_link(data, outage, transfers, outages[0])
+            link = _arrival_link(data, outage, transfers_by_outage, outages[0])
             if link is None:
                 continue
             is_outcome = service == main_service and outage is recovery
@@ -87,7 +92,7 @@ def _fencing_links(data: ClusterData, incident: Incident) -> Iterator[AccountLin
     for fact in of_kind(incident.troubles, *FENCING_RESULTS):
         answered.add(fact.node)
         if fact.kind is FactKind.FENCED:
-            answered.update(fact.others)
+            answered.update(fact.others)  # the node that did the fencing won any race, so a request against it is void
     by_node: dict[str | None, list[Fact]] = {}
     for fact in incident.troubles:
         is_unanswered_request = fact.kind is FactKind.FENCING_REQUESTED and fact.node not in answered
@@ -136,14 +141,14 @@ def _end_us(fact: Fact) -> int:
 
 
 def _arrival_link(
-    data: ClusterData, outage: ServiceOutage, transfers: dict[str | None, Fact], first: ServiceOutage
+    data: ClusterData, outage: ServiceOutage, transfers_by_outage: dict[str | None, Fact], first: ServiceOutage
 ) -> AccountLink | None:
     """Return the link for the end of `outage`: the promotion, or the start of the part that came up last.
 
     `first` is the service's first outage in the incident.
     """
     last = max(of_kind(outage.facts, FactKind.NOT_PROMOTED) or outage.facts, key=_end_us)
-    arrival = transfers.get(last.id) or run_after(data, last)
+    arrival = transfers_by_outage.get(last.id) or run_after(data, last)
     if arrival is None:
         return None
     # The service's state was merely unknown, and a status then lists an instance that may have run all along.
@@ -152,7 +157,7 @@ def _arrival_link(
     )
     if may_be_old_copy:
         return None
-    moves = [transfers[fact.id] for fact in outage.facts if fact.id in transfers]
+    moves = [transfers_by_outage[fact.id] for fact in outage.facts if fact.id in transfers_by_outage]
     arrivals = _arrived_together(data, outage, arrival, moves)
     text = describe_start(_without_early_parts(arrival, moves) or arrivals, None).text
     statement = statement_of(text, list(dict.fromkeys([arrival, *moves, *outage.facts])))
@@ -267,6 +272,7 @@ def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink
 
 
 def _last_of_each_node(facts: Sequence[Fact], since_us: int) -> list[Fact]:
+    """Return the last of `facts` for each node, among those that cannot have begun before `since_us`."""
     latest = {}
     for fact in facts:
         began_us = fact.span[0]
@@ -306,6 +312,7 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
 
 
 def _expired_bans(data: ClusterData, incident: Incident) -> Iterator[Fact]:
+    """Yield the ended bans for failures in `incident`, unless a clean-up or a node's restart explains the end."""
     restarted = {fact.node for fact in of_kind(incident.facts, FactKind.ABSENT, FactKind.FENCED)}
     last_failures = {(fact.resource, fact.node): fact for fact in of_kind(incident.troubles, FactKind.FAILED)}
     for failure in last_failures.values():

@@ -1,4 +1,9 @@
-"""The links for what went wrong: the fault, and the later troubles as obstacles or aftermath."""
+"""The links for what went wrong: the fault, and the later troubles as obstacles or aftermath.
+
+The *onset* is the first trouble together with the other *signs* of the same fault, such as a broken link and the split
+that it caused.  It gets one link.  Each later trouble gets its role from `trouble_roles.py`.  A trouble's *owner* is
+the finding that explains it.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from operator import attrgetter
@@ -72,6 +77,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
         else:
             named_causes.add(cause_key(finding))
             yield explained_by(link._replace(holds=link.holds or bool(finding.claim.outages)), finding)
+    # A finding that no link has taken gets a link of its own, if it is the best one or keeps something down.
     for finding in explanatory:
         if cause_key(finding) in named_causes:
             continue
@@ -98,10 +104,12 @@ def double_run_links(data: ClusterData, incident: Incident) -> Iterator[AccountL
 
 
 def _is_past_double_run(trouble: Fact) -> bool:
+    """Say whether `trouble` is a resource that ran on two nodes at once, and no longer does."""
     return trouble.kind is FactKind.RAN_TWICE and not trouble.lasts
 
 
 def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dict[str, Finding]:
+    """Map the id of each trouble of `incident` to the first of `findings` that explains that trouble."""
     troubles = {fact.id: fact for fact in incident.troubles}
     if len(troubles) == 1:
         return {}  # it is the fault
@@ -265,6 +273,7 @@ def stop_link(incident: Incident, role: LinkRole) -> AccountLink:
 
 
 def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
+    """Return one link in `role` for `facts`: the repeats of one trouble, or similar troubles at the same time."""
     first = facts[0]
     has_one_subject = len({fact.resource or fact.node for fact in facts}) == 1
     has_several_times = len(facts) > 1 or first.occurrences > 1

@@ -36,7 +36,17 @@ class TroubleRoles:
         self._fencing_settled_us = max((fact.span[1] for fact in results), default=None)
 
     def of(self, trouble: Fact) -> LinkRole:
-        """Return the role of `trouble`, such as obstacle if a service was waiting for what failed, or fault if new."""
+        """Return the role of `trouble`, which came after the incident's first fault.  The first rule that fits decides.
+
+        1. A failed fencing is an obstacle.
+        2. A node that learns of its own fencing, a double run, or a fence device that is no longer needed is aftermath.
+        3. A node that falls silent when it is due to be fenced is a response.
+        4. A failed stop on a node that was about to be fenced is aftermath.
+        5. A failed monitor, a loss of contact or a late failed stop is a new fault, unless a service was already down.
+        6. A trouble before the end of the outage is an obstacle, unless it only hit a spare copy.  So is a failed
+           action that a service was waiting for.
+        7. What is left is aftermath, except a failed stop that is the resource's first trouble, which is a fault.
+        """
         if trouble.kind is FactKind.FENCING_FAILED:
             return LinkRole.OBSTACLE
         if trouble.kind in (FactKind.FENCING_NOTIFIED, FactKind.RAN_TWICE) or self._is_of_idle_device(trouble):

@@ -1,4 +1,8 @@
-"""Finds the command that ended an outage by lifting a standby or a ban, in logs that record neither."""
+"""Finds the command that ended an outage by lifting a standby or a ban, in logs that record neither.
+
+A system log lacks the edits of the configuration, but has sudo's lines.  If a service was stuck, and then started on
+node02 right after `pcs node unstandby node02`, that command is the *release*.
+"""
 
 from bisect import bisect_left
 from typing import NamedTuple
@@ -42,6 +46,7 @@ def typed_release(data: ClusterData, incident: Incident) -> TypedRelease | None:
     if first is None or first.node is None:
         return None
     started_us = order_of(first)
+    # The command must come shortly before the start, and later than the cluster would have recovered by itself.
     stuck_us = max(order_of(fact) for fact in (outage.facts[0], *incident.troubles) if order_of(fact) <= started_us)
     span = max(started_us - SETTLED, stuck_us + QUICK_RECOVERY), started_us
     has_joined = any(fact.node == first.node and fact.span[1] <= started_us for fact in _absences(data, span))

@@ -1,4 +1,10 @@
-"""Decides which outages of resources interrupt their service, and from when."""
+"""Decides which outages of resources interrupt their service, and from when.
+
+An outage is a fact on one resource: DOWN, NOT_PROMOTED, or UNSEEN (the files do not show whether it ran).  Not each one
+is downtime: a new resource may only be waiting for its first start.  And downtime may begin before the stop, at the
+failed monitor.  `outage.node` is where the resource had run, and `outage.follows` is the failure or loss behind the
+stop.
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -42,6 +48,7 @@ def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
 
 
 def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
+    """Say whether `stop` happened only because an earlier member of the same group was disabled."""
     group = group_of(data, str(stop.resource))
     is_orderly_stop = stop.kind is FactKind.DOWN and stop.follows is None
     if group is None or not is_orderly_stop:
@@ -63,7 +70,10 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
 
 
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
-    """Return the `facts` of one interruption, each adjusted to begin when the resource stopped serving."""
+    """Return the `facts` of one interruption, each adjusted to begin when the resource stopped serving.
+
+    If the monitor that set the stops off belongs to a part without an outage, an outage for that part is put first.
+    """
     counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
     counted = [_across_lost_promotion(data, fact) for fact in counted]
     failure = _failure_without_outage(data, facts)
@@ -105,7 +115,12 @@ def _since_creation(data: ClusterData, outage: Fact) -> Fact:
 
 
 def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
-    """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
+    """Say whether `outage` counts as downtime of the resource's service.
+
+    An UNSEEN time counts only if it is more than a gap in the logs.  An ongoing outage that nobody asked for counts,
+    unless the configuration may be keeping the resource stopped.  Any other counts if the resource was meant to run by
+    then, unless it only restarts a leftover part, or already counts as a time without a promoted instance.
+    """
     if outage.kind is FactKind.UNSEEN:
         return is_sign_of_outage(data, outage)
     if outage.lasts and not outage.is_intended:

@@ -1,4 +1,9 @@
-"""Finds the times next to an outage in which a part of its service may have been down, too."""
+"""Finds the times next to an outage in which a part of its service may have been down, too.
+
+Such a *doubt* raises only the upper bound of the downtime.  There are two sources: gaps in the logs, which may hide a
+stop, and a service that hung again right after a restart.  A *part* is one resource of the service, and a node's *blind
+spans* are the times in which no log would show a start there.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -93,6 +98,7 @@ def _unlogged_stops(data: ClusterData, parts: tuple[str, ...]) -> TimeIndex[Span
 
 
 def _times_without_run(data: ClusterData, name: str) -> Iterator[SpanUs]:
+    """Yield the spans in which the resource `name` may not have run: UNSEEN times, and stops found after one."""
     for fact in facts_of_resource(data, name, FactKind.UNSEEN, FactKind.DOWN):
         if fact.time_us is None or fact.is_intended:
             continue
@@ -127,6 +133,9 @@ def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: 
 
     If a service hung again right after the restart that ended the outage `before`, it is known to work only once
     another monitor has had the time to run into its timeout.
+
+    `begin` bounds the beginning of the outage in `facts`, from the last good check to the timeout.  Its width is the
+    result.
     """
     if not _hung_monitors(data):
         return 0

@@ -108,6 +108,8 @@ def overlay(candidates: Iterable[Segment]) -> list[Segment]:
         return ranked
     begins_us = [segment.begin_us for segment in ranked]
     ends_us = [segment.end_us for segment in ranked]
+    # Sweep through time.  `waiting` has the positions of the candidates that have not begun, the next one last.
+    # `active` is a heap of those that have, with the winner on top.  `holder` has been winning since `since_us`.
     waiting = sorted(range(len(ranked)), key=begins_us.__getitem__, reverse=True)
     active: list[int] = []
     segments = []
@@ -153,6 +155,7 @@ def _total_us(segments: Iterable[Segment]) -> int:
 
 
 def _lengths_us(segments: Sequence[Segment], measure: Callable[[Stopwatch, int, int], int]) -> Iterator[int]:
+    """Yield the length of each run of adjoining `segments`, as `measure` gives it with any steps of the clock."""
     for run in in_runs(segments, lambda run, segment: run[-1].end_us == segment.begin_us):
         stopwatch = joint_stopwatch(segment.fact.stopwatch for segment in run if segment.fact)
         yield measure(stopwatch, run[0].begin_us, run[-1].end_us)

@@ -1,6 +1,9 @@
 """Divides all time into the segments of a resource.
 
 Each source of evidence gives candidate segments, which may overlap.  `overlay` keeps the first for each moment.
+
+The sources are *outages* (stops that interrupt a service), *rests* (stops that do not, such as the wait for a first
+start), lapses, runs, and the times in which nothing would have noticed a stop.  `_segments` ranks them.
 """
 
 from bisect import bisect_right
@@ -52,10 +55,10 @@ def resource_segments(data: ClusterData, name: str) -> list[Segment]:
 
 
 def run_segments(data: ClusterData, name: str) -> list[Segment]:
-    """Return the segments that say whether a primitive ran at all, ignoring lapses and waits for a promotion.
+    """Return the segments that say whether the primitive `name` ran at all, ignoring lapses and waits for a promotion.
 
-    An unknown segment carries the most informative fact here.  In `resource_segments`, it carries the fact under which
-    its downtime is counted.
+    The fact of an unknown segment is replaced by the stop that says most about that time.  In `resource_segments`, such
+    a segment keeps the fact under which its downtime is counted.
     """
     outages, rests = _stop_candidates(data, name, STOPS)
     has_only_stops = name not in _lapses(data) and (outages, rests) == _stop_candidates(data, name, OUTAGES)
@@ -163,7 +166,11 @@ def _before_creation(data: ClusterData, name: str) -> Segment:
 
 
 def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
-    """Yield the candidate segments for the time that no fact is certain about."""
+    """Yield the candidate segments for the time that no fact is certain about.
+
+    From the strongest to the weakest: a run whose start is in no log reaches back to the last gap in the logs; the
+    moments before the first start are NOT_STARTED; any later time is UNLOGGED; and all that remains is RESTING.
+    """
     runs = _serving_runs(data, name)
     gap_ends_us = [START_OF_TIME] + [end_us for _, end_us in _unlogged_spans(data)]
     for run in runs:
@@ -171,7 +178,7 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
             continue
         seen_us = run.begin.latest_us or (run.end or Bounds()).earliest_us
         since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
-        # Since the last gap, a log would have shown its start, unless that of an earlier run is known.
+        # A log would have shown a start since the last gap, so this run is older, unless the first run came after that gap.
         was_running = run is runs[0] or since_us > runs[0].span[0]
         if not (seen_us and was_running):
             continue
@@ -261,7 +268,7 @@ def _rest_candidates(data: ClusterData, stop: Fact) -> Iterator[Segment]:
         yield Segment(*stop.span, Served.UNKNOWN, Why.UNLOGGED, name, fact=stop)
         return
     service = service_of(data, name)
-    # Its service does not wait for it.
+    # No service is waiting for this resource to start.
     is_unused = stop.lasts or stop.is_intended or service is None or is_beside_service(data, service, stop)
     if is_deletion(stop):
         why = Why.MISSING
@@ -301,7 +308,10 @@ def _freezes(data: ClusterData, name: str) -> Iterator[Fact]:
 
 
 def _unmonitored_spans(data: ClusterData, name: str, runs: list[Fact]) -> Iterator[tuple[SpanUs, Why]]:
-    """Yield the periods in which the resource `name` was meant to run, but no monitor would have noticed a stop."""
+    """Yield the periods in which the resource `name` was meant to run, but no monitor would have noticed a stop.
+
+    Each comes with a reason: MAINTENANCE if the run outlasted the period or its stop was logged, else UNMONITORED.
+    """
     if not has_unwatched_periods(data):
         return
     unwatched: list[SpanUs] = []

@@ -1,4 +1,8 @@
-"""Divides all time into the segments of a service, which serves while all its parts do."""
+"""Divides all time into the segments of a service, which serves while all its parts do.
+
+The segments of all parts (the service's resources) are laid over each other.  At each moment, the part that is worst
+off decides, in the order of `_precedence`.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.incidents.client_services import ClientService

@@ -1,4 +1,8 @@
-"""Builds the story of a cluster: its accounts and the details between their links, with one sentence for similar facts."""
+"""Builds the story of a cluster: its accounts and the details between their links, with one sentence for similar facts.
+
+A *step* is one line of the story.  `sequence.py` orders the *boundaries*, which are the starts and ends of facts.  This
+module words them, so that three resources which started together share one line.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
@@ -74,6 +78,7 @@ def _boundary_steps(data: ClusterData, facts: Sequence[Fact], *, is_end: bool) -
 
 
 def _is_narrow(bounds: Bounds) -> bool:
+    """Say whether `bounds` are so close together that one time can stand for both."""
     return bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME
 
 

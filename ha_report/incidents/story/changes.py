@@ -1,4 +1,8 @@
-"""Adds the changes to the story; a large batch from one command becomes a single step."""
+"""Adds the changes to the story; a large batch from one command becomes a single step.
+
+A *step* is one line of the story.  A *batch* is the changes that were made together, such as the packages of one
+upgrade.  A batch of up to three changes keeps a step for each.
+"""
 
 from collections.abc import Iterator, Sequence
 from heapq import merge
@@ -92,7 +96,11 @@ def _facts_of_change(data: ClusterData, change: Change) -> list[Fact]:
 
 
 def _batches(changes: Sequence[Change]) -> list[_Batch]:
-    """Return the changes of each diff, and the packages and files that changed together on a node."""
+    """Divide `changes` into batches, each of one kind, node, user and command.
+
+    Edits of the configuration must have the same time, as those of one diff do.  Packages and files may be up to
+    EFFECTS_APART from the previous one.  Any other change is a batch by itself, hence the negative gap.
+    """
     batches: list[_Batch] = []
     latest: dict[tuple[object, ...], _Batch] = {}
     for change in changes:
@@ -129,6 +137,7 @@ def _summary_sentence(batch: _Batch) -> Phrase:
 
 
 def _with_earliest_time(change: Change, sentence: Phrase) -> Phrase:
+    """Add "at some time since ..." to `sentence`, if `change` is an edit or a ticket that only two bounds date."""
     if change.since_us is None or change.kind not in (*CONFIGURATION_KINDS, "ticket"):
         return sentence
     return Phrase("{change}, at some time since {time}", change=sentence, time=format_date_time(change.since_us))

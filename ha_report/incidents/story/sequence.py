@@ -1,4 +1,8 @@
-"""Lays the story out along the accounts: their links in their order, and the details between them by time."""
+"""Lays the story out along the accounts: their links in their order, and the details between them by time.
+
+A *boundary* is the start or the end of a fact, and becomes a line of the story.  Boundaries are sorted by time.  Within
+one instant, the links of an account keep their order, and the rest follows `_KIND_ORDER`.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -34,6 +38,7 @@ class _Position(NamedTuple):
 
 def ordered_boundaries(data: ClusterData, accounts: Iterable[Sequence[AccountLink]]) -> list[FactBoundary]:
     """Return all boundaries in order of time, undated ones last; within an instant, in the order of `accounts`."""
+    # The number of the line that logs a failure, by the failure's time and the file.
     failure_lines = {}
     for failure in facts_of(data, FactKind.FAILED):
         for source in failure.sources:
