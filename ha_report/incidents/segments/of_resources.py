@@ -178,7 +178,8 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
             continue
         seen_us = run.begin.latest_us or (run.end or Bounds()).earliest_us
         since_us = gap_ends_us[bisect_right(gap_ends_us, seen_us or START_OF_TIME) - 1]
-        # A log would have shown a start since the last gap, so this run is older, unless the first run came after that gap.
+        # A log would have shown a start since the last gap.  So this run is older than that, unless it is a later run,
+        # and the first one already began after the gap.
         was_running = run is runs[0] or since_us > runs[0].span[0]
         if not (seen_us and was_running):
             continue
