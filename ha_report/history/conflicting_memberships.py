@@ -1,6 +1,8 @@
 """Finds nodes that are up but do not see each other now, from conflicting crm_mon outputs or member lists.
 
 Sources: crm_mon; libknet/threads_rx.c of kronosnet and exec/totemcrypto.c of corosync for refused packets.
+
+A `View` is the last status that one node printed, with the members that this node saw.
 """
 
 from itertools import permutations
@@ -88,7 +90,7 @@ def _node_state_lines(data: ClusterData, views: tuple[View, View]) -> list[Evide
     """Return the lines of each output that list the online and the offline nodes."""
     evidence: list[Evidence] = []
     for view in views:
-        near = first_lines(data, view.snapshot.file, 60)
+        near = first_lines(data, view.snapshot.file, 60)  # the lists of nodes are near the top
         lines = [line for line in near if line not in evidence]
         evidence += [
             line

@@ -81,7 +81,8 @@ def _nodes_missing_instance(data: ClusterData, name: str) -> Iterator[str]:
 def _may_run_everywhere(data: ClusterData, name: str) -> bool:
     """Say whether the clone of `name` is meant for all nodes.
 
-    The configuration decides. Without one, a status that lists a stopped instance counts.
+    It is if it is no bundle, the cluster is symmetric, and no constraint other than an order applies to it. Without a
+    configuration, it is if a status lists a stopped instance.
     """
     parents = parents_of(data, name)
     if not parents:
@@ -103,6 +104,10 @@ def flapping_services(data: ClusterData) -> tuple[Flapping, ...]:
 
 
 def _detect_flapping(data: ClusterData, name: str) -> Flapping | None:
+    """Return how the resource `name` flaps, judged by the last series of failed monitors; None if that is no flapping.
+
+    A series has one cause and no long pause. It must have enough failures, and must not have calmed down since.
+    """
     times = sorted(
         period.begin_us
         for periods in history_of(data).periods[name].values()

@@ -48,6 +48,7 @@ def _outside(disabled: Sequence[Span], removals: Sequence[Span]) -> Iterator[Spa
 
 
 def _removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[str, list[Span]]:
+    """Return, by resource, when each was not in the configuration, by logs, statuses and the starts in `results`."""
     starts = [
         _Presence(result.time_us, result.resource, is_removed=False, source=result.source, is_start=True)
         for result in results
@@ -62,6 +63,10 @@ def _removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[st
 
 
 def _apply_presence(spans: list[Span], sign: _Presence) -> None:
+    """Begin or end a removal in `spans`, those of one resource, according to the next `sign`.
+
+    A start soon after the deletion does not end the removal, since it may have been under way already.
+    """
     time_us = min(sign.time_us, END_OF_TIME - 1)
     if not (spans and spans[-1].lasts):
         if sign.is_removed:
@@ -118,7 +123,11 @@ def _initial_members(data: ClusterData) -> dict[str | None, list[str]]:
 
 
 def _presence_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_Presence]:
-    """Yield which resources the statuses have, and which of `names` not; only successive scheduler inputs date that."""
+    """Yield, for each status, signs of which resources are configured and which are removed.
+
+    A resource is removed if it is orphaned, or if a whole CIB lacks it although `names` or an earlier status has it.
+    The time of the change is exact only between successive scheduler inputs of one DC.
+    """
     known_names, lost = set(names), resources_lost_by_rollback(data)
     inputs = (status.snapshot for status in statuses(data) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}

@@ -40,7 +40,11 @@ class LostResource(NamedTuple):
 
 
 def lost_resources(data: ClusterData, departure: Departure, silent_us: int) -> Iterator[LostResource]:
-    """Yield the resources that the scheduler planned to take off the node of `departure`, or Heartbeat took over."""
+    """Yield the resources that ran on the node of `departure`, dated at `silent_us`, when that node fell silent.
+
+    The evidence is the scheduler's plan to take a resource off the node, a takeover by Heartbeat, or a plan to start a
+    resource whose last sign was a fail count on that node.
+    """
     decided_us = min(event.time_us for event in (*departure.reports, *departure.proof))
     until_us = min(departure.time_us + longest_detection_us(data), departure.back_us or END_OF_TIME)
     state = State.POSSIBLY_RUNNING if departure.kind == "lost" else State.STOPPED
@@ -104,9 +108,10 @@ def _observation_of_failed_check(count: Event) -> Observation:
 
 
 def undisturbed_runs(data: ClusterData, results: Sequence[Observation]) -> Iterator[Observation]:
-    """Yield where the scheduler left a resource running, if `results` have only probes on other nodes.
+    """Yield where the scheduler's "Leave" shows a resource running, if `results` have only probes on other nodes.
 
-    Source: `rsc_action_default()` of lib/pacemaker/pcmk_output.c.  An unmanaged resource has "unmanaged" for its node.
+    Yields nothing if there is a status. An unmanaged resource has "unmanaged" in place of its node. Source:
+    `rsc_action_default()` of lib/pacemaker/pcmk_output.c.
     """
     if data.snapshots:
         return
@@ -160,7 +165,7 @@ def ends_earlier_run(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bo
 
 
 def _is_in_other_logs(data: ClusterData, node: str, time_us: int) -> bool:
-    """Say whether the logs of other nodes go on at a time, but not that of `node`."""
+    """Say whether another node's log covers `time_us`, while the log of `node` does not."""
     coverage = coverage_of(data)
     return not coverage.is_logged(node, time_us) and any(coverage.is_logged(other, time_us) for other in coverage.nodes)
 

@@ -15,6 +15,8 @@ def onset_of(data: ClusterData, resource: str, failed_us: int) -> int:
     """Return the first failure of `resource` since the last stable run before `failed_us`.
 
     What people did after that time was an attempt at repair.
+
+    A run is stable if it outlasted the start-up of a service, or still lasts.
     """
     starts, failures = _starts_and_failures(data, resource)
     index = bisect_left(starts, failed_us)

@@ -1,6 +1,8 @@
 """Where each resource runs at the end of the files, and which are down; each answer can be "unknown".
 
 This is the part of `PresentState` that needs only the history.  The stages before `incidents` build on it.
+
+A *period* is a time in which a resource was in one state on one node; the last on each node gives the final state.
 """
 
 from collections.abc import Sequence
@@ -111,7 +113,8 @@ class FinalResources:
     def _is_idle_elsewhere(self, resource: str) -> bool:
         """Say whether `resource` can be active only on the nodes where the files show that.
 
-        A node on which its state is unknown must be away for that.
+        That needs a complete list of nodes, each with a known state or away from the cluster, and logs or a status that
+        would show a later start.
         """
         location = self.location(resource)
         if not (location.every_node_known and all(is_away_at_end(self._data, node) for node in location.unknown)):
@@ -282,6 +285,10 @@ def final_resources(data: ClusterData) -> FinalResources:
 
 @per_cluster
 def _location(data: ClusterData, resource: str) -> ResourceLocation:
+    """Return where `resource` runs, by the last period on each node.
+
+    Nothing is known if a command typed after the last status may have started it.
+    """
     last = {} if base_name(resource) in may_have_started(data) else history_of(data).last(base_name(resource))
     running = [node for node, period in last.items() if period.state in RUNNING_STATES]
     possibly = [node for node, period in last.items() if period.state is State.POSSIBLY_RUNNING]

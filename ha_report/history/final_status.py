@@ -96,7 +96,7 @@ def _updated_from_logs(data: ClusterData, node: NodeState, status: ClusterStatus
 
 
 def as_counted(data: ClusterData, node: NodeState) -> NodeState:
-    """Return `node` with the state that `members_of` counts; a node may join or leave during the collection."""
+    """Return `node` as online or offline in agreement with `members_of`; a node may join or leave during collection."""
     if node.is_unclean and separated_nodes(data):  # up or not, the other side still waits for it
         return node
     is_up, is_away = is_node_up(data, node.name), bool(current_away_periods(data, node.name))
@@ -108,7 +108,11 @@ def as_counted(data: ClusterData, node: NodeState) -> NodeState:
 
 
 def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[ResourceState]:
-    """Return a row for each instance that runs, and one for each resource that does not."""
+    """Return a row for each instance that runs, and one for each resource that does not.
+
+    The rows of the last status are updated with later results from the logs. A resource that only the logs name gets a
+    new row, with its agent from `agents`.
+    """
     status, history = last_status(data), history_of(data)
     status_rows = status.snapshot.resources if status is not None else []
     since_us = status.order_us if status is not None and status_rows else START_OF_TIME
@@ -131,9 +135,13 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
 def _updated_rows(
     data: ClusterData, name: str, old_rows: list[ResourceState], since_us: int
 ) -> Iterator[ResourceState]:
-    """Yield the rows of the resource `name`: the `old_rows` that still hold, and one for each new active node."""
+    """Yield the rows of the resource `name`: the `old_rows` that still hold, and one for each new active node.
+
+    `old_rows` are from the status at `since_us`. If the resource no longer runs anywhere, yield one row without a node.
+    """
     last = history_of(data).last(name)
     running = [row for row in old_rows if row.runs]
+    # The nodes on which the service has stopped without the cluster noticing.
     dead = {stop.node for stop in history_of(data).unwatched_stops if stop.resource == name and stop.lasts}
     kept = []
     for row in running:
@@ -158,7 +166,11 @@ def _updated_rows(
 
 
 def _is_unchanged_since(period: ResourcePeriod | None, since_us: int) -> bool:
-    """Say whether nothing has changed on a node since the status that shows a resource there."""
+    """Say whether a running row of the status at `since_us` still holds, given `period`, the last on the row's node.
+
+    It does unless a later period has begun. One that only says "possibly running", with no role and no lost node, does
+    not count.
+    """
     if period is None or not is_later(period.begin_us, since_us):
         return True
     return period.state == State.POSSIBLY_RUNNING and period.cause != PeriodCause.LOST_NODE and period.role is None

@@ -40,7 +40,11 @@ def hidden_resources(data: ClusterData) -> HiddenResources | None:
 
 
 def add_failed_and_inactive(data: ClusterData) -> None:
-    """Add stopped rows to the last status for the unlisted resources that failures or other files name."""
+    """Add stopped rows to the last status for the unlisted resources that failures or other files name.
+
+    If the known but unlisted resources are exactly as many as the status leaves out, all are added. Otherwise only
+    those with a failed action in that status are, provided that they fit the count.
+    """
     statuses = [each for each in data.snapshots if each.shows_state and not each.lacks_resources]
     if {each.format for each in statuses} != {"crm_mon-text"}:
         return
@@ -159,6 +163,10 @@ def _count_hidden(data: ClusterData) -> HiddenResources | None:
 
 
 def _hidden_by(data: ClusterData, status: Snapshot) -> HiddenResources | None:
+    """Return how many configured instances `status` counts but does not list; None if none, or if that is unknown.
+
+    The count is used only for a list headed "Active Resources" that has no bundles.
+    """
     if status.limited_to or status.lacks_nodes:
         return None  # what it leaves out may well run
     lines = lines_of_status(data, status)

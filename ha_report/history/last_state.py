@@ -32,7 +32,11 @@ def is_only_usable_node(data: ClusterData, node: str) -> bool:
 
 
 def is_node_up(data: ClusterData, node: str) -> bool | None:
-    """Say whether a node is an active member at the end; None if that is not known, as for a lost node."""
+    """Say whether `node` is up and runs the cluster at the end; None if that is not known, as for a lost node.
+
+    A node that is cut off from the others, or starting, is up only if its own status shows that. For one that is cut
+    off, a log that goes on to the end will do as well.
+    """
     history = history_of(data)
     if node not in history.nodes:
         return None

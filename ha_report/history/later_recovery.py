@@ -21,8 +21,8 @@ from ha_report.results.finding import Finding
 class _Recoveries(NamedTuple):
     """The last signs that the cluster works, by resource; None stands for any resource."""
 
-    times_us: dict[str | None, int]
-    lines: dict[tuple[str | None, str], int]  # by resource and file
+    times_us: dict[str | None, int]  # the time of the last start or promotion
+    lines: dict[tuple[str | None, str], int]  # the line number of the last one in each file
     healthy_us: int  # the last time that the cluster was healthy; earlier errors are obsolete
 
 
@@ -80,6 +80,7 @@ def is_cured_by_change(data: ClusterData, event: Event) -> bool:
 
 @per_cluster
 def _fencing_settled_us(data: ClusterData) -> int | None:
+    """Return when a fence device was last added, or fencing last turned off; None if neither happened."""
     switches = changes_of_setting(data, "property stonith-enabled", "property fencing-enabled").get("", [])
     times = [change.time_us for change in switches if (change.after or "").lower() in FALSE]
     times += [
@@ -97,6 +98,10 @@ def is_about_unnamed_dc(event: Event) -> bool:
 
 @per_cluster
 def _last_recoveries(data: ClusterData) -> _Recoveries:
+    """Return the last start or promotion of each resource, and when the cluster was last known to be healthy.
+
+    A request counts for its own resource; only a successful result also counts for "any resource".
+    """
     healthy_times = [event.time_us - LONG_TRANSITION for event in events_of(data, "transition-ended") if event.time_us]
     if not final_resources(data).has_outage:
         healthy_times += [snapshot.time_us for snapshot in data.snapshots if snapshot.resources and snapshot.time_us]

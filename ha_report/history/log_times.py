@@ -83,16 +83,21 @@ def _corrections_before_rejoin(data: ClusterData, departure: Departure) -> Itera
 
 
 def _corrections_in_log(data: ClusterData, events: Sequence[TimedEvent]) -> Iterator[tuple[TimedEvent, int]]:
-    """Yield each of `events` that has a wrong time, with the corrected time.  `events` are one log's, in line order."""
-    boot: int | None = None
+    """Yield each of `events` that has a wrong time, with the corrected time.  `events` are one log's, in line order.
+
+    Time jumps back in two cases. If it does so at a start of the cluster, the clock is slow after the boot, and the
+    following events are moved forward. If it does so later, the clock was fast, and the events since the start are
+    moved back.
+    """
+    boot: int | None = None  # the index of the last start of the cluster, until the events after it are corrected
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
-        step_us = before.time_us - event.time_us
-        if step_us > LINES_OUT_OF_ORDER and event.kind == _STACK_START:
+        jump_back_us = before.time_us - event.time_us
+        if jump_back_us > LINES_OUT_OF_ORDER and event.kind == _STACK_START:
             yield from _corrections_for_slow_clock(data, before, events[number:])
-        elif step_us > LINES_OUT_OF_ORDER and boot is not None and _is_same_process(events[boot:number], event):
+        elif jump_back_us > LINES_OUT_OF_ORDER and boot is not None and _is_same_process(events[boot:number], event):
             earliest = events[boot - 1].time_us if boot else START_OF_TIME
-            yield from ((early, max(early.time_us - step_us - 1, earliest)) for early in events[boot:number])
+            yield from ((early, max(early.time_us - jump_back_us - 1, earliest)) for early in events[boot:number])
             boot = None
         if event.kind == _STACK_START and (boot is None or before.kind != _STACK_START):
             boot = number
@@ -109,7 +114,10 @@ def _is_same_process(since_boot: Sequence[TimedEvent], event: TimedEvent) -> boo
 def _corrections_for_slow_clock(
     data: ClusterData, before: TimedEvent, events: Sequence[TimedEvent]
 ) -> Iterator[tuple[TimedEvent, int]]:
-    """Yield the events after a boot with a slow clock, shifted to when the other nodes saw the node again."""
+    """Yield the `events` after a boot with a slow clock, shifted to when the other nodes saw the node again.
+
+    `before` is the last event before the boot. The shift ends with the first event that is not older than `before`.
+    """
     return_times = (departure.back_us for departure in departures(data) if departure.node == before.writer)
     back_us = next((time_us for time_us in return_times if time_us is not None and time_us > before.time_us), None)
     end = next((number for number, event in enumerate(events) if event.time_us >= before.time_us), None)

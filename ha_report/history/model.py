@@ -1,4 +1,8 @@
-"""The rows of the history: what a line or a status shows at one moment, and the periods that follow from that."""
+"""The rows of the history: what a line or a status shows at one moment, and the periods that follow from that.
+
+An `Observation` is one such moment: "web started on node01 at 10:00". A `ResourcePeriod` lasts from the observation
+that shows a new state until one shows another; those in between *confirm* it.
+"""
 
 from enum import Enum
 from typing import NamedTuple, TypeGuard

@@ -20,9 +20,10 @@ from ha_report.history.model import Observation, State
 def overdue_starts(
     data: ClusterData, results: Sequence[Observation], nodes: Collection[str], coverage: Coverage
 ) -> Iterator[Observation]:
-    """Yield a resource whose planned start never came as stopped on each of `nodes` that has no result.
+    """Yield "stopped" on the other `nodes` for each resource whose `results` end with a stop, despite a planned start.
 
-    The node's log must go on well after the plan.
+    The other nodes are those without a result for the resource. By `coverage`, their logs must go on well after the
+    plan.
     """
     if data.snapshots:
         return

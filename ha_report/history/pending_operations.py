@@ -68,7 +68,7 @@ def has_result_since(data: ClusterData, pending: PendingOperation, time_us: int)
 
 @per_cluster
 def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
-    """Return the request line of each operation pending in the last status, with the time run so far."""
+    """Return (line of the request, microseconds since) for each operation pending in the last status."""
     status = last_status(data)
     if status is None or status.time_us is None:
         return []

@@ -1,4 +1,9 @@
-"""Begins, confirms and ends the periods of resources as the evidence arrives in order of time."""
+"""Begins, confirms and ends the periods of resources as the evidence arrives in order of time.
+
+A *period* is a time in which a resource was in one state on one node. An *observation* is what one line or status shows
+of that state. It *confirms* the current period if the state is the same, and otherwise ends it and begins the next. All
+other evidence, such as a lost node or a deleted resource, is turned into observations.
+"""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable
@@ -62,7 +67,11 @@ StateEvidence = Observation | LostResource | NodePeriod | Removal | ClusterStatu
 
 
 class PeriodRecorder:
-    """Begins, confirms and ends periods."""
+    """Builds `periods`, by resource and node, from the evidence given to `add`.
+
+    `coverage` tells which times each node's logs cover, and `causes` why a resource was stopped. `unwatched` are the
+    times in which a service was down although the cluster took it for started.
+    """
 
     def __init__(
         self, data: ClusterData, coverage: Coverage, causes: StopCauses, unwatched: Iterable[UnwatchedStop]
@@ -97,6 +106,7 @@ class PeriodRecorder:
         return periods[-1] if periods else None
 
     def _add_result(self, result: Observation) -> None:
+        """Record the `result` of an operation, and mark as unknown whatever must have changed without a log line."""
         before = self._last_period(result.resource, result.node)
         if before and self._has_changed_unseen(before, result):
             self._observe(
@@ -138,6 +148,7 @@ class PeriodRecorder:
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:
+        """Apply the node's new state, `period`, to the resources that may have been active there."""
         if period.state in _RESOURCE_STATE_BY_NODE_STATE:
             state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
@@ -155,6 +166,7 @@ class PeriodRecorder:
                 )
 
     def _add_removal(self, removal: Removal) -> None:
+        """Mark the deleted resource of `removal` as not configured, or as unknown once added again, unless running."""
         name, span = removal.resource, removal.span
         if removal.begins:
             self._removed.add(name)
@@ -168,11 +180,13 @@ class PeriodRecorder:
                 self._observe(Observation(known_us, name, node, state, span.source, cause=PeriodCause.REQUEST))
 
     def _add_status(self, status: ClusterStatus) -> None:
+        """Record what `status` shows of each resource, and end the periods of active resources that are not listed."""
         shown = shown_resources(status)
         for name, instances in shown.items():
             observations = list(status_observations(status, name, instances))
             for observation in observations:
                 self._add_status_observation(status, observation)
+            # A status that names the nodes replaces an earlier one that did not.
             if self._last_period(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
                 del self.periods[name][ANY_NODE]
                 self._active[ANY_NODE].pop(name, None)
@@ -193,6 +207,10 @@ class PeriodRecorder:
                 )
 
     def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
+        """Record `observation` from `status`, unless the logs know better.
+
+        A new state is dated back to the operation that caused it, if the status is a CIB that records one.
+        """
         membership = self._membership.get(observation.node)
         if observation.cause == PeriodCause.LOST_NODE and membership == Membership.BOOTED:
             return  # the cluster does not know that the machine has rebooted
@@ -255,7 +273,12 @@ class PeriodRecorder:
         return logged_us is not None and status.order_us - logged_us <= ONE_COLLECTION
 
     def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
-        """Say whether `observation` from `status` lags behind the period `before`, as results reach the CIB late."""
+        """Say whether `observation` from `status` lags behind the period `before`, as results reach the CIB late.
+
+        Only an exactly dated period can overrule a status. It does if the status may have been read before it began, or
+        was taken moments after. It also overrules a much later CIB if the node's log goes on until then without a long
+        gap.
+        """
         if status.time_us is None or not has_exact_begin(before) or before.state == State.UNKNOWN:
             return False
         if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNNING_STATES:
@@ -274,6 +297,10 @@ class PeriodRecorder:
         return not self._coverage.has_long_gap(before.begin_us, status.time_us)
 
     def _observe(self, observation: Observation) -> None:
+        """Confirm the current period with `observation`, or end that period and begin a new one.
+
+        "Running" is not believed while other evidence shows that the service had stopped, or had failed to start.
+        """
         name, node = observation.resource, observation.node
         unwatched = self._unwatched.get((name, node), ())
         if observation.state in RUNNING_STATES and any(stop.refutes(observation) for stop in unwatched):
@@ -319,7 +346,11 @@ class PeriodRecorder:
             self._active[node].pop(name, None)
 
     def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
-        """Return `period` ended at `time_us`, or earlier and followed by an unknown period if that is inexact."""
+        """Return `period` ended at `time_us`, when the next state was seen.
+
+        Unless that time `is_exact`, the period ends with its last confirmation or the end of the node's log, whichever
+        is later, and an unknown period fills the rest.
+        """
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
         logged_us = self._coverage.logged_until(period.node, period.confirmed_us)
@@ -330,6 +361,12 @@ class PeriodRecorder:
         return [closed, ResourcePeriod(period.resource, period.node, State.UNKNOWN, end_us, time_us)]
 
     def _cause(self, before: ResourcePeriod | None, observation: Observation) -> PeriodCause | None:
+        """Return why the period that `observation` begins has replaced `before`; None if the files do not show that.
+
+        The stop of a possibly running resource keeps the earlier cause. Otherwise the observation's own cause counts,
+        or else its operation: a start is a placement, a monitor that finds a run ended is a failure, and a stop is
+        looked up.
+        """
         if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in INACTIVE_STATES:
             return before.cause or observation.cause
         if observation.cause is not None or observation.operation is None:

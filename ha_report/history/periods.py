@@ -1,6 +1,9 @@
 """Turns all observations into the periods of each resource on each node, in one pass; the latest evidence wins.
 
 A failed operation and a lost node leave a resource possibly running.  A log or a status that was not given proves nothing.
+
+An *observation* is what one line or status shows of a resource on a node. A *period* is a time in which that state
+held.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -41,7 +44,7 @@ class History(NamedTuple):
     modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
     disabled_spans: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
     results: Sequence[Observation]  # of operations, in order of time
-    unwatched_stops: Sequence[UnwatchedStop] = ()
+    unwatched_stops: Sequence[UnwatchedStop] = ()  # when a service was down, but the cluster took it for started
 
     def last(self, resource: str) -> dict[str, ResourcePeriod]:
         """Return the state of a resource on each node at the end of the files."""
@@ -140,6 +143,7 @@ def _timed_evidence(
 
 
 def _all_lost_resources(data: ClusterData, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[LostResource]:
+    """Yield the resources that ran on each node that was lost or fenced; `nodes` has the periods of each node."""
     for departure in departures(data):
         if departure.kind in ("lost", "fenced"):
             yield from lost_resources(data, departure, _stopped_answering_us(data, departure))

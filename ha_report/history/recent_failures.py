@@ -76,7 +76,11 @@ def _can_recover(status: ClusterStatus, failures: list[FailedOperation]) -> bool
 
 
 def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation]) -> list[tuple[int, str, int]]:
-    """Return time, node and interval of the failed monitors that concern clients, in order."""
+    """Return (time, node, interval) for the failed monitors among the `failures` of the resource `name`, in order.
+
+    Left out are probes, failures that a typed command provoked, and those of a clone on a node where it is not promoted
+    now.
+    """
     is_clone = name in multi_node_resources(data)
     monitors = []
     for failure in failures:

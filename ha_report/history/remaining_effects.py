@@ -1,4 +1,8 @@
-"""Finds what remains of a failure at the end of the files: whether the failure is over, and is still on record."""
+"""Finds what remains of a failure at the end of the files: whether the failure is over, and is still on record.
+
+A failure is *on record* while the cluster still has it in its history, until a clean-up, its expiry, or a restart of
+the node erases it. It is *over* once it is off the record and the resource has worked again.
+"""
 
 from bisect import bisect_right
 from collections.abc import Hashable, Sequence
@@ -45,7 +49,7 @@ _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Me
 
 
 def may_still_run(data: ClusterData, failure: Failure) -> bool:
-    """Say whether the state of the resource on the node of `failure` has remained unsettled since."""
+    """Say whether the resource of `failure` may be left on that node: not seen running, stopped or fenced since."""
     location = final_resources(data).location(failure.resource)
     periods = history_of(data).nodes.get(failure.node or "", ())
     fenced_us = last_of(*(period.begin_us for period in periods if period.state is Membership.FENCED))
@@ -167,11 +171,13 @@ def _starts_after_corrections(data: ClusterData, resource: str) -> dict[Hashable
 
 
 def _circumstances(data: ClusterData, failure: Failure) -> Hashable:
+    """Return what makes two failed starts alike: the return code, the reason and the parameters of `failure`."""
     parameters = parameters_at(data, failure.resource, failure.time_us) or {}
     return failure.rc, failure.reason, frozenset(parameters.items())
 
 
 def _next_good_probe_us(data: ClusterData, failure: Failure, failed_us: int) -> int | None:
+    """Return when a monitor on the node of `failure` next found the resource cleanly stopped, after `failed_us`."""
     for result in between(results_of(data, failure.resource), failed_us + 1, END_OF_TIME):
         if (result.node, result.operation, result.rc) == (failure.node, "monitor", OcfRc.NOT_RUNNING):
             return result.time_us
@@ -229,7 +235,11 @@ class NodeOutsideCluster(NamedTuple):
 
 @per_cluster
 def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
-    """Return why `node` is outside the cluster at the end, if the machine is known to be up."""
+    """Return why `node` is outside the cluster at the end, if the machine is known to be up.
+
+    The node must have logged nothing of Pacemaker since its last boot. If that boot is older than the logs, a disabled
+    unit must explain the absence.
+    """
     boot = next(reversed(boots_by_node(data).get(node, ())), None)
     if is_node_up(data, node) or not (boot or has_stopped_cluster(data, node)):
         return None
@@ -268,7 +278,7 @@ def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
 
 @per_cluster
 def starts_under_way(data: ClusterData) -> list[tuple[Event, int]]:
-    """Return the request line of each start pending in the last status, with the time run so far."""
+    """Return (line of the request, microseconds since) for each start pending in the last status."""
     return [(request, length_us) for request, length_us in operations_under_way(data) if request.operation == "start"]
 
 

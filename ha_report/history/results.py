@@ -1,6 +1,10 @@
 """Turns operation results into observations of resource state: from the node's log, the DC's log and failure records.
 
 Source: `pcmk__execute_graph()` of lib/pacemaker/pcmk_graph_consumer.c: a transition ends when no requested action is pending.
+
+An *observation* is what one line shows of a resource on a node. A *report* is the DC's line about a result, and a
+*record* is a `FailedOperation`, which may come from a status or a CIB. `Coverage` tells which times each node's logs
+cover.
 """
 
 from collections import defaultdict
@@ -48,6 +52,7 @@ _STATE_BY_MONITOR_RC: dict[int | None, tuple[State, str | None]] = {
     OcfRc.DEGRADED: (State.RUNNING, None),
     OcfRc.DEGRADED_PROMOTED: (State.PROMOTED, "Promoted"),
 }
+# By operation, the requests that the DC would send next for the same resource and node only if it had succeeded.
 _REQUESTS_PROVING_SUCCESS: dict[str | None, tuple[str, ...]] = {
     "start": ("monitor", "promote"),
     "promote": ("monitor",),
@@ -90,6 +95,7 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
         return observation._replace(cause=PeriodCause.FAILURE) if observation.source in lost_roles else observation
 
     return [
+        # Observations with the same time keep this order, so a failure must precede the stop that it caused.
         *filter(led_to_stop, recorded),
         *map(observation_of, (*node_results, *confirmed)),
         *(_observation_of_unit_end(data, *ended) for ended in unit_exits_found_by_monitors(data, node_results)),
@@ -149,6 +155,7 @@ def _state_after(operation: str | None, rc: int | None) -> tuple[State, str | No
 
 
 def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
+    """Return the state that the result or unanswered request `event` shows, dated at `time_us`."""
     if event.kind == "action-requested" and event.rc is None:  # it has no answer
         operation = None
         state, cause = State.POSSIBLY_RUNNING, None
@@ -219,7 +226,10 @@ class _LoggedResults:
             self._reported[self._key(report, None)].append(report.time_us)
 
     def has_result(self, event: Event) -> bool:
-        """Say whether the node's own log has the result that another line reports."""
+        """Say whether the node's own log has the result that the DC's line `event` reports.
+
+        With the same call number, the times may be a time zone apart. Without one, they must be close.
+        """
         if event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET):
             return True
         return self._is_near(event, None, LARGE_CLOCK_SKEW) and not self._follows_last_result(event)
@@ -281,7 +291,11 @@ def _is_stop_after_failed_start(data: ClusterData, result: Event, failed: Failed
 
 
 def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
-    """Yield the results that the DC logged, and the results implied by the DC's requests; syslog has only requests."""
+    """Yield the results that the DC logged, and the results implied by the DC's requests; syslog has only requests.
+
+    A request counts as successful if the DC goes on to the next operation, or the transition ends normally. A start
+    whose node was lost is yielded without a result, as is a request that is still open and leaves the state in doubt.
+    """
     pending: dict[tuple[str | None, str, str | None], Event] = {}
     for event in distinct_events(events_of(data, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
         action = event.writer, event.base_resource, event.node
@@ -324,7 +338,7 @@ def _is_probe_that_found_run(event: Event) -> bool:
 
 
 def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> bool:
-    """Say whether the DC no longer waits for an action after `event`."""
+    """Say whether the DC no longer waits for `action`, a tuple of DC, resource and node, after `event`."""
     writer, resource, node = action
     if event.kind == "transition-ended":
         return writer == event.writer

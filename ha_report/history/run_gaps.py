@@ -1,4 +1,8 @@
-"""Finds the gaps between the runs of each resource.  Outputs use the outage facts built on the gaps instead."""
+"""Finds the gaps between the runs of each resource.  Outputs use the outage facts built on the gaps instead.
+
+A *run* is a time in which a resource ran on one node, and a *gap* a time in which it ran on none. A gap is split into
+parts where the resource was disabled or deleted meanwhile. A *period* is a time in one state on one node.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -87,6 +91,7 @@ def is_superseded(data: ClusterData, resource: str, time_us: int) -> bool:
 
 @per_cluster
 def _has_outside_cause(data: ClusterData, gap: RunGap) -> bool:
+    """Say whether `gap` began by a request, a lost node or a dependency, and not by the resource's own failure."""
     if gap.cause is PeriodCause.DEPENDENCY:  # a failure on record may be what keeps the dependency off a node
         return all(is_cleaned_up(data, failure) for failure in failures_of_resource(data, gap.resource))
     return gap.cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
@@ -116,13 +121,14 @@ def _intended_stops(data: ClusterData, name: str) -> Sequence[Span]:
 
 
 def _gaps_between_runs(data: ClusterData, name: str) -> Iterator[RunGap]:
+    """Yield the gaps of the resource `name`: before the first run, between runs, and after the last one."""
     intervals = run_intervals_of(data, name)
     first_run = intervals[0] if intervals else None
     until_us = first_run.begin_us if first_run else END_OF_TIME
     if first := _first_sign_of_outage(data, name, until_us):
         yield from _gap_until_run(data, first, first_run, ran_before=False)
     latest: RunInterval | None = None  # the run so far that ends last
-    for interval in (*intervals, None):
+    for interval in (*intervals, None):  # None stands for the end of the files
         after = latest.after if latest else None
         if after and has_exact_begin(after) and (interval is None or _begins_after(interval, after)):
             yield from _gap_until_run(data, after, interval, ran_before=True)
@@ -224,6 +230,7 @@ def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Sp
     for span in disabled_spans:
         if span.end_us <= begin_us or span.begin_us >= end_us:
             continue
+        # A disabling without an exact time is taken to have begun the gap, unless something else did.
         has_caused_gap = not span.is_exact and gap.cause not in (
             PeriodCause.FAILURE,
             PeriodCause.LOST_NODE,

@@ -1,4 +1,8 @@
-"""Finds where and when each resource ran, moved, or ran on two nodes at once."""
+"""Finds where and when each resource ran, moved, or ran on two nodes at once.
+
+The history has *periods*: times in which a resource was in one state on one node. A *run*, or `RunInterval`, joins the
+consecutive periods in which the resource had one role there.
+"""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
@@ -39,7 +43,7 @@ class RunInterval(NamedTuple):
     begin_us: int
     end_us: int | None  # None: it still ran there at the end of the files
     source: Source  # the line that shows its start
-    first: ResourcePeriod
+    first: ResourcePeriod  # the period with which it began
     after: ResourcePeriod | None  # the period that ended it
 
     @property
@@ -85,7 +89,7 @@ def _intervals_by_resource(data: ClusterData) -> dict[str, list[RunInterval]]:
 
 
 def _intervals_on_node(data: ClusterData, periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
-    """Yield the run intervals in one node's `periods`.  Not a failure, but the following stop, ends an interval."""
+    """Yield the runs in one node's `periods`. A failure that may leave the resource active does not end a run."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
         first = run[0]
@@ -164,6 +168,7 @@ def concurrent_runs(data: ClusterData) -> tuple[tuple[RunInterval, RunInterval],
 
 
 def _overlap_begin_us(pair: tuple[RunInterval, RunInterval]) -> int:
+    """Return when the two runs in `pair` began to overlap, which is when the second began."""
     return pair[1].begin_us
 
 

@@ -1,7 +1,7 @@
 """Finds where the scheduler last saw a resource of which the logs otherwise show only failures.
 
-With each run, it repeats the failures that are on record, and says where each resource is.  The start that followed
-the failure may be long before the log begins.
+With each run, the scheduler repeats the failures that are on record, and says where each resource is: a *sighting*. The
+start that followed the failure may be long before the log begins.
 """
 
 from collections.abc import Iterator, Sequence
@@ -53,6 +53,7 @@ def runs_seen_by_scheduler(data: ClusterData, results: Sequence[Observation]) ->
 
 
 def _only_failed(results: Sequence[Observation]) -> bool:
+    """Say whether `results` include a failure, and none that shows the resource running."""
     has_run = any(result.state in RUNNING_STATES for result in results)
     return not has_run and any(result.cause is PeriodCause.FAILURE for result in results)
 

@@ -67,7 +67,7 @@ class ServiceState(NamedTuple):
     in_maintenance: tuple[str, ...] = ()  # the nodes in maintenance mode
     stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
     is_fencing_down: bool = False  # each fence device has failed and is down
-    confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
+    confirmed_us: int | None = None  # the time of the newest status or a later change; None if no status has a time
     drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
     drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
     out_of_sync: tuple[str, ...] = ()  # the resources with a running replica that does not follow

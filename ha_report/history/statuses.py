@@ -1,4 +1,8 @@
-"""The statuses of a cluster in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows."""
+"""The statuses of a cluster in order of time: outputs of crm_mon, CIBs and scheduler inputs, and what each shows.
+
+A `Snapshot` is what was parsed from one output; a `ClusterStatus` adds its time, and which nodes it can speak for. A
+`View` is the last status that one node printed. An `Observation` is the state of one resource on one node.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -45,7 +49,7 @@ class ClusterStatus(NamedTuple):
     """A snapshot that shows the state of nodes or resources."""
 
     snapshot: Snapshot
-    time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
+    time_us: int | None  # when it was taken; for a CIB without a time, when it was collected, or its latest operation
     node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
     unobserved_nodes: frozenset[str]  # nodes whose resources it cannot see
     is_outdated: bool = False  # a later status of its pasted session has replaced it
@@ -125,7 +129,11 @@ def _folder(file: str) -> str:
 
 
 def _times_of_collection(data: ClusterData) -> dict[str, int | None]:
-    """Return when each file was collected, dating a CIB without a time so as not to overrule the outputs alongside."""
+    """Return when each file was collected.
+
+    A CIB without a time is dated no later than the outputs beside it, so that it does not overrule them, unless it
+    records an operation that came after them.
+    """
     times = {file.file: file.time_us for file in data.facts}
     outputs = grouped((output for output in data.snapshots if output.format != "cib"), lambda item: _folder(item.file))
     for cib in data.snapshots:
@@ -166,7 +174,10 @@ def _events_by_input_name(data: ClusterData) -> dict[str, list[TimedEvent]]:
 def _time_of(
     snapshot: Snapshot, input_events: Mapping[str, list[TimedEvent]], collected: Mapping[str, int | None]
 ) -> int | None:
-    """Return the time of a status.  A scheduler input is dated by the DC's log, as old ones contain no time."""
+    """Return when `snapshot` was taken; `collected` has the time of collection of each file.
+
+    A scheduler input is dated by the DC's line that names it, from `input_events`, as old inputs contain no time.
+    """
     taken_us, name = snapshot.time_us, snapshot.input_name
     if name is None:
         is_undated_cib = snapshot.format == "cib" and taken_us is None
@@ -187,6 +198,10 @@ def _is_same_instant(logged_us: int, taken_us: int) -> bool:
 def _build_status(
     snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool
 ) -> ClusterStatus:
+    """Return `snapshot` as a status at `time_us`, noting the nodes whose resources that snapshot cannot see.
+
+    These are unclean nodes, offline ones if fencing is off, and those that are up according to their own `views`.
+    """
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
     status_view = _view_of(snapshot, views)
     other_side = set()  # the nodes that the status shows as absent, although they are up by their own status
@@ -316,6 +331,7 @@ def recorded_operation_times(data: ClusterData) -> dict[Source | None, Bounds]:
 
 
 def _time_of_effect(action: LastAction) -> Bounds:
+    """Return when `action` took effect, allowing for the CIB's time being that of either the start or the end."""
     duration_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
     duration_us = round(duration_us / SECOND) * SECOND  # the CIB's times have whole seconds
     if action.is_dated_by_end:

@@ -26,7 +26,11 @@ _DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the 
 
 
 class StopCauses:
-    """Finds the cause of a stop among requests and the scheduler's plans."""
+    """Finds the cause of a stop among requests and the scheduler's plans.
+
+    `disabled_spans` says when each resource was disabled or deleted, and `modes` when each node was in standby or
+    maintenance.
+    """
 
     def __init__(
         self, data: ClusterData, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
@@ -50,6 +54,7 @@ class StopCauses:
         return None if plan is None else self._cause_of_plan(plan)
 
     def _cause_of_plan(self, plan: TimedEvent) -> PeriodCause | None:
+        """Return why the scheduler made `plan`, a stop of some kind; None for a restart that nothing explains."""
         if plan.operation == "Recover":
             return PeriodCause.FAILURE
         if plan.reason_text.startswith(_DEPENDENCY_REASONS):

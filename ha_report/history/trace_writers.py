@@ -1,4 +1,7 @@
-"""Finds the node that wrote a line of a vendor's trace.  On shared storage, that need not be the node that gave the file."""
+"""Finds the node that wrote a line of a *trace*: a log file of SAP, HANA, Oracle or Db2.
+
+On shared storage, the writer need not be the *holder*, the node from which the file was collected.
+"""
 
 from bisect import bisect_right
 from typing import NamedTuple
@@ -45,7 +48,7 @@ def _writers(data: ClusterData, holder: str | None, path: str) -> list[_Writer]:
     """
     for node in known_nodes(data):
         if f"/{node}/trace/" in path or f"/tnslsnr/{node}/" in path:
-            return [_Writer(0, node)]
+            return [_Writer(0, node)]  # the path names the node; the last writer counts for all later times
     if not _is_shared(data, holder, path):
         return []
     writers = []

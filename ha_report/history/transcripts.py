@@ -1,4 +1,8 @@
-"""The changes that people typed in a pasted session, and what the order of commands and statuses proves."""
+"""The changes that people typed in a pasted session, and what the order of commands and statuses proves.
+
+A *session* is a paste of a terminal, with commands and their outputs; a `Transcript` has them in order. A typed command
+has no time of its own, only bounds from the statuses above and below it.
+"""
 
 from collections import deque
 

@@ -1,7 +1,8 @@
 """Reads why Pacemaker stopped a resource: the scheduler's plan, and what aborted the previous transition.
 
-A plan is repeated after each abort until it is carried out, so the first of a row counts.  Only the detail log has the
-aborts of an idle cluster.  The controller discards a plan whose input has changed meanwhile, so the next has its reasons.
+A plan is repeated after each abort until it is carried out, so the first of a series counts. Only the detail log has
+the aborts of an idle cluster. If the controller discards a plan because its input has changed meanwhile, the next plan
+inherits its aborts.
 """
 
 from collections.abc import Iterator, Sequence
@@ -77,6 +78,7 @@ def decision_to_stop(data: ClusterData, resource: str | None, time_us: int | Non
     decisions = _decisions(data)[resource].overlapping(since_us, time_us)
     if decisions and coverage_of(data).has_long_gap(decisions[-1].plan.time_us, time_us):
         return None
+    # Several logs may have the same decision; the one that shows the most aborts tells the most.
     twins = [each for each in decisions if each.plan.time_us >= decisions[-1].plan.time_us - ROUNDING]
     return max(twins, key=lambda each: len(each.aborts), default=None)
 
@@ -92,10 +94,14 @@ def _decisions(data: ClusterData) -> dict[str, TimeIndex[StopDecision]]:
 
 
 def _decisions_in(log: Sequence[TimedEvent]) -> Iterator[StopDecision]:
+    """Yield a decision for each plan to stop a resource in `log`, the events of one node in one file.
+
+    A plan that repeats one of the scheduler's previous run keeps the time and the aborts of the first.
+    """
     aborts: list[TimedEvent] = []
-    previous: dict[str, StopDecision] = {}
-    current: dict[str, StopDecision] = {}
-    pending_aborts: list[TimedEvent] = []  # behind a plan that has not begun to run
+    previous: dict[str, StopDecision] = {}  # by resource, of the scheduler's previous run
+    current: dict[str, StopDecision] = {}  # of the run whose plans are being read
+    pending_aborts: list[TimedEvent] = []  # those that led to a transition which has not begun to run
     calculated_us = 0
     for event in sorted(log, key=lambda event: event.line):
         if event.kind in _PLAN_TAKEN_UP or event.time_us > calculated_us + ROUNDING:

@@ -30,10 +30,13 @@ class Interference(NamedTuple):
 
 
 def typed_interference(data: ClusterData, failure: FailedOperation, effect: Effect) -> Interference | None:
-    """Return the command with `effect` that was typed on the node of `failure` and may be the cause."""
+    """Return the command with `effect` that was typed on the node of `failure` and may be the cause.
+
+    The latest command that names the resource's service or address is preferred to one that only may concern it.
+    """
     possible = None
     time_us = microseconds(failure.time) if failure.time else None
-    is_last_change = True  # only commands that bypass the cluster, too, have followed it
+    is_last_change = True  # this command and all later ones bypass the cluster
     for command in commands_before_failures(data).get(min(failure.sources), ()):
         is_last_change = is_last_change and command.effect in (Effect.KILL, Effect.NETWORK)
         is_on_node = failure.node in command.nodes or not (command.nodes or command.host)
@@ -53,7 +56,10 @@ def typed_interference(data: ClusterData, failure: FailedOperation, effect: Effe
 
 
 def _may_follow(failed_us: int | None, command: TypedCommand, *, is_last_change: bool) -> bool:
-    """Say whether a failure at `failed_us` fits the statuses around `command`, and so is not older or much later."""
+    """Say whether a failure at `failed_us` fits the statuses around `command`, and so is not older or much later.
+
+    The failure may be later than the next status only if `is_last_change`: no command to the cluster has followed.
+    """
     if failed_us is None:
         return command.earliest_us is not None and is_last_change  # the status before the command did not list it
     if command.earliest_us is None:
@@ -74,8 +80,8 @@ def _names_service(data: ClusterData, failure: FailedOperation, command: TypedCo
             return False
         parameters = parameters_of(data, failure.resource)
         return parameters is None or unmount["path"].rstrip("/") in (value.rstrip("/") for value in parameters.values())
-    speakers = service_names(data, failure.resource, failure.agent)
-    return any(matches_program_name(name, speakers) for name in names_in_command(command.text))
+    program_names = service_names(data, failure.resource, failure.agent)
+    return any(matches_program_name(name, program_names) for name in names_in_command(command.text))
 
 
 def _names_address(parameters: Mapping[str, str], command: TypedCommand) -> bool | None:

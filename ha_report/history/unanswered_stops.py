@@ -77,6 +77,7 @@ def _stop_of_unit(data: ClusterData, stop: _UnansweredStop, unit: str) -> Observ
 
 @per_cluster
 def _unanswered_stops(data: ClusterData) -> list[_UnansweredStop]:
+    """Return the stops requested on a node that left without a shutdown, with no result before a timeout or restart."""
     lost = {departure.node for departure in departures(data) if departure.kind != "shutdown"}
     stops = []
     for request in timed_events_of(data, "operation-requested") if lost else ():

@@ -1,7 +1,10 @@
-"""Finds when the files have no witness of what a node did.  Runs, outages, segments and the final state ask here.
+"""Finds the times for which the files would not show what a node did.
 
-An operation is logged on its node and on the DC of the time, so either log is enough.  An absent node runs none.
-A node without quorum witnesses only itself: it is no DC of the others, and those that it misses need not be absent.
+An operation is logged on its node and on the DC of the time, so either log is a *witness* of it. A node that is away
+runs no operations, and needs none. Any other time without a witness is a *blind span* of the node: a resource may have
+started or stopped there unseen. A span is a pair (begin_us, end_us).
+
+A node without quorum witnesses only itself: it is no DC of the others, and the nodes that it misses need not be away.
 """
 
 from collections.abc import Iterator
@@ -68,6 +71,7 @@ def blind_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
         )
         return TimeIndex(merge_spans(hosts), lambda span: span)
     away = absence_spans(data, node).overlapping(START_OF_TIME, END_OF_TIME)
+    # The two empty spans make the times before the first witness and after the last come out as gaps, too.
     observed = merge_spans(
         [
             (START_OF_TIME, START_OF_TIME),
@@ -90,14 +94,17 @@ def blind_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 
 
 def unlogged_spans(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs]:
-    """Return the times around a period in which no log would show the operations of some node."""
+    """Return the blind spans of any node that overlap `begin_us` to `end_us`, merged, without the very short ones."""
     nodes = nodes_with_blind_spans(data)
     gaps = merge_spans(span for node in nodes for span in blind_spans(data, node).overlapping(begin_us, end_us))
     return [span for span in gaps if span[1] - span[0] > ROUND_TRIP]
 
 
 def long_gaps(data: ClusterData, begin_us: int, end_us: int) -> list[SpanUs]:
-    """Return the parts of a period in which the cluster may have settled unseen.  The time before all logs is no gap."""
+    """Return the blind spans between `begin_us` and `end_us` that are long enough for the cluster to settle unseen.
+
+    The time before all logs is no gap.
+    """
     begin_us = max(begin_us, coverage_of(data).begin_us)
     if end_us - begin_us <= SETTLED:
         return []
@@ -186,7 +193,10 @@ def _is_merely_unseen(absence: Absence) -> bool:
 
 
 def lone_starter_missing(data: ClusterData, node: str) -> str | None:
-    """Return the node that started without quorum and has not seen `node` since, if nothing else shows `node` away."""
+    """Return the node that started without quorum and has not seen `node` since, if nothing else shows `node` away.
+
+    If there is such a node, `node` may well be up, in a part of the cluster that the other cannot see.
+    """
     if not (any(map(_is_merely_unseen, absences_of(data, node)[-1:])) and is_blocked_by_lost_quorum(data)):
         return None
     for viewer in coverage_of(data).nodes:

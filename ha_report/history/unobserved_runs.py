@@ -1,4 +1,9 @@
-"""Finds when a resource may have run unobserved, because the relevant logs are missing."""
+"""Finds when a resource may have run unobserved, because the relevant logs are missing.
+
+Say that web stops on node01 and starts there an hour later. It may have run on node02 in between, if that is a *blind
+span* of node02: a time for which neither its own log nor the DC's is given. A span is a pair (begin_us, end_us). A
+*period* of the history is a time in which a resource was in one state on one node.
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator
@@ -59,7 +64,12 @@ def is_observed(data: ClusterData, resource: str, begin_us: int, end_us: int) ->
 
 
 def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
-    """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
+    """Return the latest time from `begin_us` to `end_us` at which `resource` may have started unobserved, or None.
+
+    A blind span counts if it is long enough for a move to that node and back, and only up to the last stop that the CIB
+    records there. The spans are ignored if a node was busy throughout with the operations that led to the known start.
+    A recorded stop within a blind span always counts.
+    """
     ends = []
     recorded_stops = []  # these prove a visit to a node, however short the period
     is_idle = _is_idle_pause(data, resource, begin_us, end_us)
@@ -89,6 +99,7 @@ def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int,
         return []
     cib = _last_cib(data)
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
+    # The CIB shows that the resource has not been restarted since this operation.
     if action and action.operation != "stop":
         end_us = min(end_us, recorded_operation_times(data)[action.source].latest_us or end_us)
     gaps = merge_spans([*blind_spans(data, node).overlapping(begin_us, end_us), *cut_off])
@@ -97,7 +108,7 @@ def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int,
 
 
 def long_gaps_of(data: ClusterData, resource: str, begin_us: int, end_us: int) -> list[SpanUs]:
-    """Return the long gaps of a period, less the time for which a log shows an operation of the resource under way."""
+    """Return the long blind spans from `begin_us` to `end_us`, less the time of logged operations of `resource`."""
     gaps = long_gaps(data, begin_us, end_us)
     if not gaps or resource in multi_node_resources(data):
         return gaps
@@ -113,7 +124,8 @@ def _own_operations(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
 def may_have_run_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return until when `resource` may have run between the known runs at `begin_us` and `end_us`; None if not at all.
 
-    It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
+    It may have run if it could have been started unseen, if a start got no answer, or if it is a clone and the state of
+    an instance is unknown.
     """
     ends = [unobserved_until(data, resource, begin_us, end_us)]
     if ends[0] is not None:  # what was started unseen runs until it is stopped
@@ -157,27 +169,31 @@ def _unanswered_starts(data: ClusterData, resource: str) -> TimeIndex[TimedResou
 
 
 def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
-    """Return until when nothing shows the state of a clone's instance on a node, if that is so at `begin_us`."""
+    """Return until when the instance of the clone `resource` on `node` may have run, if unknown at `begin_us`.
+
+    Return None if its state was known then, if the node was away, or if the next known state shows that it was stopped
+    and the logs would show a stop in between. `end_us` stands in for a missing time.
+    """
     history = history_of(data)
     periods = history.periods.get(resource, {}).get(node, ())
     index = bisect_right(periods, begin_us, key=lambda period: period.begin_us or END_OF_TIME)
     if (index and periods[index - 1].state != State.UNKNOWN) or absence_spans(data, node).touches(begin_us, begin_us):
         return None
-    settled = next(
+    next_known = next(
         (periods[candidate] for candidate in range(index, len(periods)) if periods[candidate].state != State.UNKNOWN),
         None,
     )
-    if settled is None:
+    if next_known is None:
         return end_us
-    would_show_stop = not blind_spans(data, node).touches(begin_us, settled.begin_us or end_us)
+    would_show_stop = not blind_spans(data, node).touches(begin_us, next_known.begin_us or end_us)
     # Unlike a probe, a recurring monitor checks only what was running.
-    ends_run = settled.operation == "stop" or _is_failed_monitor(data, settled)
-    was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and not ends_run)
-    if settled.state == State.POSSIBLY_RUNNING:
-        return settled.end_us or end_us
+    ends_run = next_known.operation == "stop" or _is_failed_monitor(data, next_known)
+    was_stopped = next_known.operation == "start" or (next_known.state in INACTIVE_STATES and not ends_run)
+    if next_known.state == State.POSSIBLY_RUNNING:
+        return next_known.end_us or end_us
     if was_stopped and would_show_stop:
         return None
-    return settled.begin_us or end_us
+    return next_known.begin_us or end_us
 
 
 def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> int:
@@ -249,7 +265,7 @@ def _busy_times(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
 
 @per_cluster
 def _undone_starts(data: ClusterData, node: str) -> list[tuple[int, int]]:
-    """Return the time of each stop on a node, with that of the latest successful start that had been undone by then.
+    """Return (time of a stop, time of the latest successful start undone by then) for the stops on `node`.
 
     One recovery does not stop what it has started, so the cluster has placed its resources anew in between.
     """

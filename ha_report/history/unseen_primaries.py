@@ -24,7 +24,10 @@ def may_have_unseen_primary(data: ClusterData, resource: str, time_us: int) -> b
 
 
 def _may_be_promoted_unseen(periods: Sequence[ResourcePeriod], time_us: int) -> bool:
-    """Say whether no period has the state at `time_us`, and the next known one does not rule out a promoted instance."""
+    """Say whether an instance may have been promoted at `time_us`, although none of `periods` has the state then.
+
+    It may if no known state follows, or if the next one is a demotion, or is "promoted" without a promotion.
+    """
     index = bisect_right(periods, time_us, key=begin_order)
     if index and periods[index - 1].state is not State.UNKNOWN:
         return False

@@ -1,4 +1,8 @@
-"""Finds stopped resources that only wait for another stopped one: by group, order or colocation."""
+"""Finds stopped resources that only wait for another stopped one: by group, order or colocation.
+
+An *edge* says that its `dependent` resource needs its `needed` one. Following the edges among stopped resources leads
+to a *root*, which waits for nothing and so is the one to explain.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -40,7 +44,10 @@ def waiting_for_disabled(data: ClusterData) -> dict[str, str]:
 
 
 def _end_of_chain(name: str, needs: dict[str, ConstraintEdge], root_cache: dict[str, str]) -> str:
-    """Return the end of the dependency chain from `name`; in a cycle, the last resource before the repeat."""
+    """Return the end of the dependency chain from `name`; in a cycle, the last resource before the repeat.
+
+    `needs` has the edge for which each resource waits. `root_cache` has the ends found so far, and is updated.
+    """
     chain = dict.fromkeys([name])
     last = name
     while last not in root_cache and last in needs and needs[last].needed not in chain:

@@ -1,4 +1,8 @@
-"""The records on bans and on the preferences that moves leave: from logs, statuses and the configuration."""
+"""The records on bans and on the preferences that moves leave: from logs, statuses and the configuration.
+
+A *record* is what one source reports of a setting; the latest wins. A key with None in a field is a pattern, so one
+record can end all bans except those that it lists as `spared`. A *placed* status has a position among the records.
+"""
 
 from collections.abc import Iterator
 
@@ -57,6 +61,7 @@ def keys_of_constraint(constraint: Constraint) -> list[SettingKey]:
 
 
 def _logged_records(data: ClusterData) -> Iterator[SettingRecord]:
+    """Yield a record for each ban that the logs in `data` show being added or deleted."""
     for change in configuration_changes(data)[0]:
         text = change.after or change.before
         if (
@@ -118,11 +123,13 @@ def _signs_in_runs(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingR
 
 
 def _shown(placed: PlacedStatus, key: SettingKey, *, value: bool) -> SettingRecord:
+    """Return the record that the `placed` status shows `key` with `value`."""
     status = placed.status
     return SettingRecord(key, value, placed.position, Origin.OUTPUT, Bounds(None, status.time_us), status.source)
 
 
 def _running_names(data: ClusterData, snapshot: Snapshot) -> set[str]:
+    """Return the resources that run in `snapshot`, with the groups and clones around them."""
     return {name for row in snapshot.resources if row.runs for name in lineage_of(data).levels(base_name(row.id))}
 
 

@@ -1,4 +1,8 @@
-"""Brings the nodes, resources, constraints and fail counts at the end of the files in line with the settings."""
+"""Brings the nodes, resources, constraints and fail counts at the end of the files in line with the settings.
+
+A status may be older than a logged change or a typed command, such as `pcs node standby`. The *settings* (standby,
+maintenance, target-role, bans and failures on record) take all of these into account.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -25,6 +29,11 @@ def with_modes(data: ClusterData, nodes: Sequence[NodeState]) -> list[NodeState]
 
 
 def _state_of(data: ClusterData, node: NodeState) -> str | None:
+    """Return the state of `node` with the final standby or maintenance mode, in crm_mon's words.
+
+    A node that is being started has only its mode, or None. The state stays as it is for an on-fail standby, if nothing
+    reports a mode, or if the node is neither active nor offline in a mode.
+    """
     kinds = Kind.STANDBY, Kind.MAINTENANCE
     settings = {kind.value: settings_of(data).setting(SettingKey(kind, node=node.name)) for kind in kinds}
     has_record = any(setting.last for setting in settings.values())
@@ -59,6 +68,7 @@ def with_flags(data: ClusterData, rows: Sequence[ResourceState]) -> list[Resourc
         keys += [SettingKey(Kind.MAINTENANCE, node=row.node)] if row.node else []
         holds = [settings.setting(key) for key in keys]
         managed = row.managed
+        # Only a command that was typed after the last status overrules the flag in that status.
         if not row.blocked and any(
             hold.record and hold.record.command and hold.record.position > last for hold in holds
         ):
@@ -111,7 +121,7 @@ def lasting_constraints(data: ClusterData) -> list[Constraint]:
         setting = settings.setting(key)
         others += [record.constraint for record in (setting.last, setting.record) if record and record.constraint][:1]
     placed = {name for row in (*rows, *others) if row.id and row.id.startswith("cli-") for name in row.resources}
-    # pcs warns of any constraint of a move, so that is no further one
+    # A row without a score stands for pcs's warning of a move, and is dropped if that move's constraint is known.
     return [*rows, *(row for row in others if row.score or placed.isdisjoint(row.resources))]
 
 

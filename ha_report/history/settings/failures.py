@@ -1,4 +1,9 @@
-"""The records on failures: a failed operation puts one on record, and a clean-up or a node's restart erases that."""
+"""The records on failures: a failed operation puts one on record, and a clean-up or a node's restart erases that.
+
+A failure in the cluster's history is treated as a setting that is on. A *record* is what one source reports of it: True
+for a failure, False for an erasure. The *fold* applies the records in order of *position*: by time, and within a pasted
+session by line. A key with None in a field is a pattern, which erases all matching keys but the `spared` ones.
+"""
 
 from collections.abc import Iterable, Iterator
 from operator import attrgetter
@@ -32,7 +37,7 @@ def failure_fold(data: ClusterData) -> Fold:
         return Fold([])
     nodes = dict.fromkeys(record.key.node for record in failed if record.key.node)
     restarts = [record for node in nodes for record in restart_records(data, node)]
-    erasures = [*_logged_erasures(data), *restarts, *_gone_with_nodes(data, failed), *_absences(data)]
+    erasures = [*_logged_erasures(data), *restarts, *_gone_with_nodes(data, failed), *_no_longer_listed(data)]
     return Fold([*failed, *erasures, *requests_of(data, Kind.FAILURE)])
 
 
@@ -87,6 +92,7 @@ def _position_of_undated(data: ClusterData) -> Position:
     They come last, unless a dated status shows all present failures; then they come just before it.
     """
     for status, _ in _statuses_with_all_failures(data):
+        # This is just before the erasures that `_no_longer_listed` derives from the status.
         return Position(status.order_us - PROPAGATION_DELAY - 2)
     return Position(END_OF_TIME, 1)
 
@@ -142,7 +148,7 @@ def _gone_with_nodes(data: ClusterData, failed: Iterable[SettingRecord]) -> Iter
             yield SettingRecord(key, False, position, Origin.OUTPUT, time, status.source, spared=spared)
 
 
-def _absences(data: ClusterData) -> Iterator[SettingRecord]:
+def _no_longer_listed(data: ClusterData) -> Iterator[SettingRecord]:
     """Yield the end of the failures that a complete status no longer lists.
 
     The status may lag a little, and a failure counts as listed if another status of that moment has it.
@@ -173,7 +179,10 @@ def _statuses_with_all_failures(data: ClusterData) -> Iterable[PlacedStatus]:
 
 
 def _keys_listed_with(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingKey]:
-    """Yield the keys of each resource and node with a failure in the `placed` status, or one as recent."""
+    """Yield the keys that the `placed` status must not erase, since that status or one as recent lists them.
+
+    One listed failure or fail count keeps all keys of its resource and node; `key[:3]` is kind, resource and node.
+    """
     in_session = placed.status.snapshot.file in transcripts_of(data)
     since = placed.position if in_session else Position(placed.position.time_us - PROPAGATION_DELAY)
     candidates = (each for each in placed_statuses(data) if in_session or each.status.time_us)

@@ -1,4 +1,12 @@
-"""The fold: puts records in order, and decides what held when.  The latest record wins."""
+"""The fold: puts records in order, and decides what held when.  The latest record wins.
+
+A *record* is what one source reports of a setting, such as "web is disabled": on, off, or None for "may have changed".
+It may be from a log, an output, a *request* (a typed command), or a *sign* (an effect, such as a start, that shows the
+setting off). A key with None in a field is a *pattern* for many settings.
+
+A *holder* is an element of the CIB that keeps a setting on, such as the target-role of web or that of its group.
+*Suspects* are possible holders that an output cannot tell apart, and *released* ones are known to be removed.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -41,6 +49,10 @@ class Fold:
         return list(self.settings) if resource is None else self._keys.get(resource, [])
 
     def _keys_changed_by(self, record: SettingRecord) -> list[SettingKey]:
+        """Return the known keys that the pattern of `record` covers and does not spare.
+
+        Keys that are already shown to be off are skipped, unless the record makes them unknown.
+        """
         pattern = record.key
         if record.value is None:
             return [key for key in self.keys_of(pattern.resource) if pattern.covers(key) and key not in record.spared]
@@ -62,8 +74,10 @@ class Fold:
             self._note_switch(before, after, record)
 
     def _note_switch(self, before: Setting, after: Setting, record: SettingRecord) -> None:
+        """Update the periods of a setting whose value `record` has changed from `before` to `after`."""
         periods = self.periods[record.key]
         sources: tuple[Source, ...] = (record.source,) if record.source else ()
+        # An output shows that the last command did not have its effect.
         was_in_vain = (
             before.certainty is Certainty.REQUESTED and record.origin is Origin.OUTPUT and not record.is_change
         )
@@ -71,17 +85,17 @@ class Fold:
         self._interrupted.discard(record.key)
         if before.value and after.value is None:
             self._interrupted.add(record.key)
-        if after.value and periods and (was_in_vain or was_interrupted):
+        if after.value and periods and (was_in_vain or was_interrupted):  # the last period goes on after all
             periods[-1] = periods[-1]._replace(end=None, ended_at=None, sources=periods[-1].sources[:1] or sources)
         elif after.value:
             periods.append(Period(after.since, None, sources, record))
-        elif before.value and was_in_vain:
+        elif before.value and was_in_vain:  # it was never on
             periods.pop()
         elif before.value or was_interrupted:
             end = after.since if after.value is False else Bounds(after.since.earliest_us, None)
             sources = (*periods[-1].sources, *sources)
             periods[-1] = periods[-1]._replace(end=end, sources=sources, ended_at=record.position)
-        elif before.last is None and record.is_change:
+        elif before.last is None and record.is_change:  # the first record turns it off, so it was on before
             periods.append(Period(UNKNOWN_TIME, after.since, sources, record, record.position))
 
 
@@ -99,6 +113,7 @@ def setting_after(setting: Setting, record: SettingRecord) -> Setting:
     else:
         changed = _turned_on(setting, record) if record.value else _turned_off(setting, record)
     is_same = changed.value == setting.value and setting.record is not None
+    # A request for the present value, or a record that did not prevail, changes only the holders and suspects.
     if is_same and (record.origin is Origin.REQUEST or changed.value != record.value):
         return changed._replace(
             certainty=setting.certainty, since=setting.since, record=setting.record, last=setting.last
@@ -115,7 +130,9 @@ def setting_after(setting: Setting, record: SettingRecord) -> Setting:
 
 
 def _turned_on(setting: Setting, record: SettingRecord) -> Setting:
-    if record.holders and record.origin in (Origin.OUTPUT, Origin.UNORDERED):  # it shows all holders but its suspects
+    """Return `setting` as on, with the holders and suspects that follow from `record`."""
+    if record.holders and record.origin in (Origin.OUTPUT, Origin.UNORDERED):
+        # An output names all holders, except that those among its suspects may be hidden.
         hidden = tuple(holder for holder in setting.holders if holder in record.suspects)
         holders = (*record.holders, *hidden)
     elif record.suspects and not record.holders:
@@ -130,6 +147,10 @@ def _turned_on(setting: Setting, record: SettingRecord) -> Setting:
 
 
 def _turned_off(setting: Setting, record: SettingRecord) -> Setting:
+    """Return `setting` after `record` has removed some holders, or all if none is named.
+
+    The setting stays on if a known holder is left, or if the record missed the one that most likely holds it.
+    """
     if not record.holders:
         return Setting(value=False)
     holders, suspects = _without(setting.holders, record.holders), _without(setting.suspects, record.holders)
@@ -144,7 +165,12 @@ def _without(holders: tuple[Holder, ...], others: tuple[Holder, ...]) -> tuple[H
 
 
 def _is_stale(record: SettingRecord, setting: Setting) -> bool:
-    """Say whether `record` contradicts `setting` so soon after a change that `record` may simply lag."""
+    """Say whether `record` contradicts `setting` so soon after a change that `record` may simply lag.
+
+    A sign lags while a transition from before the change may still be running, and for as long as an undated request is
+    unconfirmed. Any other record that gives only an upper bound lags if it is within the clocks' skew of a dated
+    change.
+    """
     if setting.last is None or setting.record is None or record.value == setting.value:
         return False
     if record.origin is Origin.SIGN:
@@ -159,5 +185,6 @@ def _is_stale(record: SettingRecord, setting: Setting) -> bool:
 
 
 def _is_unordered_conflict(record: SettingRecord, setting: Setting) -> bool:
+    """Say whether `record`, of a configuration, contradicts a typed command, with no telling which came later."""
     was_typed = setting.record is not None and setting.record.origin is Origin.REQUEST
     return record.origin is Origin.UNORDERED and was_typed and record.value != setting.value

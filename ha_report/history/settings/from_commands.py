@@ -1,4 +1,8 @@
-"""The records that typed commands give: requests, until an output shows the result."""
+"""The records that typed commands give: requests, until an output shows the result.
+
+A *record* is what one source reports of a setting, such as standby or a ban. An `Action` is one thing that a command
+asks of the cluster; a command may have several.
+"""
 
 from collections.abc import Iterator
 
@@ -56,6 +60,7 @@ def _with_current_node(data: ClusterData, command: TypedCommand, action: Action,
 
 
 def _requests(data: ClusterData, command: TypedCommand, action: Action) -> Iterator[SettingRecord]:
+    """Yield the records for `action`, with the position, time and line of the `command` that asked for the action."""
     position = position_in_session(data, command.source) or Position(END_OF_TIME)
     time = Bounds(command.earliest_us, command.latest_us)
     for request in records_of_action(action, lineage_of(data)):

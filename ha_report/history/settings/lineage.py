@@ -34,7 +34,7 @@ class Lineage:
         return levels
 
     def members(self, name: str) -> list[str]:
-        """Return `name` and all that this resource holds."""
+        """Return `name` and every resource inside that group or clone, at any depth."""
         return [name, *self._members.get(name, ())]
 
     def cleaned_with(self, name: str) -> list[str]:

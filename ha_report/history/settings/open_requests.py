@@ -1,4 +1,8 @@
-"""What is in doubt after the last status of a session, because the cluster may have acted on later commands."""
+"""What is in doubt after the last status of a session, because the cluster may have acted on later commands.
+
+A command is *open* if no status follows it in the pasted session. After `pcs resource enable web`, for example, the
+last status still shows web stopped, but it may be running by now.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
@@ -26,7 +30,11 @@ _MAY_RELEASE = (
 
 @per_cluster
 def may_have_started(data: ClusterData) -> frozenset[str]:
-    """Return the primitives that the last status in `data` shows stopped, and that later commands may have let start."""
+    """Return the primitives that the last status in `data` shows stopped, and that later commands may have let start.
+
+    Some open command must be of a kind that can release a resource. Then a primitive counts if no setting keeps it
+    stopped any more, some node could take it, and no earlier member of its group is still held.
+    """
     commands = [command for command in open_commands(data) if _may_release(command)]
     if not commands or not placed_statuses(data) or settings_of(data).is_on(CLUSTER_MAINTENANCE):
         return frozenset()
@@ -48,6 +56,7 @@ def may_have_started(data: ClusterData) -> frozenset[str]:
 
 
 def _may_release(command: TypedCommand) -> bool:
+    """Say whether `command` is of a kind that can let a stopped resource start; a restart is not."""
     if command.effect is Effect.MAINTAIN:
         return command.interrupts  # it ends the maintenance
     return command.effect in _MAY_RELEASE and all(action.verb is not Verb.RESTART for action in command.actions)

@@ -1,4 +1,9 @@
-"""Gives each record a position: by line within a pasted session, otherwise by time."""
+"""Gives each record a position: by line within a pasted session, otherwise by time.
+
+A *record* is what one source reports of a setting, such as standby. Records are applied in order of position, and the
+latest wins. A line in a session has no time, so it takes that of the next dated status, and its line number breaks the
+tie.
+"""
 
 from bisect import bisect_left
 from typing import NamedTuple
@@ -11,7 +16,7 @@ from ha_report.history.statuses import ClusterStatus, statuses
 from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of
 
-AFTER_ALL = Position(END_OF_TIME + 1)  # of what describes the end of the files, and has no time
+AFTER_ALL = Position(END_OF_TIME + 1)  # for a record without a time that describes the end of the files
 
 
 class PlacedStatus(NamedTuple):
@@ -51,7 +56,10 @@ def _dated_lines(data: ClusterData, file: str) -> list[tuple[int, int]]:
 
 @per_cluster
 def placed_statuses(data: ClusterData) -> list[PlacedStatus]:
-    """Return the statuses in order, with the undated ones of sessions.  Earlier views of a split speak for no cluster."""
+    """Return all statuses in order of position, including the replaced and undated ones of pasted sessions.
+
+    A replaced status from one side of a split is left out, as it does not speak for the whole cluster.
+    """
     found = list(statuses(data))
     known = {status.source for status in found}
     for transcript in transcripts_of(data).values():

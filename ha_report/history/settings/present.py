@@ -1,4 +1,8 @@
-"""The settings at the end of the files, and copies on which the planner tries out steps."""
+"""The settings at the end of the files, and copies on which the planner tries out steps.
+
+A *setting* is a standby, a maintenance, a target-role, a ban or a failure on record. Its *holders* are the elements of
+the CIB that keep it on, such as the target-role of a group; *suspects* are possible holders.
+"""
 
 from enum import Enum
 from itertools import chain
@@ -14,7 +18,7 @@ from ha_report.history.settings.of_actions import records_of_action
 from ha_report.history.transcripts import open_commands
 from ha_report.knowledge.actions import Action, Verb
 
-# What these do is not told by the settings alone: a node also leaves, and a resource is also probed or deleted.
+# These actions do more than change settings (a node leaves, a resource is probed), so their outcome is unknown.
 _WITH_OTHER_EFFECTS = (Verb.STOP_NODE, Verb.FENCE, Verb.REPROBE, Verb.DELETE_RESOURCE, Verb.SITE_COMMAND, Verb.UNKNOWN)
 
 _ByResource = dict[str | None, dict[SettingKey, Setting]]
@@ -24,7 +28,7 @@ class Outcome(Enum):
     """What an action would do to the settings."""
 
     CHANGES = "changes"
-    VOID = "void"  # all that it sets has that value already
+    VOID = "void"  # it would do nothing: all that it sets has that value already
     REQUESTED = "requested"  # somebody has typed the same, and no status follows
     UNKNOWN = "unknown"  # it sets no setting, or one whose value is not known
 
@@ -69,7 +73,11 @@ class Settings:
         return [action for command in open_commands(self._data) for action in command.actions]
 
     def tried(self, action: Action) -> Trial:
-        """Return what `action` would do, and the resulting settings."""
+        """Return what `action` would do, and the resulting settings.
+
+        If the action sets several keys, the first of these outcomes that any key has counts: CHANGES, UNKNOWN,
+        REQUESTED, VOID.
+        """
         changed, outcomes = dict(self._changed), set()
         for record in records_of_action(action, lineage_of(self._data)):
             settings = self.matching(record.key) if record.key.is_pattern else {record.key: self.setting(record.key)}
@@ -88,11 +96,12 @@ class Settings:
         return Trial(outcome, Settings(self._data, changed, self._done | {action}))
 
     def _outcome(self, before: Setting, after: Setting, record: SettingRecord) -> Outcome:
+        """Return what `record` does to one setting, by comparing the states `before` and `after`."""
         if before.value is None or after.value is None:
             return Outcome.UNKNOWN
         if before.value != after.value or not set(before.holders) <= set(after.holders):
             return Outcome.CHANGES
-        if not record.value and not set(before.suspects).isdisjoint(record.holders):
+        if not record.value and not set(before.suspects).isdisjoint(record.holders):  # it removes a possible holder
             return Outcome.UNKNOWN
         defaults = {holder.attribute for holder in before.to_release if not holder.owner}
         if not record.value and any(holder.attribute in defaults for holder in record.holders):

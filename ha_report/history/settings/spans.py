@@ -1,4 +1,7 @@
-"""The periods of settings as the spans that the history of resources takes."""
+"""Converts the periods in which a setting was on, whose ends are uncertain, into `Span`s with plain times.
+
+The history of resources needs these spans for standby, maintenance and target-role.
+"""
 
 from collections import defaultdict
 
