@@ -1,6 +1,9 @@
 """Gathers and folds the records of each kind of setting.
 
 The history of resources is built from these folds, so nothing here may ask for it.  Failures do: see `failures.py`.
+
+A *record* is what one source reports of a setting, such as "node01 is in standby". A *fold* applies the records in
+order of position (time, or line in a paste), which gives the final value and the *periods* in which the setting was on.
 """
 
 from bisect import bisect_right
@@ -53,6 +56,7 @@ def _after_last_action(data: ClusterData, key: SettingKey, period: Period) -> Pe
 
 
 def _reported(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
+    """Yield what logs, statuses and the configuration report on settings of `kind`."""
     if kind in CONSTRAINT_KINDS:
         yield from (record for record in _constraint_records(data) if record.key.kind is kind)
     elif kind in (Kind.STANDBY, Kind.MAINTENANCE):

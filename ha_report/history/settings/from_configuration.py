@@ -1,4 +1,8 @@
-"""The records from the latest configuration, which holds from its line in a pasted session, or else at the end."""
+"""The records from the latest configuration, which holds from its line in a pasted session, or else at the end.
+
+A *record* is what one source reports of a setting, such as "web is disabled". A *holder* is the element of the CIB that
+turns the setting on: the resource itself, its group or clone, or the resource defaults.
+"""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,9 @@
-"""The records that logs report: changes of the CIB, the scheduler's lines on nodes, and starts."""
+"""The records that logs report: changes of the CIB, the scheduler's lines on nodes, and starts.
+
+A *record* is what one source reports of a setting, such as "node01 is in standby". Its *holders* are the elements of
+the CIB that turn the setting on, and its *suspects* those that may. A *sign* is an effect that shows a setting to be
+off.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 
@@ -29,6 +34,7 @@ def record_of_change(key: SettingKey, change: Change, *, value: bool) -> Setting
 
 
 def _records_of_changes(key: SettingKey, changes: Iterable[Change], on: Collection[str]) -> Iterator[SettingRecord]:
+    """Yield a record of `key` for each of `changes`; `on` has the values that turn the setting on."""
     for change in changes:
         was_on = change.before is not None and change.before.lower() in on
         is_on = change.effect != DELETED and change.after is not None and change.after.lower() in on

@@ -1,6 +1,11 @@
 """The records that statuses and CIBs give.  A missing flag counts only in a version that prints that flag.
 
 Sources: `pcmk__native_output_string` in lib/pengine/native.c; group.c and clone.c there.
+
+A *record* is what one source reports of a setting, such as "web is disabled". Its *holders* are the elements of the CIB
+that turn the setting on, and its *suspects* those that may, the likeliest first. The *levels* of a primitive are itself
+and then its parents, so `levels[:0:-1]` are the parents, outermost first. A *sign* is an effect that shows a setting to
+be off.
 """
 
 import re
@@ -136,6 +141,7 @@ def unmanaged_records(data: ClusterData, is_in_maintenance: Callable[[Position],
 
 
 def _is_unmanaged_by_itself(row: ResourceState, node_state: str) -> bool:
+    """Say whether `row` is unmanaged for a reason other than a failure or the maintenance of the node."""
     return row.managed is False and not (row.failed or row.blocked or "maintenance" in node_state)
 
 

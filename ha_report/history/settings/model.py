@@ -1,4 +1,8 @@
-"""The keys of settings, the records that each source gives, and the settings and periods that the fold derives."""
+"""The keys of settings, the records that each source gives, and the settings and periods that the fold derives.
+
+A *setting* is something that is on or off, such as the standby of node01. A *record* is what one log line, status,
+configuration or command reports of it. The *fold* applies the records in order, and the latest wins.
+"""
 
 from enum import Enum
 from typing import NamedTuple

@@ -1,6 +1,10 @@
 """Maps an action, whether typed or planned, to the settings affected.
 
 Sources: tools/crm_resource.c, crm_resource_ban.c and crm_resource_runtime.c of Pacemaker; pcs/lib/cib/resource/common.py.
+
+The result is *requests*: records that turn a setting on or off, or make it unknown (None). A key with None in a field
+is a pattern for many settings. A *holder* is the element of the CIB that keeps a setting on, and the *levels* of a
+primitive are itself and its parents, the nearest first.
 """
 
 from collections.abc import Iterator
@@ -126,6 +130,7 @@ def _clean_up_requests(action: Action, lineage: Lineage) -> Iterator[SettingReco
 
 
 def _constraint_requests(action: Action) -> Iterator[SettingRecord]:
+    """Yield the bans and preferences that `action` adds or removes. Deleting a resource ends other settings, too."""
     resource, node, by_move = action.resource, action.node, Holder("", LEFT_BY_MOVE)
     lasts = {None: True, "removed": False}.get(action.value)  # one with a lifetime may have expired
     match action.verb:
