@@ -111,6 +111,7 @@ class Cause(NamedTuple):
     chain: tuple[str, ...] = ()  # the pieces of a clause that leads from the failure to its root
     needs_node: bool = False  # as a headline, its clause takes "on NODE"
     # Only a rule sets these.  Its lines, references and claim stay in the finding, whichever cause is chosen.
+    clause_beside_message: str | None = None  # replaces a clause and details on a silence, if a message is found
     headline: str | None = None  # the whole title, where "X could not start: CLAUSE" would mislead
     evidence: tuple[Evidence, ...] = ()
     references: tuple[str, ...] = ()

@@ -27,6 +27,8 @@ from ha_report.wording.attributions import TiedChange, undo_by_hand_instruction,
 def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequence[Finding]) -> Steps:
     """Return a step for each change that set the incident off and still stands, unless a finding has one."""
     changed = {command.action.name for finding in findings for command in commands_in(finding.steps)}
+    named = (word for finding in findings for step in finding.steps for word in step.name)
+    changed.update(word for word in named if word.startswith("/"))  # the files whose edits a step undoes by hand
     steps: list[Step] = []
     for change in tied_changes(data, account):
         if (_parameter_of(change) or change.subject) not in changed:

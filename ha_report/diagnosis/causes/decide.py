@@ -170,6 +170,8 @@ def _quotation(ending: Cause, message: ProgramMessage | None) -> Cause | None:
     """Return the cause that adds a program's words to how the trouble ended."""
     if not message:
         return None
+    if ending.clause_beside_message:
+        ending = ending._replace(clause=ending.clause_beside_message, details="")
     return ending._replace(kind=CauseKind.MESSAGE, basis=Basis.QUOTED, message=message)
 
 

@@ -70,6 +70,7 @@ class FaultyChange(NamedTuple):
     is_setting: bool = False  # of the configuration, all of whose changes are on record
     successor: DatedStatement | None = None  # the next change of the same object, if that was no `correction`
     is_one_off: bool = False  # a command that leaves nothing to undo, such as `systemctl stop`
+    unrepaired_nodes: tuple[str, ...] = ()  # of several with the same edit, those on which no later one followed
 
     @property
     def is_file_left_as_edited(self) -> bool:

@@ -13,12 +13,12 @@ from ha_report.cluster.model.changes import (
     PACKAGE,
     RESOURCE,
     SETTING,
-    Change,
+    describe_change,
 )
 from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below
 from ha_report.cluster.time_tolerances import ROUNDING, SLOW_COMMAND
+from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
@@ -29,6 +29,7 @@ from ha_report.incidents.action_targets import targets_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.typed_requests import actions_of
 from ha_report.knowledge.actions import Verb
+from ha_report.wording.statements import statement_of
 
 # These only say where and whether a resource runs.  They uncover a fault, and cause none.
 _REQUESTS = (
@@ -177,17 +178,31 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
 
 def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) -> FaultyChange:
     change, made = change_of(data, fact), dated(fact)
-    clause = made.statement.text
-    if change.kind == COMMAND and change.subject in _EDITING_PROGRAMS and (paths := _objects_of(data, fact)):
+    clause, unrepaired = made.statement.text, []
+    is_edit = change.subject in _EDITING_PROGRAMS if change.kind == COMMAND else change.kind == FILE
+    if is_edit and (paths := _objects_of(data, fact)):
         changed = changed or paths[-1]
-        clause = _path_clause(change, changed.name)
+        edits = _edits_on_all_nodes(data, fact, changed)
+        nodes = listed(sorted(edit.node for edit in edits if edit.node))
+        edited = (
+            change._replace(kind=FILE, effect="modified", subject=changed.name) if change.kind == COMMAND else change
+        )
+        clause = describe_change(edited, nodes)
+        if len(edits) > 1:
+            made = made._replace(statement=statement_of(clause, edits))
+            last = {each.node: each for each in _changes_by_object(data)[changed]}
+            unrepaired = [str(edit.node) for edit in edits if last[edit.node] == edit]
     is_one_off = change.kind == COMMAND and _ONE_OFF.match(change.command_text) is not None
     subject = changed.name if changed else change.subject
     if change.name_text.startswith("params "):  # every title has the resource, so that does not tell the change
         subject = change.name_text.removeprefix("params ")
-    return FaultyChange(made, clause, subject, change.user, is_one_off=is_one_off)
+    return FaultyChange(made, clause, subject, change.user, is_one_off=is_one_off, unrepaired_nodes=tuple(unrepaired))
 
 
-def _path_clause(command: Change, path: str) -> str:
-    what = Phrase("{user} edited {subject}", user=command.user, subject=path)
-    return Phrase("{change} on {node}", change=what, node=command.node) if command.node else what
+def _edits_on_all_nodes(data: ClusterData, edit: Fact, file: _Object) -> list[Fact]:
+    """Return `edit`, and each other node's edit of `file` that the same person made at about that time."""
+    by_node, user = {edit.node: edit}, change_of(data, edit).user
+    for other in _changes_by_object(data)[file]:
+        if user and change_of(data, other).user == user and abs(order_of(other) - order_of(edit)) <= SLOW_COMMAND:
+            by_node.setdefault(other.node, other)
+    return list(by_node.values())

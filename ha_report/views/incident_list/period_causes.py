@@ -109,6 +109,9 @@ def _state_of_hindrance(data: ClusterData, hindrance: Hindrance) -> _State:
 def _state_of_change(data: ClusterData, change: FaultyChange | None) -> _State | None:
     if change is None:
         return None
+    if change.correction and change.unrepaired_nodes:
+        words = {"path": change.subject, "node": listed(change.unrepaired_nodes)}
+        return _State(stands=None, text=Phrase("no later edit of {path} was found on {node}", **words))
     if undo := change.correction or (change.successor if change.is_setting else None):
         return _State(stands=False, text=_dated_text(data, undo.statement.text, undo.time))
     if change.is_setting:

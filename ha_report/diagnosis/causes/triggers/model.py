@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.evidence.activities import Activity
 from ha_report.evidence.troubles.model import Trouble
@@ -34,4 +35,5 @@ class Trigger(NamedTuple):
     is_setting: bool = False  # it changed the service's own parameters, timeout or file
     is_tied: bool = False  # the failure points to that setting, so the usual causes of its message do not apply
     edited_file: str | None = None  # that file
+    other_edits: tuple[Change, ...] = ()  # of that file by the same person, on nodes that had not started with it
     later_line: Evidence | None = None  # a later line that may show what it did

@@ -5,14 +5,16 @@ sudo's log alone is enough for this.
 
 import posixpath
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.changes import COMMAND, EDITORS, FILE, Change
-from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_volatile
+from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_volatile, status_of
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import RECENT_PAST
+from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs
@@ -20,8 +22,11 @@ from ha_report.diagnosis.cause import Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.activities import Activity, changes_on_node
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.files.sudo_arguments import LEFT_OUT
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
+from ha_report.history.time_bounds import is_later
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
@@ -41,14 +46,42 @@ def own_file_triggers(data: ClusterData, decision: Decision) -> list[Trigger]:
     edits = {}
     for change in changes_on_node(data, node):
         if onset_us - RECENT_PAST < change.time_us <= onset_us:
-            for path in _edited_paths(change):
+            for path in _edited_paths(data, change):
                 if _is_own_file(decision, path) and not _has_started_with(data, decision, change, path):
                     edits[path] = change
     if len(edits) != 1:
         return []
     path, change = edits.popitem()
     clause = Phrase("{user} edited {subject}", user=change.user, subject=path)
-    return [Trigger(Activity(path, clause, change.time_us, change=change), is_setting=True, edited_file=path)]
+    activity, others = Activity(path, clause, change.time_us, change=change), _other_edits(data, decision, change, path)
+    return [Trigger(activity, is_setting=True, edited_file=path, other_edits=tuple(others))]
+
+
+def _other_edits(data: ClusterData, decision: Decision, edit: Change, path: str) -> Iterator[Change]:
+    """Yield each other node's last edit of `path`, if the author of `edit` made that before the failure of `decision`."""
+    trouble = decision.trouble
+    if is_below(path, *cluster_mounts(data)) or trouble.time_us is None:
+        return
+    onset_us = onset_of(data, trouble.resource, trouble.time_us)
+    for node in sorted(set(known_nodes(data)) - {edit.node}):
+        recent = [each for each in _edits_of(data, node, path) if onset_us - RECENT_PAST < each.time_us <= onset_us]
+        for other in recent[-1:]:
+            if other.user == edit.user and not _has_started_since(data, trouble.resource, other, onset_us):
+                yield other
+
+
+def _edits_of(data: ClusterData, node: str, path: str) -> list[Change]:
+    return [change for change in changes_on_node(data, node) if path in _edited_paths(data, change)]
+
+
+def _has_started_since(data: ClusterData, resource: str, edit: Change, until_us: int | None) -> bool:
+    run = last_good_run(data, resource, edit.node, until_us)
+    return run is not None and run.begin_us > edit.time_us
+
+
+def _still_stands(data: ClusterData, resource: str, edit: Change, path: str) -> bool:
+    """Say whether `edit` is the last of `path` on its node, and `resource` has not started there since."""
+    return _edits_of(data, str(edit.node), path)[-1] == edit and not _has_started_since(data, resource, edit, None)
 
 
 def _may_lie_in_file(decision: Decision) -> bool:
@@ -58,7 +91,7 @@ def _may_lie_in_file(decision: Decision) -> bool:
     return quotation is None or classify_message(quotation.words).errors.isdisjoint(_ERRORS_OF_NODE)
 
 
-def _edited_paths(change: Change) -> Iterator[str]:
+def _edited_paths(data: ClusterData, change: Change) -> Iterator[str]:
     paths = change.written_paths
     if (change.kind, change.effect) == (FILE, "modified") and change.user:
         yield change.subject
@@ -66,6 +99,11 @@ def _edited_paths(change: Change) -> Iterator[str]:
         yield from (path for path in paths[-1:] if "." in posixpath.basename(path))
     elif change.kind == COMMAND and (change.subject in EDITORS or _EDITS_IN_PLACE.match(change.command_text)):
         yield from paths
+    elif change.kind == COMMAND and change.command_text.startswith(f"sed {LEFT_OUT} "):  # the bundle lacks its options
+        for path in paths:
+            status = status_of(data, str(change.node), path)
+            if status and is_later(status.modified_us, change.time_us):
+                yield path
 
 
 def _is_own_file(decision: Decision, path: str) -> bool:
@@ -84,36 +122,43 @@ def _has_started_with(data: ClusterData, decision: Decision, change: Change, pat
     return run is not None and run.begin_us > change.time_us
 
 
-def with_step_to_undo_edit(data: ClusterData, steps: Steps, path: str, decision: Decision) -> Steps:
-    """Put the undoing of the edit of `path` before the clean-up, with the repairs among `steps` as its alternatives."""
-    trouble = decision.trouble
-    if trouble.lasts is False:
+def with_step_to_undo_edit(data: ClusterData, steps: Steps, trigger: Trigger, decision: Decision) -> Steps:
+    """Put the undoing of the edit `trigger` before the clean-up, with the repairs among `steps` as its alternatives."""
+    trouble, quotation = decision.trouble, decision.cause.quotation
+    own = [] if trouble.lasts is False else [trouble.node]
+    path = str(trigger.edited_file)
+    others = (edit.node for edit in trigger.other_edits if _still_stands(data, trouble.resource, edit, path))
+    nodes = sorted(filter(None, (*own, *others)))
+    if not nodes:
         return steps
+    undo = _step_to_undo(data, trouble, path, nodes).named("undo edit", path, *nodes)
     cures = [step for step in steps if step.kind is StepKind.TASK and step.purpose is Purpose.REPAIR]
     cures = [step for step in cures if not step.is_clean_up]
     first = [step for step in steps if step.kind is StepKind.CAUTION]
     searches = [step for step in steps if step.kind is StepKind.SEARCH]
     rest = [step for step in steps if step not in (*cures, *first, *searches)]
-    if decision.cause.quotation is None:  # the service's own log may tell what is wrong with the edit
-        return *first, *searches, *cures, _step_to_undo(data, decision, path), *rest
+    # "Correct that error" says nothing that "correct the edit" does not.
+    errors = {message.words for message in (quotation, decision.reason, *decision.leads) if message}
+    cures = [step for step in cures if not (step.quoted and step.quoted.words in errors)]
+    if quotation is None:  # the service's own log may tell what is wrong with the edit
+        return *first, *searches, *cures, undo, *rest
     if len(cures) != 1:
-        return *first, _step_to_undo(data, decision, path), *map(_if_edit_stays, cures), *rest
-    return *first, _step_to_undo(data, decision, path).or_else(_if_edit_stays(cures[0])), *rest
+        return *first, undo, *map(_if_edit_stays, cures), *rest
+    return *first, undo.or_else(_if_edit_stays(cures[0])), *rest
 
 
 def _if_edit_stays(step: Step) -> Step:
     return replace(step, sentence=Phrase("If the edit is right: {step}", step=step.sentence))
 
 
-def _step_to_undo(data: ClusterData, decision: Decision, path: str) -> Step:
-    trouble = decision.trouble
+def _step_to_undo(data: ClusterData, trouble: Trouble, path: str, nodes: Sequence[str]) -> Step:
     run = last_good_run(data, trouble.resource, None, trouble.time_us)
-    words = {"path": path, "node": trouble.node, "resource": trouble.resource}
-    if not is_below(path, "/etc", "/opt", "/usr"):
+    words = {"path": path, "node": listed(nodes), "resource": trouble.resource}
+    if len(nodes) == 1 and not is_below(path, "/etc", "/opt", "/usr"):
         return Step(
             Phrase("Undo or correct the edit of {path}, on {node} or where its file system is mounted now.", **words)
         )
-    if run is None or run.node in (None, trouble.node):
+    if run is None or run.node in (None, trouble.node, *nodes):
         return Step(Phrase("Undo or correct the edit of {path} on {node}.", **words))
     sentence = Phrase(
         "Undo or correct the edit of {path} on {node}. This shows how it differs from the file on {peer}, where {resource}"
@@ -121,6 +166,4 @@ def _step_to_undo(data: ClusterData, decision: Decision, path: str) -> Step:
         peer=run.node,
         **words,
     )
-    return Step(
-        sentence, (repairs.COMPARE_WITH.fill(peer=run.node, remote=shlex.quote(path), path=path).on(trouble.node),)
-    )
+    return Step(sentence, (repairs.COMPARE_WITH.fill(peer=run.node, remote=shlex.quote(path), path=path).on(nodes[0]),))

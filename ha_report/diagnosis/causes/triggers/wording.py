@@ -5,8 +5,8 @@ from itertools import dropwhile, takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.changes import FILE, SETTING, Change
-from ha_report.common.phrases import format_time
+from ha_report.cluster.model.changes import FILE, SETTING, Change, describe_change
+from ha_report.common.phrases import format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
@@ -45,18 +45,21 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
     activity = trigger.activity
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
-        what = activity.change.sentence
+        changes = activity.change, *trigger.other_edits
+        told = activity.change.sentence
+        if trigger.other_edits:
+            told = describe_change(activity.change, listed(sorted(str(change.node) for change in changes)))
+        what = told
         if activity.change.kind == SETTING and activity.change.name is None:
             what = Phrase("The cluster found the definition of {resource} changed", resource=activity.change.subject)
         sentence = Phrase("{change} at {time}.", change=what, **words)
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
             program = activity.change.command.partition(" ")[0]
-            sentence = Phrase(
-                "{change} at {time}, with {program}.", change=activity.change.sentence, program=program, **words
-            )
+            sentence = Phrase("{change} at {time}, with {program}.", change=told, program=program, **words)
             what = Phrase("{change}, with {program}", change=what, program=program)
         row = DatedChange(activity.begin_us, what)
-        return Part(Aspect.CHANGED, sentence, quotes(data, activity.change.sources), is_trigger=True, change=row)
+        proof = quotes(data, (source for change in changes for source in change.sources))
+        return Part(Aspect.CHANGED, sentence, proof, is_trigger=True, change=row)
     first = activity.texts[0].source
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
     what = Phrase("{change} on {node}", change=activity.clause, node=trouble.node)
@@ -80,7 +83,7 @@ def with_trigger_step(data: ClusterData, steps: Steps, trigger: Trigger, decisio
     """Add to `steps` the undoing of an edit, or a step about a job or a tool that would do the same again."""
     actor, trouble, culprit = trigger.activity, decision.trouble, decision.cause.culprit or ""
     if trigger.edited_file:
-        return with_step_to_undo_edit(data, steps, trigger.edited_file, decision)
+        return with_step_to_undo_edit(data, steps, trigger, decision)
     if actor.change or edits_accounts(actor) or culprit.isdecimal() or not trigger.touched_object:
         return steps  # it does not recur, or the step that frees the port disables it
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}

@@ -179,6 +179,7 @@ def _silent_agent_cause(data: ClusterData, failures: list[Failure]) -> Cause:
         basis=Basis.NONE,
         confidence=LIKELY,
         clause=silent_agent_clause(runs[0], return_code_text(first)),
+        clause_beside_message=Phrase("its agent returned {answer}", answer=return_code_text(first)),
         details=silent_agent_sentence(runs[0]),
         evidence=quotes(data, runs),
         fix=tuple(diagnostic_steps(data, first.resource, first.node, first.time_us)),
