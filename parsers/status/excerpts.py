@@ -48,6 +48,7 @@ class Excerpt:
         own.fail_counts += other.fail_counts
         own.fencings += other.fencings
         own.pending_fencings |= other.pending_fencings
+        own.incomplete_groups += other.incomplete_groups
         own.unread_resources += other.unread_resources
         own.unread_failures += other.unread_failures
         own.attributes |= other.attributes

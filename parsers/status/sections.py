@@ -37,7 +37,7 @@ _HEADINGS = {
     StatusSection.WARNINGS: ("warnings", "warning"),
     StatusSection.OTHER: (
         "negative location constraints", "tickets", "daemon status", "pcsd status", "quorum", "sbd status",
-        "config options", "cluster options", "corosync nodes", "utilization information", "membership information",
+        "config options", "cluster options", "corosync nodes", "membership information",
     ),
     StatusSection.FORECAST: (
         "transition summary", "executing cluster transition", "revised cluster status", "performing requested modifications",
