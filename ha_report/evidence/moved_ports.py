@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import configurations, multi_node_resources
+from ha_report.cluster.config.lookups import configurations, multi_node_resources, parameters_of
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.cluster.time_order import TimeRange
@@ -20,11 +20,12 @@ _MAX_SERVICES = 10  # the latest to have moved; each costs a look into the logs
 _MAX_EARLIER_RUNS = 3
 _ANNOUNCEMENT = lazy_compile(
     r"(?i)\b(?:listen(?:s|ing)?|ready|serving|running|started|accepting connections)(?: \w+){0,3}? (?:on|at):? "
-    r"(?P<where>[^\n]{0,60}?)(?:(?<=[\w\]*]):|(?<= ):|\bport[ :=]+)(?P<port>\d{2,5})(?![\w:-]|\.\d)"
+    r"(?P<where>[^\n]{0,60}?)(?:(?P<colon>(?<=[\w\]* ]):)|\bport[ :=]+)(?P<port>\d{2,5})(?![\w:-]|\.\d)"
 )
-_NOT_FOR_CLIENTS = lazy_compile(
-    r"(?i)\b127\.|localhost|::1\b|socket|(?:^| |\dT)\d{1,2}(?::\d\d)?$"
-)  # the last is a time
+# What stands before ":PORT", unlike a time or "pid:71": a host alone or in a URL, an IP address, a wildcard, or nothing.
+_HOST = lazy_compile(r"(?i)(?:^(?!pid$)[a-z][\w.-]*|://[\w.-]+|\d+(?:\.\d+){3}|[\]* ]|^)$")
+_NOT_FOR_CLIENTS = lazy_compile(r"(?i)\b127\.|localhost|::1\b|socket")
+_NUMBER = lazy_compile(r"\b\d+\b")
 
 Ports = dict[int, Source]  # each with the line that shows it
 
@@ -43,8 +44,24 @@ def port_changes(data: ClusterData) -> Iterator[PortChange]:
     """Yield the services in `data` whose ports differ from those before their last move."""
     for run, earlier_runs in list(_moved_services(data))[-_MAX_SERVICES:]:
         change = _logged_change(data, run, earlier_runs) or _configured_change(data, run, earlier_runs[0])
-        if change and _agrees_with_nodes(data, change, earlier_runs[0].node):
+        if change is None or not _agrees_with_nodes(data, change, earlier_runs[0].node):
+            continue
+        if not (_is_set_by_cluster(data, change) or _has_changed_in_place(data, change, earlier_runs[0])):
             yield change
+
+
+def _is_set_by_cluster(data: ClusterData, change: PortChange) -> bool:
+    """Say whether the resource's parameters have the new ports of `change`, which then hold on every node."""
+    values = (parameters_of(data, change.run.resource) or {}).values()
+    numbers = {number for value in values for number in _NUMBER.findall(value)}
+    return numbers.issuperset(map(str, change.new))
+
+
+def _has_changed_in_place(data: ClusterData, change: PortChange, before_move: RunInterval) -> bool:
+    """Say whether the service still used the old ports of `change` in its first run after `before_move`."""
+    runs = run_intervals_of(data, change.run.resource)
+    first = runs[runs.index(before_move) + 1]
+    return first is not change.run and _announced_ports(data, first).keys() >= change.old.keys()
 
 
 def _moved_services(data: ClusterData) -> Iterator[tuple[RunInterval, list[RunInterval]]]:
@@ -124,6 +141,8 @@ def _announced_ports(data: ClusterData, run: RunInterval) -> Ports:
     ports = {}
     for message in node_messages(data, run.node, period, _ANNOUNCEMENT.search):
         match = _ANNOUNCEMENT.search(message.text) if message.has_own_time and voice.wrote(message) else None
-        if match and int(match["port"]) < FIRST_EPHEMERAL_PORT and not _NOT_FOR_CLIENTS.search(match["where"]):
+        if match is None or (match["colon"] and not _HOST.search(match["where"])):
+            continue
+        if int(match["port"]) < FIRST_EPHEMERAL_PORT and not _NOT_FOR_CLIENTS.search(match["where"]):
             ports[int(match["port"])] = message.source
     return ports

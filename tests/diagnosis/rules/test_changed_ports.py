@@ -21,7 +21,15 @@ def screen(folder, *runs):
 
 
 @pytest.mark.parametrize(
-    "message", ["ready on 192.0.2.5:{}", "Listening at: http://0.0.0.0:{} (71)", "Server listening on port {}."]
+    "message",
+    [
+        "ready on 192.0.2.5:{}",
+        "Listening at: http://0.0.0.0:{} (71)",
+        "Server listening on port {}.",
+        "ready on shop.example:{}",
+        "listening on [::]:{}",
+        "listening on :{}",
+    ],
 )
 def test_another_port_after_a_move_is_the_headline(tmp_path, message):
     text = screen(
@@ -46,10 +54,30 @@ def test_an_earlier_run_on_the_same_node_stands_in_for_a_missing_log(tmp_path):
         ("blue", "connected to 192.0.2.5:5432", "connected to 192.0.2.5:5433"),
         ("blue", "started at Mon May 4 10:10:00", "started at Mon May 4 10:20:31"),
         ("blue", "started at 2026-05-04T10:10", "started at 2026-05-04T10:20"),
+        ("blue", "started at 04/May/2026:10:10:12 +0000", "started at 04/May/2026:10:20:31 +0000"),
+        ("blue", "started at [10:10:12]", "started at [10:20:31]"),
+        ("blue", "started on red pid:1234", "started on blue pid:2345"),
     ],
 )
 def test_other_differences_raise_no_alarm(tmp_path, node, before, after):
     assert "listens on port" not in screen(tmp_path, run(10, "red", before), run(20, node, after, has_ended=False))
+
+
+@pytest.mark.parametrize(("after_move", "is_told"), [(8080, False), (8081, True)])
+def test_a_port_that_was_changed_only_later_is_not_blamed_on_the_move(tmp_path, after_move, is_told):
+    earlier = run(10, "red", "ready on *:8080"), run(20, "blue", f"ready on *:{after_move}")
+    text = screen(tmp_path, *earlier, run(30, "blue", "ready on *:8081", has_ended=False))
+    assert ("listens on port" in text) == is_told
+
+
+@pytest.mark.parametrize(("options", "is_told"), [("--port 8081", False), ("--workers 4", True)])
+def test_a_port_that_the_cluster_sets_is_no_difference_between_nodes(tmp_path, options, is_told):
+    (tmp_path / "crm.txt").write_text(
+        f'primitive shop anything params binfile="/opt/shop" cmdline_options="{options}"\n'
+        "primitive vip IPaddr2 params ip=192.0.2.5\ngroup all vip shop\n"
+    )
+    runs = run(10, "red", "ready on *:8080"), run(20, "blue", "ready on *:8081", has_ended=False)
+    assert ("listens on port" in screen(tmp_path, *runs)) == is_told
 
 
 @pytest.mark.parametrize(("on_last_node", "is_told"), [(8080, True), (80, False)])
