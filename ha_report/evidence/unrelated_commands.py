@@ -42,8 +42,8 @@ def is_unrelated_command(data: ClusterData, change: Change, trouble: Trouble, us
             return trouble.kind is TroubleKind.OPERATION  # a node's return has a row of its own where it matters
         return all(_is_unit_of_other_service(data, unit, trouble.resource) for unit in units)
     if program in _CLUSTER_TOOLS:
-        others = {word for word in operands if _family_of(data, word)}
-        if not others or not others.isdisjoint((trouble.resource, _family_of(data, trouble.resource))):
+        families = {_family_of(data, word) for word in operands} - {None}
+        if not families or trouble.resource in operands or _family_of(data, trouble.resource) in families:
             return False
         has_settled = (trouble.time_us or 0) - change.time_us > ONE_TRANSITION  # the cluster acts on an edit at once
         return has_settled or not _CLEAN_UPS.isdisjoint(arguments)

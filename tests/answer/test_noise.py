@@ -25,7 +25,7 @@ Full List of Resources:
 TIMED_OUT = "Timed Out after 20s"
 
 
-def screen(folder, before, outcome=TIMED_OUT, after="cron[3]: tick"):
+def screen(folder, before, outcome=TIMED_OUT, after="cron[3]: tick", group=""):
     """Return the screen on a start of fs that ends with `outcome`, after the message `before`."""
     controller = "pacemaker-controld[9]:  notice: "
     rows = [
@@ -36,7 +36,7 @@ def screen(folder, before, outcome=TIMED_OUT, after="cron[3]: tick"):
         ("10:00:21", f"{controller}Result of stop operation for fs on red: ok"),
     ]
     (folder / "ha-log").write_text("".join(f"May  4 {time} red {text}\n" for time, text in rows))
-    (folder / "crm.txt").write_text(CONFIGURATION)
+    (folder / "crm.txt").write_text(CONFIGURATION + group)
     (folder / "crm_mon.txt").write_text(STATUS)
     return unwrapped(printed("show", folder))
 
@@ -60,6 +60,11 @@ def screen(folder, before, outcome=TIMED_OUT, after="cron[3]: tick"):
 def test_a_command_gets_no_row_if_it_is_plainly_about_something_else(tmp_path, command, has_row):
     sudo = f"sudo[5]:   ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/{command}"
     assert (f"ann ran sudo {command.split()[0]}" in screen(tmp_path, sudo)) == has_row
+
+
+def test_a_command_on_another_member_of_the_group_keeps_its_row(tmp_path):
+    sudo = "sudo[5]:   ann : PWD=/ ; USER=root ; COMMAND=/usr/sbin/crm_resource --cleanup --resource web"
+    assert "ann ran sudo crm_resource" in screen(tmp_path, sudo, group="group site web fs\n")
 
 
 @pytest.mark.parametrize(
