@@ -466,9 +466,9 @@ def _was_disruptive(incident: Incident) -> bool:
 
 
 def _harms_service(finding: Finding) -> bool:
-    """Say whether `finding` is on a running service that keeps logging an error, or on a broken replica."""
+    """Say whether `finding` is on a running service that keeps logging an error, a pending operation or a broken replica."""
     has_broken_replica = finding.claim.scope.is_about_replicas and finding.severity != "notice"
-    return finding.claim.at_end.is_live_warning or has_broken_replica
+    return finding.claim.at_end.is_live_warning or finding.claim.at_end.is_pending or has_broken_replica
 
 
 def _hides_locked_copy(finding: Finding) -> bool:

@@ -172,6 +172,7 @@ UNKNOWN = (
         ),
         (TIMED_OUT + edit("op stop interval=0s timeout=90s"), "times out at 10:05:30"),
         (TIMED_OUT + edit("op start interval=0s timeout=90s"), "times out at 10:04:40"),
+        (TIMED_OUT + edit("meta failure-timeout=90s"), "times out at 10:04:40"),
         (edit("op stop timeout=10s"), UNKNOWN),  # it has already run for longer
     ],
 )
@@ -230,7 +231,7 @@ def test_the_first_step_frees_the_file_system_that_the_agent_cannot_unmount(tmp_
     text = screen_on_log(tmp_path, earlier + request("stop") + busy)
     assert "has not finished on red: the agent cannot unmount /srv/a" in text
     assert f"1. {step} processes that use /srv/a on red" in text
-    assert "$ fuser -vm /srv/a" in text
+    assert "$ fuser -vmM /srv/a" in text
 
 
 def test_the_process_that_would_get_its_node_fenced_is_to_be_ended_in_time(tmp_path):
@@ -239,3 +240,27 @@ def test_the_process_that_would_get_its_node_fenced_is_to_be_ended_in_time(tmp_p
     (tmp_path / "red/pending.txt").write_text("# ha-report: pending\n==> users db\n6 tail - /srv/a\n")
     screen(tmp_path / "red", "stop")
     assert "1. End tail (pid 6) on red before 10:05:00" in unwrapped(printed("show", tmp_path))
+
+
+def test_the_process_is_not_left_to_finish_if_only_the_time_of_the_fencing_is_unknown(tmp_path):
+    (tmp_path / "red").mkdir()
+    (tmp_path / "red/pending.txt").write_text("# ha-report: pending\n==> users db\n6 tail - /srv/a\n")
+    screen_on_log(tmp_path / "red", request("stop"))
+    assert "1. End tail (pid 6) on red now, or the node will be fenced" in unwrapped(printed("show", tmp_path))
+
+
+@pytest.mark.parametrize(
+    ("role", "last", "headline"),
+    [
+        ("Stopping", "", "The stop operation of db has not finished on red"),
+        ("Starting", "", "The start operation of db has not finished on red"),
+        ("Starting", "Initiating start operation db_start_0 on red", "db is still starting on red"),
+    ],
+)
+def test_with_only_the_other_nodes_log_a_pending_operation_precedes_an_older_incident(tmp_path, role, last, headline):
+    log = result("08:00:00", "start", "ok") + RECOVERED + result("09:30:00", "stop", "ok")
+    log = log.replace(" red", " blue") + logged("10:04:00", f"pacemaker-controld[9]:  notice: {last}", "blue")
+    (tmp_path / "ha-log").write_text(log)
+    (tmp_path / "crm_mon.txt").write_text(STATUS.format(now="10:04:25", role=role))
+    text = unwrapped(printed("show", tmp_path))
+    assert headline in text.partition("failed its monitor")[0]

@@ -14,6 +14,7 @@ from ha_report.history.operations.failed_and_healthy_periods import timeout_ms_i
 
 # As pcs and crmsh write an operation: "stop interval=0s timeout=60s".
 _OPERATION = lazy_compile(r"\b(?P<name>[a-z_]+)(?: [\w-]+=\S+){0,8} timeout=(?P<timeout>\w+)")
+_TIMEOUT = lazy_compile(r"(?<![\w-])timeout\b")  # unlike failure-timeout
 _LIMIT_IN_REASON = lazy_compile(r"Resource agent did not complete within \S+")
 
 
@@ -42,7 +43,7 @@ def _timeouts_reached(data: ClusterData, resource: str, operation: str) -> Itera
 def _timeouts_set(data: ClusterData, resource: str, operation: str) -> Iterator[tuple[int, int | None]]:
     for change in changes_of(data):
         words = _words_of(change)
-        if "timeout" not in words or resource not in (*change.resources, *words.split()):
+        if not _TIMEOUT.search(words) or resource not in (*change.resources, *words.split()):
             continue
         values = {match["name"]: match["timeout"] for match in _OPERATION.finditer(words)}
         if operation in values:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.nodes.service_needs import needs_by_resource
@@ -23,11 +24,17 @@ from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.last_look import with_descendants
 from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
 from ha_report.history.operations.agent_log import agent_line_message
-from ha_report.history.pending_operations import MIGRATIONS, operations_under_way, pending_operations
+from ha_report.history.pending_operations import (
+    MIGRATIONS,
+    OPERATIONS_BY_ROLE,
+    operations_under_way,
+    pending_operations,
+)
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.message import CLUSTER_PROGRAMS
 from ha_report.logs.reader.status_lines import status_lines_with_marks
-from ha_report.placement.deadlines import is_slow
+from ha_report.placement.after_timeout import ends_in_fencing
+from ha_report.placement.deadlines import deadline_of, is_slow
 from ha_report.results.claim import Claim, Depth, StateAtEnd
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
@@ -37,6 +44,7 @@ from ha_report.results.step import Step, StepKind
 _VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")
 _SHELL = lazy_compile(r"-?(?:ba|da|k|z|t?c|fi)?sh")  # an interactive one ignores SIGTERM
 _BUSY_MOUNT = lazy_compile(r"Couldn't unmount (?P<path>/[^\s;,]{0,300}); trying cleanup")  # by the agent Filesystem
+_ROLES = {operation: str(role) for role, operation in OPERATIONS_BY_ROLE.items()}
 _TOLD_WITHOUT_CAUSE = ("stop", "demote", *MIGRATIONS)  # other rules tell starts and promotions
 
 
@@ -62,7 +70,7 @@ def operation_waits(data: ClusterData) -> Iterator[Finding]:
                 steps=tuple(unread_log_steps(data, resource, node, request.time_us)),
             )
             yield decided_finding(data, trouble, draft, state_cause(clause, CAUSE_UNKNOWN))
-    yield from _unlogged_stops(data)
+    yield from _unlogged_operations(data)
 
 
 def _clause(resource: str, node: str, operation: str) -> str:
@@ -74,17 +82,21 @@ def _clause(resource: str, node: str, operation: str) -> str:
     )
 
 
-def _unlogged_stops(data: ClusterData) -> Iterator[Finding]:
-    """Yield the pending stops that only the status shows, as the logs in `data` are those of other nodes."""
+def _unlogged_operations(data: ClusterData) -> Iterator[Finding]:
+    """Yield the pending operations that only the status shows, as the logs in `data` are those of other nodes.
+
+    During an outage, only a stop counts: any other operation is the recovery, and may have only just begun.
+    """
     if not coverage_of(data).has_any_log:
         return
     for resource, node, operation, begin_us, _ in pending_operations(data):
-        if operation != "stop" or begin_us or coverage_of(data).has_log(node):
+        if begin_us or coverage_of(data).has_log(node):
             continue
-        if context := lasting_outages(data, [resource]) or outage_of_service(data, resource, None):
+        context = lasting_outages(data, [resource]) or outage_of_service(data, resource, None)
+        if operation == "stop" or (is_user_service(data, resource) and not context):
             draft = Finding(
                 severity="warning",
-                evidence=tuple(status_lines_with_marks(data, resource, "Stopping")),
+                evidence=tuple(status_lines_with_marks(data, resource, _ROLES.get(operation, "Migrating"))),
                 steps=tuple(unread_log_steps(data, resource, node, None)),
                 claim=Claim(depth=Depth.STATE, at_end=StateAtEnd(is_pending=True)),
             )
@@ -104,7 +116,7 @@ def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause |
                     "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
                 )
             step = Step(
-                sentence, (system.USERS_OF_MOUNT.fill(directory=busy["path"]).on(node),), kind=StepKind.WORKAROUND
+                sentence, (system.USERS_WHILE_MOUNTED.fill(directory=busy["path"]).on(node),), kind=StepKind.WORKAROUND
             )
             message = agent_line_message(line)
             said = Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=message), (line,), resource, message)
@@ -143,6 +155,8 @@ def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Ste
     sentence = Phrase("Let {holder} finish on {node}. If it is stuck, and its work can be repeated, end it:", **words)
     if time := fencing_time(data, resource, node):  # which would end it anyway
         sentence = Phrase("End {holder} on {node} before {time}:", time=time, **words)
+    elif (deadline := deadline_of(data, resource, node)) and ends_in_fencing(data, deadline.pending):
+        sentence = Phrase("End {holder} on {node} now, or the node will be fenced:", **words)
     commands = tuple(command.on(node) for command in _ending_commands(data, node, wait.holders))
     return Step(sentence, commands, kind=StepKind.WORKAROUND)
 
