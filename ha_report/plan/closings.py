@@ -10,7 +10,7 @@ from ha_report.cluster.time_tolerances import CLOCK_SKEW, SLOW_COMMAND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
-from ha_report.facts.specifics import ModeCause
+from ha_report.facts.specifics import ModeCause, Operation
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import BanCause
@@ -29,6 +29,7 @@ class Closing(NamedTuple):
     banned: str | None  # the resource or its group; None for a standby
     time: Bounds
     user: str | None = None
+    is_node_known: bool = True  # otherwise the ban is from `node` or from another
 
     def is_ended_by(self, action: Action) -> bool:
         """Say whether `action` ends this standby or ban."""
@@ -84,7 +85,7 @@ def _standby_set_by(change: Change, node: str | None) -> bool | None:
     """Say whether `change` began or ended the standby of `node`; None if neither."""
     if (change.name, change.subject) == ("attributes standby", node):
         return (change.after or "").lower() in TRUE
-    for action in _actions_of(change):
+    for action in requested_actions(change):
         if (action.name, action.node) == ("standby", node):
             return (action.value or "").lower() in TRUE
     return None
@@ -94,14 +95,14 @@ def _ban_set_by(change: Change, ban: Fact) -> bool | None:
     """Say whether `change` began or ended `ban`; None if neither."""
     if (change.kind, change.subject) == (CONSTRAINT, ban.constraint):
         return change.effect == ADDED
-    for action in _actions_of(change):
+    for action in requested_actions(change):
         is_about_ban = action.resource == ban.resource and action.node in (None, ban.node)
         if is_about_ban and action.verb in (Verb.BAN, Verb.CLEAR_BANS):
             return action.verb is Verb.BAN
     return None
 
 
-def _actions_of(change: Change) -> Sequence[Action]:
+def requested_actions(change: Change) -> Sequence[Action]:
     """Return what the command of `change` asked for, if the logs show only the command and not the effect."""
     is_command = change.kind == COMMAND or change.is_unspecified
     meaning = meaning_of(*change.command_text.split()) if is_command else None
@@ -131,8 +132,10 @@ def requested_bans(data: ClusterData, resources: Sequence[str]) -> list[Closing]
             lifting = action._replace(verb=Verb.CLEAR_BANS)  # a move to a node lifts the ban from there, too
             bans = {key: ban for key, ban in bans.items() if not ban.is_ended_by(lifting)}
         else:
-            for node in [action.node] if action.node else _nodes_left_at(data, runs, change.time_us):
-                bans[action.resource, node] = Closing(node, action.resource, at(change.time_us), change.user)
+            nodes = [action.node] if action.node else _nodes_left_at(data, resources, runs, change.time_us)
+            for node in nodes:
+                ban = Closing(node, action.resource, at(change.time_us), change.user, is_node_known=len(nodes) == 1)
+                bans[action.resource, node] = ban
     return [ban for ban in bans.values() if not _has_started_since(runs, ban)]
 
 
@@ -141,19 +144,24 @@ def _requests(data: ClusterData) -> list[_Request]:
     """Return the logged requests that ban a resource for good, or that may lift a ban."""
     requests = []
     for change in changes_of(data):
-        for action in _actions_of(change):
+        for action in requested_actions(change):
             is_lasting_ban = action.verb is Verb.BAN and not (action.name or action.value)
             if is_lasting_ban or action.verb in (Verb.CLEAR_BANS, Verb.PREFER, Verb.REMOVE_CONSTRAINT):
                 requests.append(_Request(action, change))
     return requests
 
 
-def _nodes_left_at(data: ClusterData, runs: Sequence[Fact], time_us: int) -> list[str]:
-    """Return where a ban without a node applies: where the `runs` were at `time_us`, or else wherever none began later."""
+def _nodes_left_at(data: ClusterData, resources: Sequence[str], runs: Sequence[Fact], time_us: int) -> list[str]:
+    """Return where a ban without a node applies: where the `runs` were at `time_us`, or else where no start followed.
+
+    crm_resource refuses such a ban while the resource is active on several nodes.
+    """
     current = {run.node for run in runs if run.span[0] <= time_us <= run.span[1]}
-    if len(current) == 1:
-        return list(filter(None, current))
+    if current:
+        return list(filter(None, current)) if len(current) == 1 else []
+    failures = (fact for name in resources for fact in facts_of_resource(data, name, FactKind.FAILED))
     later = {run.node for run in runs if run.span[0] > time_us}
+    later |= {fact.node for fact in failures if fact.operation is Operation.START and (fact.time_us or 0) > time_us}
     return [node for node in cluster_nodes(data) if node not in later]
 
 
@@ -165,5 +173,6 @@ def reasons_of_requested_bans(data: ClusterData, resources: Sequence[str], node:
     """Yield an obstacle for each of the `requested_bans` of `resources` from `node`."""
     for ban in requested_bans(data, resources):
         if ban.node == node:
-            text = Phrase("A constraint bans {resource} from {node}", resource=ban.banned, node=node)
-            yield Reason("left-by-move", text, resource=ban.banned, node=node)
+            place = node if ban.is_node_known else None
+            text = Phrase("A constraint bans {resource} from {node|its last node}", resource=ban.banned, node=place)
+            yield Reason("left-by-move", text, resource=ban.banned, node=place)

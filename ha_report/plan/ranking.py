@@ -74,11 +74,13 @@ class Ranking:
         """Return a sort key, the best way first.  The doubt counts three times, each time in finer grades."""
         destroys = any(command.effect == "destroys" for command in commands_in(way.steps))
         is_guess = way.doubt >= Doubt.UNKNOWN_CAUSE and not any(map(self._removals.is_advised, way.steps))
-        doubt = max(way.doubt, Doubt.UNKNOWN_CAUSE) if self._closed.reopens_broken_node(way.steps) else way.doubt
+        reopens_broken_node = self._closed.reopens_broken_node(way.steps)
+        doubt = max(way.doubt, Doubt.UNKNOWN_CAUSE) if reopens_broken_node else way.doubt
         side_effects = self._side_effects(way)
         return (
             destroys,
             len(way.left),
+            self._closed.meets_same_fault(way.steps, way.findings),
             max(doubt, Doubt.UNKNOWN_CAUSE),  # only whether it overrides what somebody has configured
             is_guess,
             side_effects.leaves_other_down,
@@ -86,6 +88,7 @@ class Ranking:
             max(doubt, Doubt.COMMANDS),  # a known fix is sure enough to spare a running resource
             side_effects.interrupted_count,
             doubt,
+            reopens_broken_node,
             len(way.steps),
         )
 

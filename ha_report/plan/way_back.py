@@ -1,10 +1,11 @@
 """Finds the way back: the node on which a service ran well until somebody closed that node with a standby or a ban."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.whole_groups import collapse_groups
+from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.changes import COMMAND, NODE_KINDS, SETTING, Change
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.shared_volumes import shared_volume_of
@@ -24,13 +25,16 @@ from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import next_start
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import family_of, service_of, top_of
-from ha_report.knowledge.actions import CLUSTER_TOOLS
-from ha_report.plan.closings import Closing, closings_of
+from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
+from ha_report.knowledge.error_classes import Error
+from ha_report.plan.closings import Closing, closings_of, requested_actions
 from ha_report.plan.procedures import repairs_of, resumes
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps, commands_in
 from ha_report.wording.times import is_vague, time_formatter, when_phrase
+
+_CLUSTER_COMMANDS = ("pcs", "crm", "cibadmin")  # how their names begin
 
 
 class ClosedNodes:
@@ -60,8 +64,20 @@ class ClosedNodes:
 
     def reopens_broken_node(self, steps: Steps) -> bool:
         """Say whether `steps` end a standby or ban that followed a fault of the node."""
-        ended = (each for each in self._closings for step in steps if any(map(each.is_ended_by, step.actions)))
-        return any(map(self._follows_fault, ended))
+        return any(map(self._follows_fault, self._ended_by(steps)))
+
+    def meets_same_fault(self, steps: Steps, repaired: Sequence[Finding]) -> bool:
+        """Say whether `steps` reopen a node on which a cause that is not among the `repaired` holds as well."""
+        numbers = {finding.number for finding in repaired}
+        left = [cause for cause in self._causes if cause.number not in numbers]
+        return any(self._holds_on(cause, closing) for closing in self._ended_by(steps) for cause in left)
+
+    def _ended_by(self, steps: Steps) -> list[Closing]:
+        return [each for each in self._closings for step in steps if any(map(each.is_ended_by, step.actions))]
+
+    def _holds_on(self, cause: Finding, closing: Closing) -> bool:
+        """Say whether `cause` lies on a shared file system, or in a change that has also reached the closed node."""
+        return self._is_on_shared_volume(cause) or self._has_got(closing, self._triggers_of(cause))
 
     def attributed(self, step: Step) -> Step:
         """Return `step`, saying who set the standby or ban that the step ends, and whether the service ran until then."""
@@ -69,13 +85,13 @@ class ClosedNodes:
         if closing is None or not resumes(step) or len(step.actions) > 1 or is_vague(closing.time):
             return step
         words = {
-            "node": closing.node,
+            "node": closing.node if closing.is_node_known else None,
             "resource": closing.banned,
             "user": closing.user,
             "when": when_phrase(closing.time, time_formatter(self._data)),
         }
         if closing.banned:
-            request = Phrase("Unless {resource} must still stay off {node}, lift that ban.", **words)
+            request = Phrase("Unless {resource} must still stay off {node|its last node}, lift that ban.", **words)
             origin = Phrase("{user|Someone} set the ban {when}", **words)
         else:
             request = Phrase("Take {node} out of standby when it is ready.", **words)
@@ -119,39 +135,59 @@ class ClosedNodes:
         if len(failures) > 1 or any(next_start(self._data, name, closing.node, us) is None for name, us in failures):
             return True
         faults = (each for each in self._findings if each.node == closing.node and _is_lasting_fault_of_machine(each))
-        times_us = (microseconds(fault.time) for fault in faults if fault.time)
+        times_us = [microseconds(fault.time) for fault in faults if fault.time]
+        errors = (each for each in events_of(self._data, "disk-error", "kernel-bug") if each.writer == closing.node)
+        times_us += [error.time_us for error in errors if error.time_us]
         return any(closed_us - CAUSE_TO_EFFECT <= time_us <= closed_us for time_us in times_us)
 
     def _follows_service(self, cause: Finding) -> bool:
         """Say whether `cause` is no fault of a node, as it lies in the CIB or on a file system that moves along."""
         if not (cause.claim.failures and cause.basis.names_cause):
             return False
-        path = cause.claim.reasoning.faulty_object or ""
-        volume = shared_volume_of(self._data, path)
-        if volume and volume != path.rstrip("/"):
+        if self._is_on_shared_volume(cause):
             return True
         tasks = [step for step in repairs_of(cause) if step.kind is StepKind.TASK and not resumes(step)]
         is_complete = all(step.actions and not step.alternatives for step in tasks)
         is_in_cib = all(command.tool in CLUSTER_TOOLS and not command.blanks for command in commands_in(tasks))
         return bool(tasks) and is_complete and is_in_cib
 
+    def _is_on_shared_volume(self, cause: Finding) -> bool:
+        """Say whether `cause` is a file that moves along.  A denial need not be: each node has its own accounts."""
+        if cause.claim.reasoning.defect is Error.DENIED:
+            return False
+        path = cause.claim.reasoning.faulty_object or ""
+        volume = shared_volume_of(self._data, path)
+        return bool(cause.claim.failures) and cause.basis.names_cause and volume not in (None, path.rstrip("/"))
+
     def _has_changed_since_start(self, closing: Closing) -> bool:
         """Say whether a parameter has changed since `closing`, or the node has got the change that broke another."""
+        if any(self._is_later_parameter(change, closing) for change in changes_of(self._data)):
+            return True
+        return any(self._has_got(closing, self._triggers_of(cause)) for cause in self._causes)
+
+    def _is_later_parameter(self, change: Change, closing: Closing) -> bool:
+        """Say whether `change` has set a parameter with which the service has not run on the node of `closing`."""
+        if change.time_us < (closing.time.latest_us or 0):
+            return False
+        if change.kind == SETTING and change.name_text.startswith("params "):
+            return change.subject in self._resources
+        return any(
+            each.verb is Verb.SET_PARAMETER and each.resource in self._resources for each in requested_actions(change)
+        )
+
+    def _has_got(self, closing: Closing, triggers: Sequence[Change]) -> bool:
+        """Say whether one of `triggers` has reached the node of `closing` since the service last started there."""
         runs = filter(None, (self._last_run(name, closing.node) for name in self._resources))
         started_us = min((run.span[0] for run in runs), default=0)
-        harmful = {_work_of(change) for change in self._triggers() if change.kind in NODE_KINDS}
-        for change in changes_of(self._data):
-            is_parameter = change.kind == SETTING and change.name_text.startswith("params ")
-            if is_parameter and change.subject in self._resources and change.time_us > (closing.time.latest_us or 0):
-                return True
-            if change.node == closing.node and change.time_us > started_us and _work_of(change) in harmful:
-                return True
-        return False
+        if any(self._is_later_parameter(change, closing) for change in triggers):
+            return True
+        harmful = {_work_of(change) for change in triggers if _changes_machine(change)}
+        own = (change for change in changes_of(self._data) if change.node == closing.node)
+        return any(change.time_us > started_us and _work_of(change) in harmful for change in own)
 
-    def _triggers(self) -> Iterator[Change]:
-        for cause in self._causes:
-            facts = (fact_with_id(self._data, fact_id) for fact_id in cause.claim.reasoning.triggers)
-            yield from (change_of(self._data, fact) for fact in facts if fact.kind is FactKind.CHANGED)
+    def _triggers_of(self, cause: Finding) -> list[Change]:
+        facts = (fact_with_id(self._data, fact_id) for fact_id in cause.claim.reasoning.triggers)
+        return [change_of(self._data, fact) for fact in facts if fact.kind is FactKind.CHANGED]
 
 
 def _lasted_until(run: Fact, closing: Closing) -> bool:
@@ -167,6 +203,11 @@ def _is_lasting_fault_of_machine(finding: Finding) -> bool:
     claim = finding.claim
     is_fault = claim.topic in (Topic.FAULT, Topic.NETWORK, Topic.MESSAGE) and not claim.failures
     return is_fault and claim.over_us is None and finding.severity == "error" and finding.basis.names_cause
+
+
+def _changes_machine(change: Change) -> bool:
+    """Say whether `change` is to a node, unlike a cluster command, which is only typed on one."""
+    return change.kind in NODE_KINDS and not (change.kind == COMMAND and change.subject.startswith(_CLUSTER_COMMANDS))
 
 
 def _work_of(change: Change) -> tuple[str, str]:

@@ -29,7 +29,7 @@ def crashed(second):
     return [result, *stopped(second + 1), *started(second + 3)]
 
 
-def outage(folder, command, *, before=None, after=(), result="error", agent="Dummy", failed=()):
+def outage(folder, command, *, before=None, after=(), result="error", agent="Dummy", failed=(), spare=""):
     """Return the plan after `command` took shop off node01, and shop failed to start on node02."""
     log = [*(started(60) if before is None else before), sudo(3600, command), *(stopped(3601) if before != [] else ())]
     log += [*started(3605, "node02", result), *after]
@@ -41,7 +41,7 @@ def outage(folder, command, *, before=None, after=(), result="error", agent="Dum
         *(
             ["  * Node node01: standby", "  * Online: [ node02 ]"]
             if command == STANDBY
-            else ["  * Online: [ node01 node02 ]"]
+            else [f"  * Online: [ node01 node02 {spare} ]"]
         ),
         "Full List of Resources:",
         f"  * shop\t(ocf:heartbeat:{agent}):\t Stopped",
@@ -82,6 +82,12 @@ def test_a_ban_that_a_later_command_has_lifted_gets_no_step(tmp_path, lifting):
 
 def test_a_ban_without_a_node_is_lifted_although_the_log_lacks_the_run_that_it_ended(tmp_path):
     assert changes(outage(tmp_path, BAN, before=[]), Purpose.RESTORE) == [(Verb.CLEAR_BANS, "node01")]
+
+
+def test_a_ban_that_may_be_from_either_of_two_nodes_is_lifted_on_both(tmp_path):
+    plan = outage(tmp_path, BAN, before=[], spare="node03")
+    assert changes(plan, Purpose.RESTORE) == [(Verb.CLEAR_BANS, None)]
+    assert "node01" not in plan[0].sentence
 
 
 def test_a_service_is_not_said_to_have_run_on_a_node_that_only_stood_by(tmp_path):
