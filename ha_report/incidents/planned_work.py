@@ -1,4 +1,9 @@
-"""Finds the requests that make a healthy cluster stop or move a service."""
+"""Finds the requests that make a healthy cluster stop or move a service.
+
+A *request* is an edit of the configuration, a clean-up, a rule that took effect, or a standby, maintenance or shutdown.
+A `stop` is the fact on a resource's outage, and its *decision* is the scheduler's logged plan to stop that resource.  A
+*family* is the resources that groups and constraints connect.
+"""
 
 from collections.abc import Iterable, Sequence
 from operator import itemgetter
@@ -80,7 +85,13 @@ def first_shutdowns(data: ClusterData) -> dict[Fact, Fact]:
 def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME) -> Fact | None:
     """Return the request made after `since_us` that caused `stop`, an outage or a failed stop; else None.
 
-    That is the change that aborted the transition.  Without such a record, it is the last request that fits in time.
+    1. A stop behind the cluster's back belongs to the maintenance in which it happened.
+    2. A stop for a shutdown belongs to that shutdown, or to a standby that was already emptying the node.
+    3. A stop that maintenance mode postponed belongs to the edit that disabled the resource.
+    4. An unintended stop that a failure made the scheduler plan has no request.
+    5. Otherwise it is the last request that concerns the resource, at the time of the change that aborted the
+       transition or, without such a record, shortly before the stop.
+    6. Failing that, it is that change itself, an edit just before the transition, or a command in sudo's log.
     """
     if not unwatched_lines(data).isdisjoint(stop.sources):
         return _unwatched_period(data, stop)
@@ -173,6 +184,7 @@ def _edit_before_transition(data: ClusterData, requests: Sequence[Fact], stop: F
 
 
 def _planned_with(data: ClusterData, decision: StopDecision) -> set[str]:
+    """Return the resources that the scheduler acted on in the same run as `decision`."""
     return {name for run in runs_at(data, decision.time_us) for name in run.resources}
 
 

@@ -1,4 +1,9 @@
-"""The story's details: the starts and ends of facts between the links of accounts, except those that others imply."""
+"""Selects the details of the story: the starts and ends of facts that get a line even if no account mentions them.
+
+The story is the list of events under "What happened", and a *step* is one line of that list.  A *boundary* is the start
+or the end of a fact: a standby can give one step when it begins, and another when it ends.  A boundary is left out if
+another step implies it, as "web moved to node02" implies a stop and a start.
+"""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -54,13 +59,17 @@ def detail_boundaries(data: ClusterData) -> list[FactBoundary]:
 
 
 def _is_notable(fact: Fact) -> bool:
-    """Say whether a fact of the kinds that are often routine is worth a step."""
+    """Say whether `fact`, which is of a kind in `_OFTEN_ROUTINE`, is worth a step.
+
+    `fact.follows` is set if the fact belongs to another one, as a clean-up belongs to the failure that it clears.
+    """
     if fact.kind is FactKind.DEVICE_TRIED:
         return not fact.specifics_as(DeviceAnswer).has_succeeded
     if fact.kind is FactKind.CLEANED_UP:
         return fact.follows is not None
     if fact.kind is FactKind.HELD:
         return fact.hold_cause is HoldCause.BLOCKED and fact.follows is not None
+    # What is left is a ban or a new DC.  Either needs a known beginning, and a ban must not come from a constraint.
     return fact.ban_cause is not BanCause.CONSTRAINT and fact.begin.earliest_us is not None
 
 
@@ -69,20 +78,27 @@ def _resource_boundaries(data: ClusterData) -> Iterator[FactBoundary]:
     transfers = facts_of(data, *TRANSFERS)
     outages = [fact for fact in facts_of(data, FactKind.DOWN, FactKind.UNSEEN) if _needs_step(data, fact)]
     yield from map(FactBoundary, (*transfers, *outages))
-    starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
-    starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(data, FactKind.RAN_TWICE)}
-    stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
+    # A move or restart ends with a start, and a run on a second node begins with one.
+    implied_starts = {(fact.resource, fact.node, fact.end) for fact in transfers}
+    implied_starts |= {(fact.resource, fact.node, fact.begin) for fact in facts_of(data, FactKind.RAN_TWICE)}
+    # A move, a restart and an outage each begin with a stop.
+    implied_stops = {(fact.resource, fact.begin.latest_us) for fact in (*transfers, *outages)}
     for run in facts_of(data, FactKind.RAN, FactKind.PROMOTED):
-        is_new_start = run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in starts
+        is_new_start = run.kind is FactKind.PROMOTED or (run.resource, run.node, run.begin) not in implied_starts
         if run.was_started and is_new_start:
             yield FactBoundary(run)
         stopped_us = run.end.latest_us if run.end else None
-        if stopped_us and (run.resource, stopped_us) not in stops:
+        if stopped_us and (run.resource, stopped_us) not in implied_stops:
             yield FactBoundary(run, is_end=True)
 
 
 def _needs_step(data: ClusterData, outage: Fact) -> bool:
-    """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
+    """Say whether the start of `outage` gets a step.
+
+    It gets none if the resource was not seen to stop, or was disabled or deleted.  An UNSEEN time gets one only if it
+    still lasts, and began with a failure or a lost node.  Any other outage gets one unless a move or restart ended it
+    quickly, since the step for that move says enough.
+    """
     was_seen_to_stop = outage.node is not None and outage.time_us is not None
     if not was_seen_to_stop or outage.is_intended:
         return False
