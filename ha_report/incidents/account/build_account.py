@@ -1,4 +1,9 @@
-"""Puts the links of an incident together, each once and in order."""
+"""Puts the links of an incident together, each once and in order.
+
+Other modules of this package make the links of each role: trigger, fault, later troubles, repairs, and the
+*consequences* (what the cluster did, and what still holds).  These sources overlap: a ban can be both an obstacle and a
+state at the end.  Most functions here decide which of two such links stays.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -74,6 +79,7 @@ def account_of(
 
 
 def _circumstances(data: ClusterData, incident: Incident, account: IncidentAccount) -> Circumstances:
+    """Return the faulty change and the hindrances of `incident`, or the planned stop that met a missing spare."""
     change = faulty_change(data, incident, account)
     hindrances = hindrances_of(data, incident, account, follows_change=change is not None)
     lacked_spare = any(each.is_of_spare for each in hindrances)
@@ -106,6 +112,7 @@ def _covering_obstacles(consequences: Sequence[AccountLink], obstacles: Sequence
 
 
 def _first_change_us(triggers: Sequence[AccountLink]) -> int | None:
+    """Return the earliest possible time of the first change among `triggers`; None without one."""
     for link in triggers:
         if link.kind is FactKind.CHANGED:
             return link.time.earliest_us
@@ -258,6 +265,7 @@ def _obstacle_links(
 
 
 def _explains_outage(explained: ExplainedLink) -> bool:
+    """Say whether `explained` is a link on an outage, or on a finding alone, whose finding keeps something down."""
     link, finding = explained
     if finding is None or not finding.claim.outages:
         return False

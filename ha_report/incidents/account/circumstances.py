@@ -1,4 +1,9 @@
-"""What somebody would have to do differently, besides the fault itself: a change, and what prevented a failover."""
+"""What somebody would have to do differently, besides the fault itself: a change, and what prevented a failover.
+
+These are the *circumstances* of an incident.  In "oncall edited /etc/shop.conf, and shop failed to start, while node02
+was still in standby", the edit is the *faulty change* and the standby is a *hindrance*. The classes here hold them, and
+add them to the headline of the fault.
+"""
 
 from enum import Enum
 from typing import NamedTuple

@@ -1,4 +1,9 @@
-"""Finds the change that brought a fault about: one that was corrected to end the outage, or one that the fault names."""
+"""Finds the change that brought a fault about: one that was corrected to end the outage, or one that the fault names.
+
+For example, somebody edits a file, the service fails, and it comes back after the next edit of that file.  The first
+edit is the faulty change, and the second is its *correction*. The *object* of a change is the file, package, setting,
+unit or interface that it was made to.
+"""
 
 from itertools import product
 from typing import NamedTuple
@@ -177,6 +182,7 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
 
 
 def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) -> FaultyChange:
+    """Describe the change `fact` to the object `changed`.  A run of an editor becomes "X edited PATH"."""
     change, made = change_of(data, fact), dated(fact)
     clause, unrepaired = made.statement.text, []
     is_edit = change.subject in _EDITING_PROGRAMS if change.kind == COMMAND else change.kind == FILE

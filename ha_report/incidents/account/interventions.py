@@ -1,4 +1,9 @@
-"""The links for what people did: the trigger before the fault, and the repairs after it."""
+"""The links for what people did: the trigger before the fault, and the repairs after it.
+
+A *trigger* is a change that the fault's finding blames, or the *request* (such as a move or a standby) that the cluster
+was carrying out when something failed.  The *ending* is the fact that ended the service's last wait, such as a clean-up
+or the end of a standby.  A link's *tie* says how firmly it is connected with the incident.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -138,7 +143,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
         if len(nodes) > 1 and request in shutdowns:
             text = Phrase("The cluster was stopped on {nodes}", nodes=listed(nodes))
             return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
-    is_period = request.end != request.begin  # such as a standby, unlike a single command
+    is_period = request.end != request.begin  # a standby has a length, whereas a command is an instant
     is_outside_period = is_period and request not in incident.facts
     # A node came back from standby, and the service stopped elsewhere in order to move back to it.
     is_return = is_outside_period and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
@@ -216,6 +221,11 @@ def _last_correction_us(data: ClusterData) -> int:
 
 
 def _ending_links(data: ClusterData, ending: Fact) -> Iterator[AccountLink]:
+    """Yield the decisive link for `ending`, the fact that ended the service's wait.
+
+    It is a repair if somebody acted, or lifted a standby, maintenance or constraint.  Anything else that ended, such as
+    the absence of a node, is a response of the cluster.
+    """
     is_action = ending.end == ending.begin
     is_lifted = ending.kind in (FactKind.STANDBY, FactKind.MAINTENANCE) or ending.ban_cause is BanCause.CONSTRAINT
     role = LinkRole.REPAIR if is_action or is_lifted else LinkRole.RESPONSE
@@ -290,6 +300,7 @@ def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:
+    """Return a link in `role` for the action in `facts`.  A confirmed fencing is told with the confirming command."""
     statement = describe_start(facts, None)
     command = confirming_command(data, facts[0]) if facts[0].kind is FactKind.FENCING_CONFIRMED else None
     if command:
