@@ -80,10 +80,19 @@ class _Comparison:
         clues = self._content_clues(own, other)
         if other and (rights := self._rights_sentence(own, other)):  # a file that was replaced often differs in both
             clues.insert(0, self._clue(own, rights, own.source, other.source))
-        if clues:
+        if clues or self._changed_with_its_file(own, other):
             return clues
         changes = (clue._replace(is_change=True) for clue in self._change_clues(own))
         return [clue for clue in changes if not (clue.is_minor and self._works_on_peer(own, other))]
+
+    def _changed_with_its_file(self, own: PathStatus, other: PathStatus | None) -> bool:
+        """Say whether the directory `own` has the rights of `other`, and changed just when a file in it was written."""
+        if own.kind != "directory" or other is None or owner_and_mode_of(own) != owner_and_mode_of(other):
+            return False
+        return any(
+            file.kind == "file" and file.modified_us == own.changed_us and posixpath.dirname(file.path) == own.path
+            for file in statuses_of(self.data, self.node).values()
+        )
 
     def _works_on_peer(self, own: PathStatus, other: PathStatus | None) -> bool:
         """Say whether the resource has started on the other node, where the path had the same owner and mode."""
