@@ -167,7 +167,9 @@ def _differing_file_fault(inquiry: Inquiry, path: str, peer: str, differences: S
     reported = (named or differences)[:MAX_QUOTED_LINES]
     parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
     if named or len(differences) == 1:
-        title = _difference_title(reported[0], peer)
+        title = _difference_title(reported[0], inquiry.node, peer)
+        if reported[0].local and not reported[0].other:
+            parts = (parts[0]._replace(addition=""), *parts[1:])
     else:
         title = Phrase("{path} differs from that of {peer}", path=path, peer=peer)
     fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
@@ -217,13 +219,13 @@ def _mentions(message: Message, word: str) -> bool:
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
-def _difference_title(difference: LineDifference, peer: str) -> Phrase:
+def _difference_title(difference: LineDifference, node: str, peer: str) -> Phrase:
     local, other = (line and shortened(line.text) for line in (difference.local, difference.other))
-    words = {"path": difference.path, "own": local, "other": other, "peer": peer}
+    words = {"path": difference.path, "own": local, "other": other, "node": node, "peer": peer}
     if local and other and len(local) + len(other) <= _LONGEST_PAIR:
         return Phrase('{path} has "{own}" instead of "{other}"', **words)
     if local:
-        return Phrase('{path} has "{own}", unlike on {peer}', **words)
+        return Phrase('{path} has "{own}" on {node}, unlike on {peer}', **words)
     return Phrase('{path} lacks "{other}"', **words)
 
 

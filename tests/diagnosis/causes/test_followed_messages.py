@@ -35,7 +35,12 @@ def test_the_differing_line_that_the_message_names_is_the_cause(tmp_path):
 @pytest.mark.parametrize(
     ("red", "blue", "title", "step"),
     [
-        ("a 1", "a 1\npool_size 9", 'has "pool_size 9", unlike on red', "Remove line 2 of /etc/shop/shop.conf on blue"),
+        (
+            "a 1",
+            "a 1\npool_size 9",
+            '"pool_size 9" on blue, unlike on red',
+            "Remove line 2 of /etc/shop/shop.conf on blue",
+        ),
         ("a 1\npool_size 9", "a 1", 'lacks "pool_size 9"', 'Add "pool_size 9" to /etc/shop/shop.conf on blue'),
     ],
 )
@@ -45,6 +50,13 @@ def test_a_line_that_only_one_node_has_is_removed_or_added(tmp_path, red, blue, 
     assert f'"pool_size 9" on {"red" if "pool" in red else "blue"}, but not on' in finding.cause
     assert finding.remedy[0].startswith("Replace /etc/shop/shop.conf on blue with the one from red")
     assert finding.steps[0].alternatives[0].sentence.startswith(step)
+
+
+@pytest.mark.parametrize(("red", "blue", "is_repeat"), [("a 1", "a 1\npool_size 9", True), ("pool_size 9", "", False)])
+def test_a_difference_that_the_title_tells_whole_adds_nothing(tmp_path, red, blue, is_repeat):
+    finding = first_finding(tmp_path, "pool_size is too small", f"b 2\n{red}", f"b 2\n{blue}")
+    (part,) = (part for part in finding.wording.parts if "but not on" in part.sentence)
+    assert (part.addition == "") == is_repeat
 
 
 @pytest.mark.parametrize(("red", "blue"), [("name red", "name blue"), ("a 1\nb 2", "b  2\na 1")])
