@@ -32,6 +32,7 @@ class FencingNotice(NamedTuple):
     fencing: Fencing | None
     boot: Boot | None  # between the fencing and the notice
     activity: Event | None  # the node took part in its own fencing, and its cluster has not restarted since
+    restart: Event | None = None  # if no boot is logged: the start of corosync between the request and the notice
 
 
 def dead_daemons(data: ClusterData) -> list[Fact]:
@@ -113,7 +114,17 @@ def _build_notice(data: ClusterData, line: Event) -> FencingNotice:
     boot = _boot_after(data, fencing) if fencing else None
     if boot and boot.time_us < time_us:
         return FencingNotice(line, fencing, boot, None)
-    return FencingNotice(line, fencing, None, _last_fencing_activity(data, line))
+    if activity := _last_fencing_activity(data, line):
+        return FencingNotice(line, fencing, None, activity)
+    return FencingNotice(line, fencing, None, None, _restart_after(data, fencing, line) if fencing else None)
+
+
+def _restart_after(data: ClusterData, fencing: Fencing, notice: TimedEvent) -> Event | None:
+    """Return the start of corosync on the fenced node between the request of `fencing` and `notice`."""
+    if fencing.request is None:
+        return None
+    starts = logged_by(data, fencing.node, fencing.request.time_us + ROUNDING, notice.time_us, "stack-started")
+    return next((start for start in starts if start.program == COROSYNC), None)
 
 
 def _boot_after(data: ClusterData, fencing: Fencing) -> Boot | None:
@@ -132,7 +143,7 @@ def _last_fencing_activity(data: ClusterData, notice: TimedEvent) -> Event | Non
 
 def _notice_fact(data: ClusterData, notice: FencingNotice) -> Fact:
     line, survival = notice.line, None
-    if notice.boot:
+    if notice.boot or notice.restart:
         survival = FencingSurvival.AFTER_BOOT
     elif notice.activity:
         survival = FencingSurvival.KEPT_RUNNING

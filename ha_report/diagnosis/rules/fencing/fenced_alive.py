@@ -34,7 +34,6 @@ from ha_report.facts.episodes import fact_of_boot
 from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.of_daemons import FencingNotice, notice_facts
 from ha_report.history.last_state import is_node_up
-from ha_report.history.nodes.boots import Boot
 from ha_report.history.nodes.fencing import Fencing, fencing_succeeded
 from ha_report.history.settings.folds import is_put_in_standby
 from ha_report.knowledge.actions import Place
@@ -54,27 +53,25 @@ def fenced_alive(data: ClusterData) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for notice, fact in notice_facts(data).items():
-        yield (
-            _early_rejoin_finding(data, notice.line, notice.boot, fact) if notice.boot else _finding(data, notice, fact)
-        )
+        is_back = notice.boot or notice.restart
+        yield _early_rejoin_finding(data, notice, fact) if is_back else _finding(data, notice, fact)
 
 
-def _early_rejoin_finding(data: ClusterData, event: Event, boot: Boot, fact: Fact) -> Finding:
-    words = {"node": boot.node, "by": event.value or Phrase("another node")}
-    trouble = trouble_of_state(TroubleKind.FENCING, node=boot.node, time_us=event.time_us, facts=ids_of(fact))
-    offer = state_cause(
-        headline(fact), CERTAIN, Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words)
-    )
+def _early_rejoin_finding(data: ClusterData, notice: FencingNotice, fact: Fact) -> Finding:
+    event, boot, node = notice.line, notice.boot, str(notice.line.writer)
+    words = {"node": node, "by": event.value or Phrase("another node")}
+    trouble = trouble_of_state(TroubleKind.FENCING, node=node, time_us=event.time_us, facts=ids_of(fact))
+    if boot:
+        details = Phrase("Only after its boot was {node} notified that {by} had fenced it.", **words)
+    else:
+        details = Phrase("Only after corosync had started again was {node} notified that {by} had fenced it.", **words)
+    boot_parts = fact_parts(data, [fact_of_boot(data, boot)]) if boot else ()
     draft = Finding(
-        wording=FindingWording(parts=(*fact_parts(data, [fact_of_boot(data, boot)]), _STAYS_STOPPED)),
-        evidence=quotes(data, [event, boot.source]),
-        steps=(
-            *_restart_steps(data, boot.node),
-            *_steps_to_end_standby(data, boot.node),
-            *_steps_to_delay_corosync(data),
-        ),
+        wording=FindingWording(parts=(*boot_parts, _STAYS_STOPPED)),
+        evidence=quotes(data, [event, boot.source if boot else notice.restart]),
+        steps=(*_restart_steps(data, node), *_steps_to_end_standby(data, node), *_steps_to_delay_corosync(data)),
     )
-    return decided_finding(data, trouble, draft, offer)
+    return decided_finding(data, trouble, draft, state_cause(headline(fact), CERTAIN, details))
 
 
 def _restart_steps(data: ClusterData, node: str | None) -> Iterator[Step]:
