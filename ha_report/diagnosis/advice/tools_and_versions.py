@@ -108,7 +108,7 @@ def package_manager(data: ClusterData) -> str | None:
 
 @per_cluster
 def has_systemd(data: ClusterData) -> bool:
-    """Say whether the nodes run systemd; True unless systemctl denies it, or the software is older than that."""
+    """Say whether the nodes run systemd; True unless systemctl or the logs deny it, or the software is older than that."""
     if any(isinstance(file.facts, MachineFacts) and file.facts.without_systemd for file in data.facts):
         return False
     corosync = parse_version(data.cluster.versions.get("corosync", "")) or package_version(data, "corosync")
@@ -117,11 +117,18 @@ def has_systemd(data: ClusterData) -> bool:
         is_heartbeat(data)
         or not has_pacemaker(data, 1, 1, 8)
         or _is_old_by_wording_alone(data)
+        or _is_started_by_init_script(data)
         or corosync[:1] == (1,)
         or "cman" in stack
         or "openais" in stack
         or _BEFORE_SYSTEMD.search(_distribution_hints(data))
     )
+
+
+def _is_started_by_init_script(data: ClusterData) -> bool:
+    """Say whether Pacemaker's init script logged a start in `data`, and systemd logged nothing."""
+    has_script = any(event.program == "pacemaker" for event in events_of(data, "daemon-started"))
+    return has_script and "systemd" not in logging_programs(data)
 
 
 def _is_old_by_wording_alone(data: ClusterData) -> bool:
