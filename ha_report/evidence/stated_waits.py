@@ -1,5 +1,7 @@
 """What a service itself said it was waiting for when one of its operations timed out."""
 
+from collections.abc import Iterable
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.common.safe_regex import lazy_compile
@@ -15,6 +17,11 @@ _WAITING = lazy_compile(
     r"(?i)\bwaiting (?:up to \d+ ?\w* )?(?:for|on|until) "
     r"(?!(?:new |incoming |a |the next )?(?:client )?(?:connection|request|client|job|message|event|work|input)s?\W*(?:$|on ))"
 )
+# A pause of a fixed length that begins now: neither a limit ("up to"), nor time that has passed, nor a wait to retry.
+_PAUSE = lazy_compile(
+    r"(?i)^(?:\w+: )?(?:draining|sleeping|pausing|waiting)(?: (?:\w+ )?(?:connections|requests|sessions|clients))?"
+    r" (?:for )?(?P<seconds>\d{1,5}) ?(?:s|secs?|seconds)(?: before (?:stopping|starting|shutdown|shutting down))?\W*$"
+)
 
 
 def says_it_waits(text: str) -> bool:
@@ -24,12 +31,24 @@ def says_it_waits(text: str) -> bool:
 
 def stated_wait_in(data: ClusterData, trouble: Trouble) -> LogMessage | None:
     """Return the first message of the timed-out run that reports a wait, and is the last word of its process."""
+    waits = (message for message in _last_words(data, trouble) if says_it_waits(message.text))
+    return min(waits, key=lambda message: message.time_us, default=None)
+
+
+def pause_beyond(data: ClusterData, trouble: Trouble, timeout_ms: int) -> tuple[LogMessage, int] | None:
+    """Return the message in which the service of `trouble` announced a pause of `timeout_ms` or more, and its seconds."""
+    for message in _last_words(data, trouble):
+        if (pause := _PAUSE.search(message.text.strip())) and int(pause["seconds"]) * 1000 >= timeout_ms:
+            return message, int(pause["seconds"])
+    return None
+
+
+def _last_words(data: ClusterData, trouble: Trouble) -> Iterable[LogMessage]:
+    """Return the last message of each of the service's processes during the timed-out run of `trouble`."""
     run = timed_out_run(data, trouble.failure)
     if run is None:
-        return None
+        return ()
     voice = voice_of(data, trouble)
     logged = filter(voice.wrote, node_messages(data, trouble.node, run, voice.may_have_written))
     own = joined_statements(message for message in logged if not message.resource and message.program != "systemd")
-    last_words = {(message.program, message.pid): message for message in own if not is_addition(message)}
-    waits = (message for message in last_words.values() if says_it_waits(message.text))
-    return min(waits, key=lambda message: message.time_us, default=None)
+    return {(message.program, message.pid): message for message in own if not is_addition(message)}.values()

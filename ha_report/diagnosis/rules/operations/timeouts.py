@@ -25,12 +25,14 @@ from ha_report.diagnosis.messages.deciding_line import (
     leads_of,
     reports_progress,
 )
+from ha_report.diagnosis.messages.program_messages import statements_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.lost_actions import lost_action_cause
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.evidence.adjacent import agent_lines_until_timeout, execution_times_ms
 from ha_report.evidence.harmless_changes import timeout_before_cut
 from ha_report.evidence.on_trouble import evidence_on_failure
+from ha_report.evidence.stated_waits import pause_beyond
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import resource_at
@@ -42,7 +44,7 @@ from ha_report.history.operations.failure_wording import (
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.history.operations.stale_failures import stale_failures
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.claim import Basis, Claim, Depth
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, Part
@@ -84,6 +86,8 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     after_limit = Phrase(" after {seconds} s", seconds=f"{limit / 1000:.10g}") if limit else ""
     reason = reported_reason(data, first)
     trouble = from_failures.trouble_of_failure(data, first)
+    if limit and (paused := _pause_cause(data, trouble, first, limit, present_limit)):
+        return paused
     is_hung = is_stuck(data, trouble)
     load_events = [] if is_hung else logged_for_run(data, first, "load-high")
     is_explained = is_hung or has_given_up(data, trouble)
@@ -135,6 +139,35 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         fix=tuple(remedy),
         verify=verify,
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
+    )
+
+
+def _pause_cause(
+    data: ClusterData, trouble: Trouble, failure: Failure, limit_ms: int, present_limit_ms: int | None
+) -> Cause | None:
+    """Return the cause of `failure` if its service announced a pause that cannot end within `limit_ms`."""
+    if failure.operation not in ("start", "stop") or not (pause := pause_beyond(data, trouble, limit_ms)):
+        return None
+    message, pause_s = pause
+    words = {"operation": failure.operation, "resource": failure.resource, "pause": pause_s}
+    clause = Phrase(
+        "its {operation} pauses for {pause} s, but times out after {seconds} s",
+        seconds=f"{limit_ms / 1000:.10g}",
+        **words,
+    )
+    steps: list[Step] = []
+    if (present_limit_ms or limit_ms) <= pause_s * 1000:
+        advised_s = max(2 * pause_s, _SHORTEST_ADVISED_S)
+        steps += set_timeout(data, failure.resource, failure.operation, 0, advised_s, pause_s=pause_s)
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=Basis.STATED,
+        confidence=LIKELY,
+        clause=clause,
+        message=next(iter(statements_of(message)), None),
+        claim=Claim(depth=Depth.CAUSE),
+        evidence=quotes(data, [message.source, *_executor_lines(data, failure)]),
+        fix=tuple(steps),
     )
 
 
