@@ -8,15 +8,13 @@
 
 # Sets collectors: the shells of all collections on this node, whose IDs are in the names of their private directories.
 note_collectors() {
-    local collector collector_words
+    local collector
     collectors=" $$ "
     for collector in "${work%/*}"/ha-report.*.* /dev/shm/ha-report.*.* /run/ha-report.*.* /tmp/ha-report.*.* /var/tmp/ha-report.*.*; do
         collector=${collector##*/ha-report.} collector=${collector%%.*}
         case $collector in '' | *[!0-9]*) continue ;; esac
         # A directory may have outlived its shell, and another process may have that ID now.
-        collector_words=''
-        read -r collector_words <"/proc/$collector/cmdline"  # it drops the NULs between the words
-        case $collector_words in *sh-s) collectors="$collectors$collector " ;; esac
+        case $(tr '\0' ' ' <"/proc/$collector/cmdline") in *'sh -s ') collectors="$collectors$collector " ;; esac
     done
 } 2>/dev/null
 

@@ -21,8 +21,8 @@ name_process() {
 # NSpid, since Linux 4.1, has an ID for each namespace.
 is_daemon_here() {
     local daemon_words daemon_key daemon_inner_id daemon_is_here
-    daemon_words='' daemon_is_here=''
-    read -r daemon_words <"$1/cmdline"  # it drops the NULs between the words
+    # Before bash 4.3, `read` would lose all after the first NUL.
+    daemon_words=$(tr -d '\000' <"$1/cmdline") daemon_is_here=''
     case $daemon_words in '' | *--features | *--version | *heartbeat-V | *corosync-v) return 1 ;; esac
     while read -r daemon_key _ daemon_inner_id; do
         case $daemon_key in NSpid:) [ -z "$daemon_inner_id" ] || return 1 ;; Threads:) daemon_is_here=yes; break ;; esac
