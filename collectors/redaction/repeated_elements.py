@@ -45,7 +45,9 @@ class RepeatedElements:
             return text
         self._remember(new_elements)
         rest = b"".join(parts)
-        return text if b"id-ref" in rest else rest  # a reference may give a secret name to a repeated value
+        # A reference may give a secret name to a value elsewhere in the configuration, and either may be the repeated one.
+        is_configuration_repeated = b"<configuration" in text and b"<configuration" not in rest
+        return text if b"id-ref" in (rest if is_configuration_repeated else text) else rest
 
     def _remember(self, elements: list[bytes]) -> None:
         size = sum(map(len, elements))

@@ -48,3 +48,13 @@ def test_a_repeated_element_stays_beside_a_new_reference():
     repeated, reference = RepeatedElements(), b'<primitive id="app"><nvpair id-ref="pair" name="password"/></primitive>'
     repeated.without_repeats(cib(DATABASE))
     assert repeated.without_repeats(cib(DATABASE, reference)) == cib(DATABASE, reference)
+
+
+def test_a_repeated_reference_stays_beside_a_new_value():
+    reference = b'<primitive id="app"><nvpair id-ref="pair" name="password"/></primitive>'
+    value = b'<primitive id="db"><nvpair id="pair" name="login" value="%b"/></primitive>'
+    first, second = (b"<configuration>%b</configuration>" % (reference + value % each) for each in (b"old", b"new"))
+    repeated = RepeatedElements()
+    repeated.without_repeats(cib(first))
+    assert repeated.without_repeats(cib(second)) == cib(second)
+    assert repeated.without_repeats(cib(second, HISTORY)) == cib(HISTORY)
