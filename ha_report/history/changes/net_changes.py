@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from ha_report.cluster.model.changes import ADDED, CONFIGURATION_KINDS, DELETED, TICKET, Change, values_differ
+from ha_report.cluster.model.changes import ADDED, CHANGED, CONFIGURATION_KINDS, DELETED, TICKET, Change, values_differ
 
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
@@ -17,10 +17,19 @@ def net_changes(changes: Iterable[Change]) -> list[Change]:
             net_by_key[number] = change
             continue
         first = net_by_key.pop(key := (change.kind, change.subject, change.name), None)
-        net = change if first is None else change._replace(before=first.before)
+        net = change if first is None else change._replace(before=first.before, effect=_net_effect(first, change))
         was_added_and_deleted = first is not None and first.effect == ADDED and change.effect == DELETED
         was_reverted = first is not None and net.before is not None and not values_differ(net.before, net.after)
         is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
         if not (was_added_and_deleted or was_reverted or is_restarted):
             net_by_key[key] = net
     return list(net_by_key.values())
+
+
+def _net_effect(first: Change, last: Change) -> str:
+    """Return the effect of the change `first` followed by `last`, both to the same setting or object."""
+    if (first.effect, last.effect) == (ADDED, CHANGED):
+        return ADDED
+    if (first.effect, last.effect) == (DELETED, ADDED):
+        return CHANGED
+    return last.effect
