@@ -10,6 +10,7 @@ from collections import defaultdict
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.operation_timeouts import operation_with_timeout
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     any_between,
@@ -102,11 +103,9 @@ def _timeout_us(data: ClusterData, failure: Failure) -> int:
     Syslog does not show when an operation began.
     """
     resource = resource_at(data, failure.resource, failure.time_us)
-    limits = []
-    if resource:
-        limits = [op.timeout_ms for op in resource.operations if op.name == failure.operation]
-    if limits and limits[0]:
-        return limits[0] * 1000
+    operation = operation_with_timeout(resource, failure.operation, failure.first.interval_ms)
+    if operation and operation.timeout_ms:
+        return operation.timeout_ms * 1000
     texts = (line.text for line in result_lines(data, failure))
     return 1000 * next(filter(None, map(timeout_ms_in, texts)), 0) or USUAL_TIMEOUT
 
