@@ -13,7 +13,7 @@ from ha_report.cluster.config.lookups import (
     multi_node_resources,
     property_source,
 )
-from ha_report.cluster.event_lookups import distinct_events, quotes
+from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, quotes
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import Event, Source, base_name
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
@@ -67,7 +67,7 @@ from ha_report.history.conflicting_memberships import (
 from ha_report.history.last_state import is_stopped_on_all_nodes
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
-from ha_report.history.run_intervals import concurrent_runs_during
+from ha_report.history.run_intervals import all_run_intervals, concurrent_runs_during
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -158,11 +158,19 @@ def _split_cause(data: ClusterData, partition: Partition) -> Iterator[str]:
     yield from frozen_host_sentences(data, partition)
     if was_fencing_off(data, partition.begin_us):
         yield Phrase("Fencing was off, so neither partition confirmed that the other was down.")
-    if partition.without_quorum and was_quorum_ignored(data, partition.begin_us):
+    active = [node for node in partition.without_quorum if _ran_resources(data, node, partition)]
+    if active and was_quorum_ignored(data, partition.begin_us):
         yield Phrase(
             "Because of no-quorum-policy=ignore, the loss of quorum did not stop the resources on {nodes}.",
-            nodes=listed(partition.without_quorum),
+            nodes=listed(active),
         )
+
+
+def _ran_resources(data: ClusterData, node: str, partition: Partition) -> bool:
+    """Say whether the files show a resource running on `node` during `partition`."""
+    runs = (run for run in all_run_intervals(data) if run.node == node)
+    begin_us, end_us = partition.begin_us, partition.end_us or END_OF_TIME
+    return any(run.begin_us <= end_us and (run.end_us or END_OF_TIME) >= begin_us for run in runs)
 
 
 def frozen_host_sentences(data: ClusterData, partition: Partition) -> Iterator[str]:
