@@ -92,7 +92,8 @@ def _without_spent_repair(data: ClusterData, problem: DaemonProblem, finding: Fi
         sentence = Phrase("Start the cluster on {nodes}:", nodes=problem.node)
         steps.insert(0, Step.run(sentence, start_cluster(data).on(problem.node)))
     ending = Part(Aspect.CAUSE, Phrase("A later line shows that this had ended."), (line,))
-    return finding._replace(steps=tuple(steps)).reworded(parts=(*finding.wording.parts, ending))
+    finding = finding._replace(steps=tuple(steps))
+    return finding.reworded(parts=(*finding.wording.parts, ending))
 
 
 def _has_exited_since(data: ClusterData, problem: DaemonProblem) -> bool:
