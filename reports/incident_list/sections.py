@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, within
 from ha_report.incidents.account.model import LinkRole
-from ha_report.wording.times import for_how_long, length_text
+from ha_report.wording.times import for_how_long, is_vague, length_text, when_phrase
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
 from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
@@ -127,7 +127,7 @@ def _has_own_row(work: IncidentEntry) -> bool:
 
 def _quiet_work_text(entries: Sequence[IncidentEntry], zone: tzinfo) -> str:
     latest = entries[-_MAX_QUIET_WORK:]
-    items: list[str] = [Phrase.joined([_time_text(entry.begin.time_us, zone), entry.title]) for entry in latest]
+    items: list[str] = [Phrase.joined([_begin_text(entry, zone), entry.title]) for entry in latest]
     if earlier := len(entries) - len(latest):
         items.append(Phrase("{count} earlier (see --format json)", count=earlier))
     return Phrase.joined(items, "; ")
@@ -171,9 +171,16 @@ def _time_text(time_us: int | None, zone: tzinfo) -> str:
     return TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
 
 
+def _begin_text(entry: IncidentEntry, zone: tzinfo) -> str:
+    """Return when the incident `entry` came to light, or when the planned work `entry` can have begun."""
+    is_planned = entry.number is None
+    if is_planned and entry.begin.time_us and is_vague(entry.begin):
+        return when_phrase(entry.begin, lambda time_us: _time_text(time_us, zone))
+    return _time_text(entry.begin.time_us, zone)
+
+
 def _cells(entry: IncidentEntry, zone: tzinfo) -> tuple[str, ...]:
-    time = _time_text(entry.begin.time_us, zone)
-    return time, services_text(entry, _MAX_SERVICES), downtime_text(entry)
+    return _begin_text(entry, zone), services_text(entry, _MAX_SERVICES), downtime_text(entry)
 
 
 def _gap_cells(gap: GapEntry, repaired_us: int | None, zone: tzinfo) -> tuple[str, ...]:

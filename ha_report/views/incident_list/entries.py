@@ -30,6 +30,7 @@ from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
+_MODES = (FactKind.MAINTENANCE, FactKind.STANDBY, FactKind.HELD)
 _LONGEST_QUOTING_CAUSE = 220  # characters; a longer one would bury the title of a postmortem
 
 
@@ -162,6 +163,8 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
 def _planned_entry(data: ClusterData, work: Incident, incident_by_request: Mapping[str, int | None]) -> IncidentEntry:
     account = account_of(data, work, (), RecoveryCourse())
     entry = _entry(data, work, account, account.links[0].statement.text)
+    if work.request and work.request.kind in _MODES and work.request.time_us == work.begin.time_us:
+        entry = entry._replace(begin=work.request.begin)  # it may have begun at any time between two statuses
     if not entry.response and work.request and (number := incident_by_request.get(work.request.id)):
         return entry._replace(response=Phrase("see incident {number}", number=str(number)))
     return entry
