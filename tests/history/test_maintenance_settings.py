@@ -12,7 +12,8 @@ from ha_report.history.settings.present import Outcome, settings_of
 from ha_report.history.unwatched_periods import unwatched_periods
 from ha_report.incidents.planned_work import planned_periods
 from ha_report.knowledge.actions import Action, Verb
-from tests.support.timed_logs import CONTROLLER, at, line, logs, started
+from tests.support.outputs import printed
+from tests.support.timed_logs import CONTROLLER, at, line, logs, started, write
 
 HEADER = [
     "Current DC: node01 (version 2.1.5-a3f44794f94) - partition with quorum",
@@ -97,3 +98,19 @@ def test_a_typed_command_decides_is_managed_default(tmp_path, value, holds):
 def test_a_later_start_ends_the_maintenance_of_a_status(tmp_path, status, node, messages, lasts):
     with logs(tmp_path, {"crm_mon.txt": status, "messages": messages}) as data:
         assert settings_of(data).is_on(SettingKey(Kind.MAINTENANCE, node=node)) is lasts
+
+
+@pytest.mark.parametrize(("version", "holds"), [("1.1.18", True), ("2.1.5", False)])
+def test_only_pacemaker_1_accepts_a_new_is_managed_default(tmp_path, version, holds):
+    status = [row.replace("2.1.5", version) for row in (*HEADER, "Online: [ node01 ]", *SHOP)]
+    command = "[root@node01 ~]# crm configure property is-managed-default=false"
+    with logs(tmp_path, {"session.txt": ["[root@node01 ~]# crm_mon -1", *status, command]}) as data:
+        assert settings_of(data).is_on(UNMANAGED_BY_DEFAULT) is holds
+
+
+def test_the_list_gives_both_bounds_of_a_maintenance_that_began_between_two_statuses(tmp_path):
+    earlier = [HEADER[0], HEADER[1].replace("01:00:00", "00:10:00"), "Online: [ node01 node02 ]"]
+    running = [row.removesuffix(" (unmanaged)") for row in SHOP]
+    write(tmp_path, {"first.txt": [*earlier, *running], "second.txt": OF_CLUSTER})
+    words = " ".join(printed("list", tmp_path).split())
+    assert "between 2026-11-23 00:10:00 and 2026-11-23 01:00:00" in words

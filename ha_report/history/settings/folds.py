@@ -12,6 +12,7 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.software_versions import has_pacemaker
 from ha_report.history.settings import from_configuration, from_logs, from_statuses
 from ha_report.history.settings.constraints import constraint_records
 from ha_report.history.settings.fold import Fold
@@ -34,7 +35,11 @@ from ha_report.history.time_bounds import is_later, is_same_or_later, within
 @per_cluster
 def fold_of(data: ClusterData, kind: Kind) -> Fold:
     """Return the settings of a `kind` other than failures."""
-    records = [*requests_of(data, kind), *_reported(data, kind)]
+    reported = list(_reported(data, kind))
+    if kind is Kind.UNMANAGED_BY_DEFAULT and has_pacemaker(data, 2) and not any(record.value for record in reported):
+        # Pacemaker 2 still converts the property in a CIB of an older schema, but its own schemas refuse it.
+        return Fold(reported)
+    records = [*requests_of(data, kind), *reported]
     if kind in (Kind.STANDBY, Kind.MAINTENANCE, Kind.DISABLED):
         records += from_logs.signs_in_starts(data, {record.key for record in records if record.value})
     fold = Fold(records)

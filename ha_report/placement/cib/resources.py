@@ -108,6 +108,8 @@ def _set_meta(cluster: ClusterModel, resource: Resource) -> None:
     resource.meta = inherited | meta
     defaults = cluster.document.section("configuration", "rsc_defaults")
     add_settings(resource.meta, defaults, "meta_attributes", cluster.document, rule_input)
+    if "is-managed-default" in cluster.options:  # of Pacemaker 1; later ones move it to rsc_defaults (upgrade-2.10.xsl)
+        resource.meta.setdefault("is-managed", cluster.options["is-managed-default"])
     if resource.parent is not None:
         resource.meta = resource.parent.meta | resource.meta
 
