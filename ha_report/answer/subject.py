@@ -1,4 +1,12 @@
-"""Chooses the subject of a report: an incident, or a finding outside any.  The headline and the plan follow from it."""
+"""Chooses the subject of a report: an incident, or a finding outside any.  The headline and the plan follow from it.
+
+`choose_subject` turns the user's `Question` into a `Choice`: the `Subject` that gets the headline, and the other
+subjects that are going on at the same time. Unless the user names an incident, the most urgent candidate wins:
+1. a service that is down, or a node that is lost;
+2. harm to a running service, such as repeated failures or a broken replica;
+3. a past outage;
+4. any other present trouble, then any other past trouble, and last a mere notice.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
@@ -104,14 +112,14 @@ def choose_subject(
     if question.asked_us is None and _is_unsettled(data, state):
         # Lead with what `status` would have led with at the end of the files.
         present = _most_urgent(data, findings, state, Question(asked_us=data.window_us[1]))
-        if present.subject.findings and not _is_mere_lapse(data, present.subject.findings[0]):
+        if present.subject.findings and not _is_recovered_fence_device(data, present.subject.findings[0]):
             return _most_urgent(data, findings, state, question, preferred=present.subject)
     return _most_urgent(data, findings, state, question)
 
 
 def _is_unsettled(data: ClusterData, state: ServiceState) -> bool:
     """Say whether the last status shows trouble or maintenance, so that the present matters more than any past incident."""
-    if not state.has_status or (data.whole or data).asked != ALL_TIMES:
+    if not state.has_status or (data.whole or data).asked != ALL_TIMES:  # a period was asked for
         return False
     present = present_state(data)
     is_unmanaged = any(fact.hold_cause is HoldCause.UNMANAGED for fact in present.facts(FactKind.HELD))
@@ -244,7 +252,7 @@ class _Candidates:
     def other_present_troubles(self) -> Iterator[Subject]:
         """The other errors and warnings that are not over, such as a broken fence device or maintenance mode."""
         troubles = [finding for finding in self._unresolved if _is_understood_trouble(finding)]
-        troubles.sort(key=lambda finding: _is_mere_lapse(self._data, finding))
+        troubles.sort(key=lambda finding: _is_recovered_fence_device(self._data, finding))
         return self._of(troubles)
 
     def other_past_troubles(self) -> Iterator[Subject]:
@@ -482,10 +490,11 @@ def _endangers_data(finding: Finding) -> bool:
 
 
 def _is_understood_trouble(finding: Finding) -> bool:
+    """Say whether `finding` is an error or warning that says more than a quoted message or advice."""
     return finding.severity != "notice" and finding.claim.depth < Depth.QUOTATION
 
 
-def _is_mere_lapse(data: ClusterData, finding: Finding) -> bool:
+def _is_recovered_fence_device(data: ClusterData, finding: Finding) -> bool:
     """Say whether `finding` is only about a fence device that works again, with the failure still on record."""
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
     return bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)

@@ -1,4 +1,8 @@
-"""Finds the standbys and bans with which people have closed a node to a service, with who set each and when."""
+"""Finds the standbys and bans with which people have closed a node to a service, with who set each and when.
+
+Such a standby or ban is a "closing". A `Change` is a logged command or change of the configuration; matching one to a
+closing tells who set it. If the files show the command for a ban but no constraint, the ban is a "requested" one.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -59,6 +63,10 @@ def closings_of(data: ClusterData, resources: Sequence[str]) -> list[Closing]:
 
 
 def _closing_of(data: ClusterData, fact: Fact, node: str) -> Closing:
+    """Return the standby or ban `fact` on `node`, with the user and time of the latest change that fits in time.
+
+    Without such a change, the closing has the fact's own time and no user.
+    """
     earliest_us, latest_us = fact.begin
     for change in reversed(_changes_behind(data, fact)):
         is_too_early = earliest_us is not None and change.time_us < earliest_us - SLOW_COMMAND
@@ -127,7 +135,7 @@ def requested_bans(data: ClusterData, resources: Sequence[str]) -> list[Closing]
                 (name, node): ban for (name, node), ban in bans.items() if action.name != f"cli-ban-{name}-on-{node}"
             }
         elif action.resource is None or top_of(data, action.resource) not in tops:
-            continue
+            continue  # it is about another service
         elif action.verb is not Verb.BAN:
             lifting = action._replace(verb=Verb.CLEAR_BANS)  # a move to a node lifts the ban from there, too
             bans = {key: ban for key, ban in bans.items() if not ban.is_ended_by(lifting)}
@@ -166,6 +174,7 @@ def _nodes_left_at(data: ClusterData, resources: Sequence[str], runs: Sequence[F
 
 
 def _has_started_since(runs: Sequence[Fact], ban: Closing) -> bool:
+    """Say whether one of `runs` began on the node well after `ban`, which shows that the ban has ended."""
     return any(run.node == ban.node and run.span[0] > (ban.time.latest_us or 0) + SLOW_COMMAND for run in runs)
 
 

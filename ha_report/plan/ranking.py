@@ -20,7 +20,7 @@ class Way(NamedTuple):
     """The steps against what keeps a service off one node."""
 
     steps: Steps
-    end: SettledCluster | None  # None if it cannot be rehearsed
+    end: SettledCluster | None  # the rehearsed cluster after the steps; None if they cannot be rehearsed
     removals: tuple[Removal, ...]
     left: tuple[Reason, ...] = ()  # the obstacles that a rehearsal still shows at its end
     leads_back: bool = False  # the service ran well on its node until a standby or a ban
@@ -71,7 +71,11 @@ class Ranking:
         return verbs == {Verb.CLEAR_BANS} and is_enough and not self._side_effects(way).leaves_other_down
 
     def _rank(self, way: Way) -> tuple[int, ...]:
-        """Return a sort key, the best way first.  The doubt counts three times, each time in finer grades."""
+        """Return the sort key of `way`; the best way has the lowest.
+
+        The doubt counts three times, each time in finer grades: `max(doubt, grade)` makes all doubts up to that grade
+        equal. A "guess" is a way of at least unknown cause, none of whose steps a finding advises.
+        """
         destroys = any(command.effect == "destroys" for command in commands_in(way.steps))
         is_guess = way.doubt >= Doubt.UNKNOWN_CAUSE and not any(map(self._removals.is_advised, way.steps))
         reopens_broken_node = self._closed.reopens_broken_node(way.steps)

@@ -1,4 +1,8 @@
-"""Finds the way back: the node on which a service ran well until somebody closed that node with a standby or a ban."""
+"""Finds the way back: the node on which a service ran well until somebody closed that node with a standby or a ban.
+
+For example, web ran on node01 until an administrator put node01 in standby, and then failed to start on node02. Ending
+the standby is surer than repairing node02. Such a standby or ban is a `Closing`.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -56,7 +60,7 @@ class ClosedNodes:
         families = {family_of(self._data, name) for name in self._resources}
         if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
             return []
-        if any(map(self._follows_service, self._causes)):
+        if any(map(self._moves_with_service, self._causes)):
             return []
         closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
         closings.sort(key=lambda closing: closing.time.latest_us or 0, reverse=True)
@@ -140,7 +144,7 @@ class ClosedNodes:
         times_us += [error.time_us for error in errors if error.time_us]
         return any(closed_us - CAUSE_TO_EFFECT <= time_us <= closed_us for time_us in times_us)
 
-    def _follows_service(self, cause: Finding) -> bool:
+    def _moves_with_service(self, cause: Finding) -> bool:
         """Say whether `cause` is no fault of a node, as it lies in the CIB or on a file system that moves along."""
         if not (cause.claim.failures and cause.basis.names_cause):
             return False
@@ -200,6 +204,7 @@ def _lasted_until(run: Fact, closing: Closing) -> bool:
 
 
 def _is_lasting_fault_of_machine(finding: Finding) -> bool:
+    """Say whether `finding` is an error of known cause that is not over, and is about no failed operation."""
     claim = finding.claim
     is_fault = claim.topic in (Topic.FAULT, Topic.NETWORK, Topic.MESSAGE) and not claim.failures
     return is_fault and claim.over_us is None and finding.severity == "error" and finding.basis.names_cause
