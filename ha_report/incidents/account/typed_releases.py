@@ -47,7 +47,8 @@ def typed_release(data: ClusterData, incident: Incident) -> TypedRelease | None:
         return None
     started_us = order_of(first)
     # The command must come shortly before the start, and later than the cluster would have recovered by itself.
-    stuck_us = max(order_of(fact) for fact in (outage.facts[0], *incident.troubles) if order_of(fact) <= started_us)
+    times_us = (order_of(fact) for fact in (outage.facts[0], *incident.troubles))
+    stuck_us = max((time_us for time_us in times_us if time_us <= started_us), default=started_us)
     span = max(started_us - SETTLED, stuck_us + QUICK_RECOVERY), started_us
     has_joined = any(fact.node == first.node and fact.span[1] <= started_us for fact in _absences(data, span))
     if span[0] > span[1] or has_joined:
