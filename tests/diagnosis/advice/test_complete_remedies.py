@@ -38,7 +38,7 @@ def test_a_primary_is_not_rebuilt(tmp_path):
 def test_redis_starts_empty_only_beside_a_primary(tmp_path, other):
     text = remedy(tmp_path, UNREADABLE(other, "Stopped"))
     assert ("Save and remove the data files" in text) == (other == "Master oak")
-    assert ("First check that the data of oak fits on elm" in text) == (other == "Master oak")
+    assert ("asks for the size of the data on oak" in text) == (other == "Master oak")
     assert ("redis-check-aof" in text) == (other == "Stopped")
 
 

@@ -69,7 +69,7 @@ def test_an_error_that_the_program_survived_gives_way(tmp_path):
 def test_the_error_of_another_program_does_not_explain_a_timeout(writer, tmp_path):
     finding = first_finding(tmp_path, start(TIMED_OUT, (1, f"{writer}: {REASON}")))
     assert "epoch 3" not in finding.title
-    assert any("watch on --record" in step for step in finding.remedy)
+    assert finding.claim.lacks_cause
 
 
 @pytest.mark.parametrize("goes_on", [False, True])
@@ -77,7 +77,7 @@ def test_load_and_more_time_are_named_only_if_the_service_did_not_give_up(goes_o
     lines = [(1, f"tallyd[7]: {NOISE}"), (9, "pacemaker-controld[94]:  notice: High CPU load detected: 9.100000")]
     lines += [(80, "tallyd[7]: replayed 60 %")] if goes_on else []
     finding = first_finding(tmp_path, start(TIMED_OUT, *lines))
-    assert ("under load" in finding.cause) is goes_on
+    assert ("CPU load of 9.1" in finding.cause) is goes_on
     assert any(MORE_TIME in step for step in finding.remedy) is goes_on
     assert ("replayed 60 %" in finding.cause) is goes_on
 

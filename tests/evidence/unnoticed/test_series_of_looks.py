@@ -53,7 +53,7 @@ def test_looks_that_are_far_apart_prove_nothing_about_the_time_between(tmp_path)
 def test_the_log_dates_what_a_look_proves_and_the_finding_stays(tmp_path):
     server_log = [*READY, *logged("FATAL:  sorry, too many clients already", *range(250, 351))]
     bundles = series(tmp_path, {300: FULL, 500: WELL}, server_log)
-    assert lapses(bundles) == [((249, 250), (350, 351), True)]
+    assert lapses(bundles) == [((None, 250), (350, 351), True)]
     with reading(*bundles) as data:
         [finding] = [each for each in findings_of(data) if "slot" in each.title]
         assert (finding.rule, finding.wording.outcome, finding.steps) == (
