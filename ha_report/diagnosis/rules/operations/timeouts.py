@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.operation_timeouts import operation_with_timeout
 from ha_report.cluster.event_lookups import quotes, results_of
 from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.common.phrases import shortened
@@ -217,11 +218,9 @@ def _last_messages_sentence(agent_lines: Sequence[Evidence]) -> Phrase:
 def _timeout_ms(data: ClusterData, failure: Failure, time_us: int | None) -> tuple[int | None, Source | None]:
     """Return the timeout at a time (None: now) by the configuration or the log, and the line that configures it."""
     resource = resource_at(data, failure.resource, time_us)
-    operations = resource.operations if resource else ()
-    named = [operation for operation in operations if operation.name == failure.operation]
-    matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
-    if matching and matching[0].timeout_ms is not None:
-        return matching[0].timeout_ms, matching[0].source
+    operation = operation_with_timeout(resource, failure.operation, failure.first.interval_ms)
+    if operation and operation.timeout_ms is not None:
+        return operation.timeout_ms, operation.source
     texts = [failure.reason, *(event.text for event in _executor_lines(data, failure))]
     texts += [data.quotes.evidence(Source(*source)).text for source in failure.first.sources[:4]]
     return next(filter(None, map(timeout_ms_in, texts)), None), None
