@@ -193,7 +193,7 @@ choose_sudo_rule() {
     done
     public_rule=actions
     case $1 in /etc/init.d/* | /usr/lib/ocf/*) return ;; esac
-    case $sudo_types in *" $public_program "*) return ;; esac
+    case "$sudo_types pg_ctl pg_ctlcluster apachectl apache2ctl " in *" $public_program "*) return ;; esac
     public_rule=only_paths
     case " $sudo_on_files " in *" $public_program "*) ;; *) return ;; esac
     shift

@@ -19,18 +19,16 @@ from reports.text.formatting import list_text
 def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
     """Yield the lines on the past outages of `headline_incident`.
 
-    Without such an incident, yield the planned outages and those that had no failure.
+    Without such an incident, yield all outages, provided that one was planned or had no failure.
     """
     if headline_incident:
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
     planned = list(outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data)))
-    incidents = []
-    for incident in incidents_of(data):
-        # If planned outages are listed, so are those after failures, or the planned ones would seem to be all.
-        is_listed = planned or not incident.troubles
-        if incident.outages and is_listed:
-            incidents.append(incident)
+    incidents = [incident for incident in incidents_of(data) if incident.outages]
+    # If any outage is listed, so are those after failures, or the listed ones would seem to be all.
+    if not planned and not ended_outages(data, [incident for incident in incidents if not incident.troubles]):
+        return
     has_failure = any(incident.troubles for incident in incidents)
     label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")
     yield from outage_lines_of(data, label, incidents)

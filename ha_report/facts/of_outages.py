@@ -170,6 +170,9 @@ def _split_at_end_of_doubt(data: ClusterData, fact: Fact, doubt_end_us: int) -> 
         return
     unseen = fact._replace(kind=FactKind.UNSEEN, end=at(doubt_end_us))
     follows = None if fact.lasts else trouble_after_doubt(data, unseen)
+    *earlier, last = split_at_loss(data, unseen)
+    if earlier and last.stop_cause is StopCause.LOST_NODE:  # it had been started on that node in the meantime
+        begin = within(last.begin.earliest_us, doubt_end_us)
     yield unseen
     yield fact._replace(begin=begin, node=None, specifics=None, follows=follows)
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ONE_MOMENT, ROUNDING, STATUS_AGE
@@ -81,6 +82,7 @@ class PeriodRecorder:
         self._coverage, self._causes, self._clones = coverage, causes, multi_node_resources(data)
         self._status_files = {snapshot.file for snapshot in data.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
+        self._last_active: dict[str, str] = {}  # resource -> the node on which it last became active
         self._failed_starts = unnoticed_failed_starts(data)
         self._unwatched = grouped(unwatched, lambda stop: (stop.resource, stop.node))
         self._removed: set[str] = set()
@@ -91,8 +93,7 @@ class PeriodRecorder:
         if isinstance(evidence, Observation):
             self._add_result(evidence)
         elif isinstance(evidence, LostResource):
-            if self._last_period(evidence.observation.resource, evidence.observation.node) is None:
-                self._observe(evidence.observation)
+            self._add_lost_resource(evidence.observation)
         elif isinstance(evidence, NodePeriod):
             self._membership[evidence.node] = evidence.state
             self._add_node(evidence)
@@ -104,6 +105,23 @@ class PeriodRecorder:
     def _last_period(self, resource: str, node: str) -> ResourcePeriod | None:
         periods = self.periods.get(resource, {}).get(node)
         return periods[-1] if periods else None
+
+    def _add_lost_resource(self, lost: Observation) -> None:
+        """Record that the resource of `lost` went down with its node, unless the state there is known."""
+        if self._last_period(lost.resource, lost.node) is None:
+            self._observe(lost)
+        elif lost.time_us and lost.cause == PeriodCause.LOST_NODE and self._ran_until_out_of_sight(lost):
+            alive_us = lost.time_us - loss_detection_us(self._data)
+            self._observe(lost._replace(time_us=alive_us, state=State.RUNNING, cause=None, is_exact=False))
+            self._observe(lost)
+
+    def _ran_until_out_of_sight(self, lost: Observation) -> bool:
+        """Say whether the resource of `lost` was last seen running on that node, before the logs broke off."""
+        periods = self.periods[lost.resource][lost.node]
+        if periods[-1].state != State.UNKNOWN or lost.resource in self._clones:
+            return False
+        known = next((period for period in reversed(periods) if period.state != State.UNKNOWN), None)
+        return known is not None and known.state == State.RUNNING and self._last_active.get(lost.resource) == lost.node
 
     def _add_result(self, result: Observation) -> None:
         """Record the `result` of an operation, and mark as unknown whatever must have changed without a log line."""
@@ -342,6 +360,7 @@ class PeriodRecorder:
         )
         if observation.state in POSSIBLY_ACTIVE_STATES:
             self._active[node][name] = None
+            self._last_active[name] = node
         else:
             self._active[node].pop(name, None)
 

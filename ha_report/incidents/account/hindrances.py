@@ -20,6 +20,7 @@ from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
+from ha_report.history.periods import history_of
 from ha_report.incidents.account.circumstances import DatedStatement, Hindrance, HindranceKind, dated
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
@@ -30,6 +31,7 @@ from ha_report.incidents.nowhere_to_run import change_at, obstacles_during
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.incidents.typed_requests import bans_resource, moves_off, node_put_in_standby
 from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 
 _MAX_STATES = 2  # that a title has room for
 _LONGEST_REASON = 100  # characters, likewise
@@ -240,7 +242,8 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
             clause = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
                 clause = finding.wording.gist.with_failure or finding.headline
-            return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, claim=link.claim)]
+            origin = _disabling_of_device(data, finding, link.time.time_us) if finding else None
+            return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, origin, claim=link.claim)]
     for link, finding in later:
         if finding and link.is_setback and link.kind is FactKind.FAILED:
             failure = fact_with_id(data, link.statement.facts[0])
@@ -248,3 +251,11 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
                 clause = finding.wording.gist.with_failure or finding.headline
                 return [Hindrance(HindranceKind.BROKEN_SPARE, clause, link.statement.facts, claim=link.claim)]
     return []
+
+
+def _disabling_of_device(data: ClusterData, failed_fencing: Finding, failed_us: int | None) -> DatedStatement | None:
+    """Return the edit for which the device of `failed_fencing` was disabled at `failed_us`."""
+    for span in history_of(data).disabled_spans.get(failed_fencing.resource or "", ()):
+        if span.begin_us <= (failed_us or 0) < span.end_us and (edit := change_at(data, span.begin_us)):
+            return dated(edit)
+    return None

@@ -218,7 +218,8 @@ def _device_finding(data: ClusterData, attempt: DeviceAttempt, heading: Phrase) 
         confidence = CERTAIN
     else:
         confidence = CAUSE_UNKNOWN
-    if attempt.was_orphaned:
+    was_never_tried = attempt.fencing.no_device and not (attempt.failures or has_device_error(data, trouble))
+    if attempt.was_orphaned or was_never_tried:
         repair: Steps = ()
     elif is_for_tests:
         repair = tuple(add_fence_devices(data))
