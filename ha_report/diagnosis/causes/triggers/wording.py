@@ -5,7 +5,7 @@ from itertools import dropwhile, takewhile
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.changes import FILE, SETTING, Change, describe_change
+from ha_report.cluster.model.changes import CONFIGURATION_KINDS, FILE, SETTING, Change, describe_change
 from ha_report.common.phrases import format_time, listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -16,9 +16,11 @@ from ha_report.diagnosis.causes.triggers.own_files import with_step_to_undo_edit
 from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.evidence.activities import edits_accounts, is_file_change
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.history.time_bounds import within
 from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Step, Steps
+from ha_report.wording.times import is_vague, time_formatter, when_phrase
 
 _FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
 
@@ -52,7 +54,7 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
         what = told
         if activity.change.kind == SETTING and activity.change.name is None:
             what = Phrase("The cluster found the definition of {resource} changed", resource=activity.change.subject)
-        sentence = Phrase("{change} at {time}.", change=what, **words)
+        sentence = _dated_sentence(data, what, activity.change)
         if is_file_change(activity) and activity.change.command:  # sed -i, for one, replaces a link with a file
             program = activity.change.command.partition(" ")[0]
             sentence = Phrase("{change} at {time}, with {program}.", change=told, program=program, **words)
@@ -74,9 +76,18 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
 
 def triggering_change_part(data: ClusterData, change: Change) -> Part:
     """Return the part that tells a change which a rule has found to be the trigger."""
-    sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
+    sentence = _dated_sentence(data, change.sentence, change)
     row = DatedChange(change.time_us, change.sentence)
     return Part(Aspect.CHANGED, sentence, quotes(data, change.sources), is_trigger=True, change=row)
+
+
+def _dated_sentence(data: ClusterData, what: str, change: Change) -> Phrase:
+    """Return `what` with the time of `change`, or with both bounds if only two saved configurations show it."""
+    time = within(change.since_us or change.time_us, change.time_us)
+    if change.kind in CONFIGURATION_KINDS and is_vague(time):
+        when = when_phrase(time, time_formatter(data))
+        return Phrase("{change}.", change=Phrase("{change} {when}", change=what, when=when))
+    return Phrase("{change} at {time}.", change=what, time=format_time(change.time_us))
 
 
 def with_trigger_step(data: ClusterData, steps: Steps, trigger: Trigger, decision: Decision) -> Steps:
