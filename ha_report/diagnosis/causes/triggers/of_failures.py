@@ -23,7 +23,7 @@ from ha_report.common.times import SECOND
 from ha_report.diagnosis.cause import CauseKind, Decision
 from ha_report.diagnosis.causes.changed_settings import SuspectedChanges, clause_of_changes, suspected_changes
 from ha_report.diagnosis.causes.triggers.model import Trigger
-from ha_report.diagnosis.causes.triggers.own_files import own_file_triggers
+from ha_report.diagnosis.causes.triggers.own_files import init_script_triggers, own_file_triggers
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.probes.paths import missing_link_target
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, subjects_of
@@ -70,6 +70,8 @@ def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger
     yield from _by_activity_on_node(data, decision)
     if trouble.failure:
         yield own_file_triggers(data, decision)
+        if cause.rests_on_rule or not cause.basis.names_cause:
+            yield init_script_triggers(data, trouble)
     if suspects and not cause.basis.names_cause:
         yield [_setting_trigger(suspects, trouble)]
 

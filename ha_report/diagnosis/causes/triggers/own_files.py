@@ -1,17 +1,17 @@
 """The edit of a service's own file that preceded a failed start whose cause is not known, and the step that undoes it.
 
+For a failed stop, only an edit of the init script counts: a running service has already read its other files.
 sudo's log alone is enough for this.
 """
 
-import posixpath
 import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
-from ha_report.cluster.model.changes import COMMAND, EDITORS, FILE, Change
-from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_volatile, status_of
+from ha_report.cluster.model.changes import Change
+from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, is_log_path, is_volatile
 from ha_report.cluster.service_names import matches_program_name
 from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.phrases import listed
@@ -21,17 +21,15 @@ from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.cause import Decision
 from ha_report.diagnosis.causes.triggers.model import Trigger
 from ha_report.diagnosis.symptom_match import classify_message
+from ha_report.evidence.absent_agents import agent_file
 from ha_report.evidence.activities import Activity, changes_on_node
+from ha_report.evidence.edited_paths import edited_paths
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.files.sudo_arguments import LEFT_OUT
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
-from ha_report.history.time_bounds import is_later
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.step import Purpose, Step, StepKind, Steps
 
-_EDITS_IN_PLACE = lazy_compile(r"sed (?:.* )?(?:-[a-zA-Z]*i|--in-place)|tee ")
-_COPY_TOOLS = ("cp", "mv", "install")
 _WORKING_COPY = lazy_compile(r"^/(?:tmp|var/tmp|root|home)/|(?:\.(?:bak|old|orig|save|tmp)|~|[._-]\d{4}[\d-]*)$")
 _SHORTEST_STEM = 5
 _ERRORS_OF_NODE = frozenset({Error.NO_SPACE, Error.READ_ONLY, Error.EXHAUSTED, Error.LOCKED, Error.LIBRARY})
@@ -46,7 +44,7 @@ def own_file_triggers(data: ClusterData, decision: Decision) -> list[Trigger]:
     edits = {}
     for change in changes_on_node(data, node):
         if onset_us - RECENT_PAST < change.time_us <= onset_us:
-            for path in _edited_paths(data, change):
+            for path in edited_paths(data, change):
                 if _is_own_file(decision, path) and not _has_started_with(data, decision, change, path):
                     edits[path] = change
     if len(edits) != 1:
@@ -55,6 +53,19 @@ def own_file_triggers(data: ClusterData, decision: Decision) -> list[Trigger]:
     clause = Phrase("{user} edited {subject}", user=change.user, subject=path)
     activity, others = Activity(path, clause, change.time_us, change=change), _other_edits(data, decision, change, path)
     return [Trigger(activity, is_setting=True, edited_file=path, other_edits=tuple(others))]
+
+
+def init_script_triggers(data: ClusterData, trouble: Trouble) -> list[Trigger]:
+    """Return the last edit of the init script whose stop failed in `trouble`, if the service was running at that edit."""
+    path = agent_file(trouble.agent) if trouble.operation == "stop" and trouble.has_agent_of("lsb") else None
+    if path is None or trouble.node is None or trouble.time_us is None:
+        return []
+    onset_us = onset_of(data, trouble.resource, trouble.time_us)
+    edits = [edit for edit in _edits_of(data, trouble.node, path) if onset_us - RECENT_PAST < edit.time_us <= onset_us]
+    if not edits or _has_started_since(data, trouble.resource, edits[-1], onset_us):
+        return []
+    clause = Phrase("{user} edited {subject}", user=edits[-1].user, subject=path)
+    return [Trigger(Activity(path, clause, edits[-1].time_us, change=edits[-1]), is_setting=True)]
 
 
 def _other_edits(data: ClusterData, decision: Decision, edit: Change, path: str) -> Iterator[Change]:
@@ -71,7 +82,7 @@ def _other_edits(data: ClusterData, decision: Decision, edit: Change, path: str)
 
 
 def _edits_of(data: ClusterData, node: str, path: str) -> list[Change]:
-    return [change for change in changes_on_node(data, node) if path in _edited_paths(data, change)]
+    return [change for change in changes_on_node(data, node) if path in edited_paths(data, change)]
 
 
 def _has_started_since(data: ClusterData, resource: str, edit: Change, until_us: int | None) -> bool:
@@ -89,21 +100,6 @@ def _may_lie_in_file(decision: Decision) -> bool:
         return False
     quotation = decision.cause.quotation
     return quotation is None or classify_message(quotation.words).errors.isdisjoint(_ERRORS_OF_NODE)
-
-
-def _edited_paths(data: ClusterData, change: Change) -> Iterator[str]:
-    paths = change.written_paths
-    if (change.kind, change.effect) == (FILE, "modified") and change.user:
-        yield change.subject
-    elif change.kind == COMMAND and change.subject in _COPY_TOOLS:
-        yield from (path for path in paths[-1:] if "." in posixpath.basename(path))
-    elif change.kind == COMMAND and (change.subject in EDITORS or _EDITS_IN_PLACE.match(change.command_text)):
-        yield from paths
-    elif change.kind == COMMAND and change.command_text.startswith(f"sed {LEFT_OUT} "):  # the bundle lacks its options
-        for path in paths:
-            status = status_of(data, str(change.node), path)
-            if status and is_later(status.modified_us, change.time_us):
-                yield path
 
 
 def _is_own_file(decision: Decision, path: str) -> bool:
