@@ -35,7 +35,7 @@ from ha_report.incidents.account.commands import (
     reconnecting_command,
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
-from ha_report.incidents.account.repairing_changes import repairing_changes, with_commands_before
+from ha_report.incidents.account.repairing_changes import edits_after_recovery, repairing_changes, with_commands_before
 from ha_report.incidents.account.typed_releases import typed_release
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident, first_of_kind, of_kind
@@ -177,6 +177,9 @@ def repair_links(
         changes = repairing_changes(data, incident, findings, recovered_us)
         for fact, tie in with_commands_before(data, incident, ending, changes)[-_MAX_CHANGES:]:
             yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=tie)
+    if recovered_us:
+        for fact in edits_after_recovery(data, findings, recovered_us)[-_MAX_CHANGES:]:
+            yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
     for fact in _fencing_repairs(data, incident)[-_MAX_CHANGES:]:
         yield _action_link(data, LinkRole.REPAIR, [fact])._replace(tie=Tie.OBJECT)
     for fact in of_kind(incident.troubles, FactKind.FENCING_CONFIRMED):

@@ -8,11 +8,12 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import BOOT, COMMAND, CONFIGURATION_KINDS, FILE, KERNEL, NODE_KINDS, TICKET, Change
-from ha_report.cluster.time_tolerances import SLOW_COMMAND
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.evidence.edited_paths import edited_paths
 from ha_report.evidence.used_things import concerns_network
 from ha_report.evidence.validity.changes import can_repair, touches
-from ha_report.facts.all_facts import facts_during
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
@@ -52,6 +53,37 @@ def repairing_changes(
         elif any(_touches_subject(data, change, trouble, messages) for trouble in near):
             repairs.append((fact, Tie.TIME if change.kind in NODE_KINDS else Tie.OBJECT))
     return repairs
+
+
+def edits_after_recovery(data: ClusterData, findings: Sequence[Finding], recovered_us: int) -> list[Fact]:
+    """Return the edits soon after `recovered_us` of a file whose earlier edit set off one of `findings`.
+
+    People often move the service first, and then correct the file.  An edit that a failure follows is no correction.
+    """
+    triggers = (fact_with_id(data, each) for finding in findings for each in finding.claim.reasoning.triggers)
+    files = {file for trigger in triggers for file in _edited_files(data, trigger)}
+    if not files:
+        return []
+    end_us = recovered_us + CAUSE_TO_EFFECT
+    return [
+        fact
+        for fact in facts_during(data, (recovered_us + 1, end_us), FactKind.CHANGED)
+        if files & _edited_files(data, fact) and not _is_followed_by_failure(data, fact, findings)
+    ]
+
+
+def _edited_files(data: ClusterData, fact: Fact) -> set[tuple[str | None, str]]:
+    """Return the node and path of each file that a known person wrote in `fact`."""
+    if fact.change_kind not in (FILE, COMMAND):
+        return set()
+    change = change_of(data, fact)
+    return {(change.node, path) for path in edited_paths(data, change)}
+
+
+def _is_followed_by_failure(data: ClusterData, edit: Fact, findings: Sequence[Finding]) -> bool:
+    resources = {finding.resource for finding in findings}
+    failures = facts_during(data, (order_of(edit), order_of(edit) + CAUSE_TO_EFFECT), FactKind.FAILED)
+    return any(failure.resource in resources and order_of(failure) > order_of(edit) for failure in failures)
 
 
 def with_commands_before(
