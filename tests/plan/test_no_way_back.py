@@ -7,7 +7,7 @@ from ha_report.knowledge.actions import Verb
 from ha_report.plan.way_back import ClosedNodes
 from ha_report.results.claim import Basis
 from ha_report.results.step import Purpose
-from tests.plan.test_way_back import STANDBY, changes, stopped, sudo
+from tests.plan.typed_outages import STANDBY, changes, stopped, sudo
 from tests.support.cluster_data import data_of, planned
 from tests.support.timed_logs import line, started, write
 

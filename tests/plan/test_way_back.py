@@ -6,22 +6,10 @@ from ha_report import demo
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Purpose, StepKind
 from tests.incidents.bundle_forms import logs_with_status
+from tests.plan.typed_outages import BAN, STANDBY, changes, stopped, sudo
 from tests.support.all_cases import STAGED
 from tests.support.cluster_data import copied, planned, unpack_archives
 from tests.support.timed_logs import CONTROLLER, line, started, write
-
-STANDBY, BAN = "pcs node standby node01", "pcs resource ban shop"
-
-
-def sudo(second, command, user="mira", node="node01"):
-    return line(second, f"sudo:     {user} : PWD=/ ; USER=root ; COMMAND=/usr/sbin/{command}", node)
-
-
-def stopped(second):
-    return [
-        line(second, f"{CONTROLLER} Requesting local execution of stop operation for shop on node01"),
-        line(second + 1, f"{CONTROLLER} Result of stop operation for shop on node01: ok"),
-    ]
 
 
 def crashed(second):
@@ -53,10 +41,6 @@ def outage(folder, command, *, before=None, after=(), result="error", agent="Dum
         *failed,
     ]
     return planned(write(folder, {"messages": log, "crm_mon.txt": status}))
-
-
-def changes(plan, purpose):
-    return [(each.verb, each.node) for step in plan if step.purpose is purpose for each in step.actions]
 
 
 def test_the_standby_is_ended_before_a_known_fault_of_the_other_node_is_repaired():

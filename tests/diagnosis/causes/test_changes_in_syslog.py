@@ -6,27 +6,15 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Purpose, commands_in
 from tests.diagnosis.advice.safe_commands import harms_of
+from tests.diagnosis.causes.failed_restarts import MISSING, failed, restarted, sudo
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import agent, controller, line, result, start, stop
 
 GROUP = "node 1: red\nnode 2: blue\nprimitive vip IPaddr2 params ip=192.0.2.66\nprimitive web systemd:shop\ngroup g vip web\n"
 
 
-def sudo(second, command, user="ann", node="red"):
-    return line(second, node, "sudo", f"{user} : PWD=/ ; USER=root ; COMMAND=/usr/bin/{command}")
-
-
-def failed(second, said, operation="start", program="tally", node="red"):
-    return agent(second, f"ERROR: {said}", program=program, node=node) + result(second, operation, 1, node=node)
-
-
 def timed_out(second, operation="start", limit_ms=5000):
     return controller(second, "red", f"Result of {operation} operation for web on red: Timed Out after {limit_ms}ms")
-
-
-def restarted(*commands, said="it sulks", program="tally"):
-    """Return a log in which web ran, and fails to start after `commands`."""
-    return start(2) + "".join(sudo(100, each) for each in commands) + stop(101) + failed(102, said, program=program)
 
 
 @pytest.fixture
@@ -170,9 +158,6 @@ def test_a_new_address_of_the_group_is_blamed_if_the_service_misses_the_old_one(
     finding = finding_in(log, **{"crm_configure.txt": GROUP})
     assert finding.headline.endswith("after ann set ip=192.0.2.66 for vip") is is_blamed
     assert ({"ip": "192.0.2.60"} in map(settings, finding.steps)) is is_blamed
-
-
-MISSING = "cannot open /srv/www/index: No such file or directory"
 
 
 @pytest.mark.parametrize("command", ["sed -i s,a,b, {}", "vim {}", "tee -a {}", "cp /tmp/new {}"])

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.diagnosis.causes.test_changes_in_syslog import failed, sudo
+from tests.diagnosis.causes.failed_restarts import failed, sudo
 from tests.reports.postmortem import shop_cluster
-from tests.reports.postmortem.test_what_to_do_differently import BACK, FAILED_ON_SPARE, failed_restart
+from tests.reports.postmortem.shop_cluster import BACK, FAILED_ON_SPARE, failed_restart
 from tests.support.excerpts import line, result, start, stop
 from tests.support.outputs import form_row, printed, unwrapped
 

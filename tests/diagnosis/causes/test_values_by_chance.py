@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.diagnosis.causes.test_changes_in_syslog import MISSING, restarted
+from tests.diagnosis.causes.failed_restarts import MISSING, restarted
 from tests.support.outputs import printed, unwrapped
 
 

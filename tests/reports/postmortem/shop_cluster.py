@@ -81,3 +81,21 @@ def review(folder):
     """Return the rows of the review's causes."""
     text = printed("list", "--format", "markdown", "--timezone", "UTC", folder)
     return text.split("## Causes")[1].partition("\n## ")[0].strip().splitlines()[2:]
+
+
+def failed_restart(second):
+    return [
+        *operation(second, "stop", "node01"),
+        *operation(second + 2, "start", "node01", "error"),
+        *operation(second + 4, "stop", "node01"),
+    ]
+
+
+FAILED_ON_SPARE = *operation(1006, "start", "node02", "error"), *operation(1008, "stop", "node02")
+
+BACK = sudo(1198, "pcs resource cleanup shop"), *operation(1200, "start", "node01")
+
+
+def parameter_edit(second, epoch, value):
+    path = "/cib/configuration/resources/primitive[@id='shop']/instance_attributes[@id='shop-params']"
+    return edit(second, epoch, f'++ {path}:  <nvpair id="shop-state" name="state" value="{value}"/>')

@@ -3,11 +3,15 @@
 import pytest
 
 from tests.reports.postmortem.shop_cluster import (
+    BACK,
     CONFIGURATION,
+    FAILED_ON_SPARE,
     bundle,
     edit,
+    failed_restart,
     logged,
     operation,
+    parameter_edit,
     postmortem,
     power_loss,
     review,
@@ -15,7 +19,6 @@ from tests.reports.postmortem.shop_cluster import (
     sudo,
     title,
 )
-from tests.reports.postmortem.test_what_to_do_differently import BACK, FAILED_ON_SPARE, failed_restart, parameter_edit
 from tests.support.outputs import printed, unwrapped
 from tests.support.timed_logs import line
 
