@@ -3,7 +3,7 @@
 Source: `findif_check_params()` and `findif()` in heartbeat/findif.sh of resource-agents.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.ip_addresses import (
@@ -71,7 +71,7 @@ def _is_routed_by_other_address(inquiry: Inquiry, address: str) -> bool:
 def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
     words = {"node": inquiry.node, "nic": nic}
     lines = [interface.source for interface in network.interfaces if interface.name != "lo"][:_MAX_LINES]
-    actual_interfaces = listed(name for name, _ in network.in_segment(address))
+    actual_interfaces = [name for name, _ in network.in_segment(address)]
     fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
     fix = inquiry.on_node(
         Step.run(
@@ -108,9 +108,11 @@ def _other_interfaces_parts(inquiry: Inquiry, network: NodeNetwork, address: str
         yield inquiry.fact(Phrase("No node has {nic}.", nic=nic))
 
 
-def rename_or_unset_nic_steps(data: ClusterData, resource: str, nic: str, actual_interfaces: str = "") -> Steps:
+def rename_or_unset_nic_steps(
+    data: ClusterData, resource: str, nic: str, actual_interfaces: Sequence[str] = ()
+) -> Steps:
     """Return the steps for an address whose interface has another name on a node."""
-    instead = Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else ""
+    instead = Phrase(" instead of {interfaces}", interfaces=listed(actual_interfaces)) if actual_interfaces else ""
     omit = Phrase(
         "Remove nic from {resource}, so that each node uses its own interface in the address's subnet:",
         resource=resource,
@@ -118,7 +120,9 @@ def rename_or_unset_nic_steps(data: ClusterData, resource: str, nic: str, actual
     rename = Phrase("Give the interface the same name on every node, here {nic}{instead}.", nic=nic, instead=instead)
     step = Step.run(omit, *delete_parameter(data, resource, "nic"))
     is_vlan = "." in nic  # that is a further interface, not another name for its parent
-    return (step if is_vlan else step.or_else(Step(rename)),)
+    others = (other for other, _ in address_resources(data) if other.id != resource)
+    is_name_in_use = any(base_interface_name(other.parameters.get("nic", "")) in actual_interfaces for other in others)
+    return (step if is_vlan or is_name_in_use else step.or_else(Step(rename)),)
 
 
 def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:

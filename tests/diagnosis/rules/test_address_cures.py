@@ -302,6 +302,14 @@ def test_the_first_quotation_is_the_line_with_the_cause(diagnosed):
     assert "eth7" in next(part.words for part in finding.wording.parts if part.words)
 
 
+@pytest.mark.parametrize(("other_nic", "is_offered"), [("eth1", False), ("eth7", True)])
+def test_an_interface_that_another_address_names_is_not_renamed(diagnosed, other_nic, is_offered):
+    parameters = f"{V4} nic=eth7\nprimitive other IPaddr2 params ip=192.0.2.51 nic={other_nic}"
+    finding, _ = diagnosed(parameters, SOUND, "Invalid interface name [eth7]")
+    assert "Remove nic from vip" in repr(finding.steps)
+    assert ("same name on every node" in repr(finding.steps)) is is_offered
+
+
 def test_a_guess_is_commented_out_and_to_be_confirmed():
     command = StepCommand("ip link set eth1 mtu 1500", "changes", None, None, blanks=("1500",))
     assert (command.labels[0], command.paste_safe_text) == ("confirm 1500 first", "# ip link set eth1 mtu 1500")
