@@ -111,8 +111,8 @@ def _outage_text(downtimes: Sequence[Downtime]) -> str:
     main = downtimes[0]
     if main.end is None:
         downtimes = [each for each in downtimes if each.end is None]
-    else:  # a service that merely moved is no news beside an outage
-        downtimes = [main, *(each for each in downtimes[1:] if (each.length.earliest_us or 0) >= QUICK_RECOVERY)]
+    else:
+        downtimes = [main, *(each for each in downtimes[1:] if _is_news_beside(each.length, main.length))]
     names = listed((each.label or each.service for each in downtimes), _MAX_SERVICES)
     if main.end is None:
         length = ""
@@ -121,6 +121,15 @@ def _outage_text(downtimes: Sequence[Downtime]) -> str:
     else:
         length = shared_length(downtimes) or _longest_length(downtimes)
     return Phrase("{service} down {length|}", service=names, length=length)
+
+
+def _is_news_beside(length: Bounds, main: Bounds) -> bool:
+    """Say whether a downtime of `length` belongs in a title beside the `main` one, unlike that of a mere move."""
+    if (length.earliest_us or 0) >= QUICK_RECOVERY:
+        return True
+    if length.latest_us is None or main.latest_us is None:
+        return False
+    return max(main.latest_us / 2, QUICK_RECOVERY) <= length.latest_us <= main.latest_us
 
 
 def _longest_length(downtimes: Sequence[Downtime]) -> str:

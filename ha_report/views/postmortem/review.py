@@ -13,11 +13,12 @@ from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_nodes import shows_beginning
-from ha_report.incidents.account.circumstances import Circumstances
+from ha_report.incidents.account.circumstances import Circumstances, HindranceKind, dated
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.service_labels import service_labels
 from ha_report.results.finding import Finding
 from ha_report.views.postmortem.downtimes import Downtime, downtimes_of, unnoticed_downtime
@@ -101,12 +102,19 @@ class Review:
 
     @property
     def repairs(self) -> list[AccountLink]:
-        """What people did about the outage, including the correction of a faulty change."""
+        """What people did about the outage, including the correction of a faulty change and the end of a maintenance."""
         links, change = self.links(LinkRole.REPAIR), self.circumstances.change
-        correction = change.correction if change else None
-        if correction is None or any(link.statement.facts == correction.statement.facts for link in links):
-            return links
-        return sorted([*links, AccountLink(LinkRole.REPAIR, correction.time, correction.statement)], key=position_of)
+        actions = [change.correction] if change and change.correction else []
+        for hindrance in self.circumstances.hindrances:
+            if hindrance.kind is HindranceKind.MAINTENANCE and (edit := change_at(self.data, hindrance.end_us)):
+                actions.append(dated(edit))
+        told = {link.statement.facts for link in links}
+        untold = [
+            AccountLink(LinkRole.REPAIR, each.time, each.statement)
+            for each in actions
+            if each.statement.facts not in told
+        ]
+        return sorted([*links, *untold], key=position_of) if untold else links
 
     @property
     def circumstances(self) -> Circumstances:

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.circumstances import HindranceKind
 from ha_report.incidents.account.model import AccountLink, LinkRole, main_links
 from ha_report.views.postmortem.review import Review
 from ha_report.wording.statements import Statement
@@ -23,7 +22,7 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
     origins = list(_earlier_links(review))
     told = {fact for link in origins for fact in link.statement.facts}
     for hindrance in review.circumstances.hindrances:
-        if hindrance.origin and hindrance.kind is not HindranceKind.MAINTENANCE:  # that link tells when it ended
+        if hindrance.origin and hindrance.is_of_spare:  # the link of any other tells more than its origin
             told.update(hindrance.facts)
     untold = (link for link in shown if link.role is not LinkRole.OBSTACLE or link.statement.facts[0] not in told)
     events = [_with_untold_cause(review, link) for link in untold]

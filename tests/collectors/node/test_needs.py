@@ -184,6 +184,8 @@ SUDO = {
     "/usr/sbin/ip addr del 10.0.0.5/24 dev eth1": "/usr/sbin/ip addr del 10.0.0.5/24 dev eth1",
     "/usr/bin/nice -n 10 systemctl stop ledger": "/usr/bin/nice -n 10 systemctl stop ledger",
     "/usr/bin/nice -n -5 shop hunter2": "/usr/bin/nice -n -5 shop ...",
+    "/usr/bin/pg_ctl -D /srv/ledger stop -o hunter2": "/usr/bin/pg_ctl -D /srv/ledger stop -o ...",
+    "/usr/bin/pg_dump -d stop hunter2": "/usr/bin/pg_dump ...",
     "/usr/bin/kill -KILL 4711": "/usr/bin/kill -KILL 4711",
     "/usr/sbin/crm resource stop rsc_DB1": "/usr/sbin/crm resource stop rsc_DB1",
     "/usr/sbin/pcs resource update r passwd=hunter2 port=80": "/usr/sbin/pcs resource update r passwd=... port=80",

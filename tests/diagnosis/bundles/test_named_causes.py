@@ -6,7 +6,7 @@ from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import LinkRole
 from tests.support.all_cases import staged
 from tests.support.cluster_data import unpack_archives
-from tests.support.outputs import links, printed, screen, ticket, unwrapped
+from tests.support.outputs import form_row, links, postmortem, printed, screen, section, ticket, unwrapped
 
 pytestmark = pytest.mark.bulk
 CAUSES = {
@@ -63,6 +63,9 @@ def test_a_disabled_fence_device_has_not_failed(case):
     assert "Keep fence enabled" in text
     assert "luca stopped fence at 16:02:53" in text
     assert "credentials" not in text
+    draft = postmortem(case)
+    assert "stopped fence at 16:02:53" in form_row(draft, "Just before")
+    assert "The fencing of" in section(draft, "Timeline")
 
 
 def test_no_device_is_said_to_have_failed_if_none_was_tried(tmp_path):

@@ -164,9 +164,9 @@ def test_a_stop_during_maintenance_is_told_with_the_maintenance(tmp_path):
     found = *operation(1200, "monitor", "node01", "not running"), *operation(1202, "stop", "node01")
     configuration = [text.replace("ocf:heartbeat:Dummy", "systemd:shop") for text in CONFIGURATION]
     log = *edit(990, 5, on), *stop, *edit(1199, 6, off), *found, *operation(1204, "start", "node01")
-    assert title(bundle(tmp_path, *log, configuration=configuration)).endswith(
-        "while the cluster was in maintenance mode"
-    )
+    text = postmortem(bundle(tmp_path, *log, configuration=configuration))
+    assert text.splitlines()[0].endswith("while the cluster was in maintenance mode")
+    assert "out of maintenance mode at 00:19:59" in form_row(text, "Repair")
 
 
 TWO_SERVICES = [
