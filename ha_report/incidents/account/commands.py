@@ -8,15 +8,19 @@ import re
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
+from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.nodes.absences import Onset
+from ha_report.history.settings.lineage import lineage_of
+from ha_report.incidents.typed_requests import actions_of
+from ha_report.knowledge.actions import Action, Verb
 
+_ANY_COMMAND = lazy_compile(r"\S")
 _CONFIRM = lazy_compile(r"\b(?:stonith_admin (?:--confirm|-C)|pcs stonith confirm)[ =](\S+)")
-_CLEAN_UP = lazy_compile(r"\b(?:crm_resource .*(?:--cleanup|-C)|(?:crm|pcs) resource cleanup)\b")
 _STOP = lazy_compile(r"\bsystemctl stop (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster stop\b")
 _START = lazy_compile(r"\bsystemctl start (?:pacemaker|corosync)(?![\w-])|\b(?:crm|pcs) cluster start\b")
 _NETWORK_CHANGE = lazy_compile(
@@ -24,6 +28,7 @@ _NETWORK_CHANGE = lazy_compile(
     r"|ip link set .*\bup\b|nmcli .*\bup\b)"
 )
 _CLUSTER_TOOL = lazy_compile(r"(?:crm|pcs|cibadmin|stonith_admin)")
+_CLEARING_VERBS = (Verb.CLEAR_FAILURES, Verb.REPROBE)
 
 
 def command_of(data: ClusterData, fact: Fact) -> str:
@@ -38,7 +43,7 @@ def is_cluster_command(data: ClusterData, change: Fact) -> bool:
 
 def is_clean_up_command(data: ClusterData, change: Fact) -> bool:
     """Say whether a change is the run of a command that clears failures."""
-    return _CLEAN_UP.search(command_of(data, change)) is not None
+    return any(action.verb in _CLEARING_VERBS for action in actions_of(data, change))
 
 
 def starts_cluster(data: ClusterData, change: Fact) -> bool:
@@ -63,11 +68,21 @@ def confirming_command(data: ClusterData, confirmation: Fact) -> Fact | None:
 
 def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
     """Return the clean-up command that ended `ban`, or None."""
-    for command in _commands_before(data, ban.span[1], SLOW_COMMAND, _CLEAN_UP):
-        names_resource = ban.resource in command_of(data, command).split()
-        if names_resource and order_of(command) > order_of(ban):
+    for command in _commands_before(data, ban.span[1], SLOW_COMMAND, _ANY_COMMAND):
+        is_cleared = any(_clears(data, action, ban) for action in actions_of(data, command))
+        if is_cleared and order_of(command) > order_of(ban):
             return command
     return None
+
+
+def _clears(data: ClusterData, action: Action, ban: Fact) -> bool:
+    """Say whether `action` clears the failures of the resource of `ban` on the node of `ban`."""
+    if action.verb not in _CLEARING_VERBS or action.node not in (None, ban.node):
+        return False
+    if action.resource is None:
+        return True
+    lineage, name = lineage_of(data), base_name(action.resource)
+    return ban.resource in (lineage.members(name) if action.value == "alone" else lineage.cleaned_with(name))
 
 
 def leaving_command(data: ClusterData, absence: Fact) -> Fact | None:
