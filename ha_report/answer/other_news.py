@@ -14,6 +14,7 @@ from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import ended_outages, outage_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
@@ -234,7 +235,7 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
 
 def _is_hidden_by_node(data: ClusterData, ban: Fact) -> bool:
     """Say whether `ban` is a manual one from a node in standby: the reasons for an outage then name only that state."""
-    is_manual = (ban.constraint or "").startswith("cli-ban-")
+    is_manual = (ban.constraint or "").startswith(MANUAL_BAN_PREFIXES)
     is_down = not present_state(data).down.isdisjoint(lineage_of(data).primitives(str(ban.resource)))
     return is_manual and is_down and any(node.name == ban.node and node.is_in_standby for node in data.nodes)
 
@@ -243,6 +244,6 @@ def _is_left_behind(data: ClusterData, ban: Fact) -> bool:
     """Say whether a running service is still banned from a node, after failures or by a manual ban."""
     if ban.resource is None or ban.node is None:
         return False
-    is_by_design = ban.ban_cause is BanCause.CONSTRAINT and not (ban.constraint or "").startswith("cli-ban-")
+    is_by_design = ban.ban_cause is BanCause.CONSTRAINT and not (ban.constraint or "").startswith(MANUAL_BAN_PREFIXES)
     is_running_service = is_user_service(data, ban.resource) and present_state(data).location(ban.resource).runs
     return is_running_service and not is_by_design

@@ -7,7 +7,7 @@ There are three sources, tried in this order: facts such as bans and standbys th
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes, properties_of
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS
@@ -136,7 +136,7 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
     is_past_standby = fact.kind is FactKind.STANDBY and not fact.lasts
     if is_past_standby and fact.id not in made.facts:  # the sentence is on the edit, and does not mention the standby
         return made._replace(text=Phrase("{node} was still in standby ({why})", node=fact.node, why=made.text))
-    if fact.constraint and fact.constraint.startswith("cli-ban-"):
+    if fact.constraint and fact.constraint.startswith(MANUAL_BAN_PREFIXES):
         return made._replace(
             text=Phrase("{what}; a manual move or ban stays in force until it is cleared", what=made.text)
         )

@@ -14,7 +14,8 @@ from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import base_name
 from ha_report.common.safe_regex import lazy_compile
 
-MOVE_CONSTRAINT_PREFIXES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
+MANUAL_BAN_PREFIXES = ("cli-ban-", "cli-standby-")  # older versions of crm_resource use the second
+MOVE_CONSTRAINT_PREFIXES = (*MANUAL_BAN_PREFIXES, "cli-prefer-")  # of the ids that crm_resource creates
 DRBD_CONSTRAINT_PREFIX = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL_SCORES = ("Optional", "Serialize", "0")

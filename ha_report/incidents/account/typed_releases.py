@@ -8,6 +8,7 @@ from bisect import bisect_left
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -74,7 +75,7 @@ def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str)
         if action.verb is Verb.CLEAR_BANS and action.node in (None, node):
             return TypedRelease(command, HindranceKind.BAN, node, _banning_command(data, command, action))
         if action.verb is Verb.REMOVE_CONSTRAINT:
-            kind = HindranceKind.BAN if str(action.name).startswith("cli-ban-") else HindranceKind.CONSTRAINT
+            kind = HindranceKind.BAN if str(action.name).startswith(MANUAL_BAN_PREFIXES) else HindranceKind.CONSTRAINT
             return TypedRelease(command, kind, node, _banning_command(data, command, action), action.name)
     return None
 
