@@ -3,11 +3,15 @@
 import pytest
 
 from tests.reports.postmortem.shop_cluster import (
+    BACK,
     CONFIGURATION,
+    FAILED_ON_SPARE,
     bundle,
     edit,
+    failed_restart,
     logged,
     operation,
+    parameter_edit,
     planned,
     postmortem,
     power_loss,
@@ -109,18 +113,6 @@ def test_a_spare_that_cannot_start_the_service_is_in_the_title(tmp_path):
     failure = line(1010, "shop[4]: ERROR: licence has expired", "node02"), *operation(1010, "start", "node02", "error")
     folder = bundle(tmp_path, *power_loss(1000), *failure, sudo(1198, "pcs resource cleanup shop"), *BACK_ON_SPARE)
     assert "; then shop could not start on node02" in title(folder)
-
-
-def failed_restart(second):
-    return [
-        *operation(second, "stop", "node01"),
-        *operation(second + 2, "start", "node01", "error"),
-        *operation(second + 4, "stop", "node01"),
-    ]
-
-
-FAILED_ON_SPARE = *operation(1006, "start", "node02", "error"), *operation(1008, "stop", "node02")
-BACK = sudo(1198, "pcs resource cleanup shop"), *operation(1200, "start", "node01")
 
 
 @pytest.mark.parametrize(
@@ -247,11 +239,6 @@ def test_a_move_in_sudos_log_is_planned_work(tmp_path):
     move = sudo(999, "pcs resource move shop node02"), *planned(1000, "Move       shop     ( node01 -> node02 )")
     folder = bundle(tmp_path, *move, *operation(1000, "stop", "node01"), *operation(1002, "start", "node02"))
     assert "found no incident" in wide_list(folder)
-
-
-def parameter_edit(second, epoch, value):
-    path = "/cib/configuration/resources/primitive[@id='shop']/instance_attributes[@id='shop-params']"
-    return edit(second, epoch, f'++ {path}:  <nvpair id="shop-state" name="state" value="{value}"/>')
 
 
 def meta_edit(second, epoch, name, value):
