@@ -40,7 +40,11 @@ _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 
 @per_cluster
 def changes_of(data: ClusterData) -> tuple[Change, ...]:
-    """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
+    """Return what was changed in the cluster and on the nodes, in order of time.
+
+    Left out are the cluster's own updates, the changes that set up a new cluster, and modification times of files from
+    before the period that the input covers.
+    """
     cib_changes, first_resources_us = configuration_changes(data)
     constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
     # A date in a rule counts only if it passed after the last edit of its constraint.
@@ -77,7 +81,15 @@ def _input_begin_us(data: ClusterData) -> int:
 
 
 def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
-    """Return when the first service of a new cluster started; `START_OF_TIME` if the cluster is older than the files."""
+    """Return the time up to which changes belong to the set-up of a new cluster; `START_OF_TIME` if none do.
+
+    `first_resources_us` is when the first resources were added to the configuration.
+
+    - If that is None, `end_of_set_up` decides.
+    - If no service ever ran, the set-up ends at `first_resources_us`.
+    - If the first service started then or later, the set-up ends with that start.
+    - If a service ran before then, the cluster was not new.
+    """
     if first_resources_us is None:
         return end_of_set_up(data) or START_OF_TIME
     first = next((interval for interval in all_run_intervals(data) if is_user_service(data, interval.resource)), None)
@@ -87,9 +99,11 @@ def _end_of_set_up_us(data: ClusterData, first_resources_us: int | None) -> int:
 
 
 def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
-    """Return `changes`, merging each sudo command into the changes that the command made.
+    """Return `changes` in order of time, with each sudo command merged into the changes that the command made.
 
-    A command without a known effect stays as a change of its own.
+    Example: "sudo vi /etc/hosts" and the modification of /etc/hosts become one change, which has the user, the command
+    and the lines of both. A boot also gets the time of its command as `since_us`. A command without a known effect
+    stays as a change of its own.
     """
     commands: dict[str | None, list[Change]] = defaultdict(list)
     merged: list[Change] = []
@@ -114,7 +128,10 @@ def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
 
 
 def _latest_time_us(change: Change) -> int:
-    """Return by when a change was made.  A file's time in whole seconds is that of the last change in that second."""
+    """Return the latest time at which `change` can have been made.
+
+    A file's time may be cut to whole seconds: 10:00:05 then stands for any time up to 10:00:05.999999.
+    """
     if change.kind == FILE and change.time_us % SECOND == 0:
         return change.time_us + SECOND - 1
     return change.time_us
@@ -131,7 +148,18 @@ def _commands_before_effects(change: Change) -> int:
 
 
 def _could_have_made(command: Change, change: Change) -> bool:
-    """Say whether the earlier sudo `command` on the same node could have made `change`."""
+    """Say whether the earlier sudo `command` on the same node could have made `change`.
+
+    No command is matched with a change whose time is only a range, with a rule's date that passed, or with a change
+    more than `CAUSE_TO_EFFECT` later. Otherwise the kind of change decides which command fits:
+
+    - The configuration or a ticket: a tool such as pcs, at most `ONE_MOMENT` earlier. `SLOW_COMMAND` is allowed if the
+      command names what was changed, or if it is not known what was changed.
+    - A package: a package manager that names the package or upgrades everything.
+    - A boot or a new kernel: reboot, shutdown or "systemctl reboot".
+    - A file: a command that names the path, at most `SLOW_COMMAND` earlier unless it is an editor, which may stay open.
+      Tools such as chmod cannot have modified the content.
+    """
     delay_us = change.time_us - command.time_us
     words = command.command_text.split()
     if change.since_us is not None or change.kind == RULE or delay_us > CAUSE_TO_EFFECT:
@@ -144,6 +172,7 @@ def _could_have_made(command: Change, change: Change) -> bool:
         return _affects_package(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
+    # For a file, CHANGED means that it was replaced or got another owner or mode, as opposed to "modified".
     if change.effect != CHANGED and command.subject in _ATTRIBUTE_TOOLS:
         return False
     return change.subject in words and (delay_us <= SLOW_COMMAND or command.subject in EDITORS)
@@ -157,5 +186,6 @@ def _affects_package(program: str, words: Sequence[str], change: Change) -> bool
 
 
 def _names_setting(words: Sequence[str], change: Change) -> bool:
+    """Say whether the `words` of a command name the setting of `change`, as "ip=10.0.0.1" does for "params ip"."""
     name = change.name_text.rpartition(" ")[2]
     return any(word.partition("=")[0] == name for word in words)

@@ -1,9 +1,11 @@
-"""What the agents of fence devices report.
+"""Finds the messages of fence agents, so that a failed fencing or fence device can be explained in their words.
 
-A fence agent writes to stderr, which the fencer logs under the agent's or the device's name, and to syslog under its own name
-(lib/fencing.py of fence-agents).
+A fence agent writes to stderr, which the fencer logs under the agent's or the device's name, and to syslog under its
+own name (lib/fencing.py of fence-agents). So the same message is often logged twice.
 
-A *run* is one call of an agent, recognised by its process. An *answer* is the fencer's line on how that call ended.
+A *run* is one call of an agent. Its lines have the same node and process id. When the run ends, the fencer logs an
+*answer*: a line with that process id and what the device returned. Messages without a time, as in some pastes, could
+belong to any run, so the searches by period always include them.
 """
 
 from collections.abc import Iterable, Iterator
@@ -31,7 +33,11 @@ _PYTHON_WARNING = lazy_compile(r"\S:\d+: \w*Warning: ")  # as warnings.formatwar
 
 @per_cluster
 def fence_agent_messages(data: ClusterData) -> list[Event]:
-    """Return what fence agents report, in order of time; each text once for each device and second."""
+    """Return the messages of all fence agents in order of time, without noise and without duplicates.
+
+    Messages are duplicates if they have the same text, node and device, and fall into the same slot when time is cut
+    into slots of `CLOCK_SKEW` (2 s). The copy that is kept is the first in the order of `file_rank`.
+    """
     distinct: dict[tuple[str, str | None, str | None, int | None], Event] = {}
     in_file_order = sorted(
         events_of(data, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
@@ -39,8 +45,8 @@ def fence_agent_messages(data: ClusterData) -> list[Event]:
     for event in _without_python_warnings(in_file_order):
         text = fence_agent_text(event)
         if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
-            second = None if event.time_us is None else event.time_us // CLOCK_SKEW
-            distinct.setdefault((text, event.writer, device_of_line(data, event), second), event)
+            time_slot = None if event.time_us is None else event.time_us // CLOCK_SKEW
+            distinct.setdefault((text, event.writer, device_of_line(data, event), time_slot), event)
     return sorted(distinct.values(), key=lambda event: (time_or_end(event), event.file, event.line))
 
 
@@ -52,6 +58,7 @@ def _without_python_warnings(events: Iterable[Event]) -> Iterator[Event]:
         if _PYTHON_WARNING.search(event.text):
             just_warned.add(process)
             continue
+        # The fencer puts each line of stderr in "[ ... ]", so more spaces after the bracket are an indentation.
         is_source_line = process in just_warned and "[   " in event.text
         just_warned.discard(process)
         if not is_source_line:
@@ -61,9 +68,13 @@ def _without_python_warnings(events: Iterable[Event]) -> Iterator[Event]:
 def fence_agent_messages_during(
     data: ClusterData, begin_us: int, end_us: int, answers: Iterable[Event] = ()
 ) -> list[Event]:
-    """Return what fence agents reported between `begin_us` and `end_us`, followed by all messages without a time.
+    """Return the fence agents' messages from `begin_us` to `end_us`, and the earlier ones of the same runs.
 
-    An agent that logged in the period, or ended with one of the fencer's `answers`, counts from its first line on.
+    A slow agent may log its error before `begin_us`, and end only later. So the result has three parts, in this order:
+
+    1. the messages before `begin_us` of each run that also logged in the period, or that ended with one of `answers`;
+    2. the messages in the period;
+    3. all messages without a time.
     """
     messages = fence_agent_messages(data)
     within = between(messages, begin_us, end_us)
@@ -84,14 +95,22 @@ def _messages_by_process(data: ClusterData) -> dict[AgentProcess | None, list[Ev
 
 
 def fence_agent_messages_before(data: ClusterData, result: Event) -> list[Event]:
-    """Return what fence agents reported in the run that ended with `result`, and all messages without a time."""
+    """Return the fence agents' messages that may explain `result`, a line on how a call of a fence device ended.
+
+    These are the messages of any agent, from as long before `result` as an agent can run, with the additions of
+    `fence_agent_messages_during`. If `result` has no time, all messages are returned.
+    """
     if result.time_us is None:
         return fence_agent_messages(data)
     return fence_agent_messages_during(data, result.time_us - fence_agent_run_us(data), result.time_us)
 
 
 def results_after(data: ClusterData, message: Event) -> list[Event]:
-    """Return the results that may belong to the run in which a fence agent logged `message`, or to a retry."""
+    """Return all results of fencings and operations from `message` on, for as long as one fencing can take.
+
+    They are chosen by time alone. The caller has to pick those of the right device. There are none if `message` has no
+    time.
+    """
     results = events_of(data, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
     if message.time_us is None:
         return []

@@ -34,7 +34,7 @@ from ha_report.common.times import SECOND, microseconds
 from ha_report.history.operations.agent_log import begin_of_run, is_of_other_operation
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
-from ha_report.history.operations.reported_failures import has_result, inferred_failed_operations
+from ha_report.history.operations.reported_failures import inferred_failed_operations, is_proven_failure
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.reader.positions import lines_from
 
@@ -78,7 +78,7 @@ def failures(data: ClusterData) -> tuple[Failure, ...]:
             tuple(run),
             agent_of(data, run[0].resource, run[0].agent),
             run[0].resource in nodes,
-            has_result(data, run[0]),
+            is_proven_failure(data, run[0]),
             is_named_by_fencer=base_name(run[0].resource) in logged_devices(data),
         )
         for equal in grouped(operations, _outcome_key).values()
@@ -101,7 +101,7 @@ def all_failed_operations(data: ClusterData) -> list[FailedOperation]:
     inferred = [
         operation._replace(agent=agent_of(data, operation.resource))
         for operation in _inferred_operations(data)
-        if has_result(data, operation) and (not operation.time or data.asked.holds(microseconds(operation.time)))
+        if is_proven_failure(data, operation) and (not operation.time or data.asked.holds(microseconds(operation.time)))
     ]
     return sorted([*data.failed_operations, *inferred], key=lambda operation: (operation.time is None, operation.time))
 
@@ -156,10 +156,14 @@ def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
 
 @per_cluster
 def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
-    """Return what the agent logged in the first run of `failure`, each text once, in order.
+    """Return what the agent logged in the first run of `failure`, each text once, in order of file and line.
 
-    The lines are searched for in a short time before the result, or from the beginning of a run that timed out. If an
-    error names its operation, the lines that name none are dropped. Pasted lines of another time are the last resort.
+    1. Take the agent's lines from `ONE_MOMENT` before the result to `PROCESS_REACTION` after it. For a timeout, begin
+       at the start of the run or, if that is unknown, `SIGN_TO_FAILURE` before the result.
+    2. If any error among them names its operation, drop the lines that name none, which may be of another run.
+    3. If no line is left, use pasted lines of the agent, which may be of another attempt.
+
+    For a failure without a time, the lines above the result in the same file replace steps 1 and 2.
     """
     if failure.time_us is None:
         return _agent_lines_by_position(data, failure) or _pasted_agent_lines(data, failure)
@@ -175,9 +179,8 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     if failure.is_fence_device:
         near = [event for event in near if device_of_line(data, event) in (None, failure.resource)]
     events = [event for event in near if _may_belong_to(data, event, failure)]
-    if failure.timed_out and is_result_logged(
-        data, failure
-    ):  # the agent was killed: later lines are the next operation's
+    # A timeout kills the agent, so its lines after the result belong to the next operation.
+    if failure.timed_out and is_result_logged(data, failure):
         events = [event for event in events if not _is_logged_by_agent_after(event, failure.time_us)]
     events += _lines_on_same_path(near, events, failure)
     has_attributed_error = any(event.operation is not None and event.kind == "agent-error" for event in events)
@@ -225,9 +228,9 @@ def _only_pasted(data: ClusterData, lines: Iterable[Event]) -> list[Event]:
 
 
 def is_result_logged(data: ClusterData, failure: Failure) -> bool:
-    """Say whether a log has the result of `failure`.
+    """Say whether a log has the result of `failure`, so that the failure's time can be compared with other lines.
 
-    A status has only the operation's start time, often in another zone.
+    A status gives only the time at which the operation began, and often in another time zone.
     """
     failed_us = failure.time_us
     if failed_us is None:

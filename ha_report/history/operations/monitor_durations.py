@@ -1,4 +1,7 @@
-"""Finds how long monitors ran.  A slow monitor reports an outage later than the interval suggests."""
+"""Finds the intervals and run times of monitors, which tell how long a fault can have gone unnoticed.
+
+`good_us`, `failed_us` and `time_us` are points in time. All other values that end in `_us` are durations.
+"""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
@@ -24,11 +27,23 @@ def monitor_delay_us(
     failed_us: int,
     unknown_timeout_us: int = LONGEST_OPERATION,
 ) -> int:
-    """Return the run time to allow for the monitor that failed at `failed_us`, plus the preceding successful one.
+    """Return by how much more than the monitor's interval a fault of `resource` on `node` can precede `failed_us`.
 
-    The monitor whose success was logged at `good_us` shows how long a run usually takes.
+    A service can break just after a monitor has checked it. That monitor still finishes, the interval passes, and the
+    next monitor runs until its failure is logged at `failed_us`. The result is the time allowed for these two runs. So
+    with an interval of 10 s and a result of 1 s, a caller dates the outage to at most 11 s before `failed_us`.
 
-    `unknown_timeout_us` is assumed as the monitor's timeout if the files do not give one.
+    `good_us` is when the last successful monitor was logged, or None. The *usual* run time is that monitor's, or 0 if
+    the logs do not show it. There are three cases:
+
+    1. The monitor timed out: the usual run time, but at least `MONITOR_RUN`, plus the timeout. A timeout of 20 s gives
+       21 s for a quick monitor.
+    2. It failed otherwise: the usual run time plus that of the failed run, which is taken to be no shorter. Runs of 2 s
+       and 5 s give 7 s. The minimum is `MONITOR_RUN`.
+    3. As 2, but the agent is one of `VENDOR_AGENTS`, which wait for SAP or a database: the minimum grows by
+       `SLOW_COMMAND` and by the failed run's time or, if that is unknown, the timeout.
+
+    `unknown_timeout_us` stands in for a timeout that the files do not give.
     """
     usual_us = _good_run_lengths(data, resource).get((node, good_us), 0)
     if timed_out := [run for run in _failed_at(data, resource, node, failed_us) if run.status == TIMED_OUT]:
@@ -37,11 +52,10 @@ def monitor_delay_us(
         )
         return max(MONITOR_RUN, usual_us) + timeout_us
     run_us = failed_run_us(data, resource, node, failed_us)
-    least_us = MONITOR_RUN
+    minimum_us = MONITOR_RUN
     if _has_vendor_agent(data, resource):
-        # These agents wait for SAP or a database.  Without a record, only its timeout bounds the failed run.
-        least_us += SLOW_COMMAND + (run_us or _timeout_us(data, resource, failed_us) or unknown_timeout_us)
-    return max(least_us, usual_us + max(run_us, usual_us))
+        minimum_us += SLOW_COMMAND + (run_us or _timeout_us(data, resource, failed_us) or unknown_timeout_us)
+    return max(minimum_us, usual_us + max(run_us, usual_us))
 
 
 def failed_run_us(data: ClusterData, resource: str, node: str | None, failed_us: int) -> int:

@@ -1,9 +1,10 @@
-"""Infers failures that have no result line, from an agent's errors, exit or timeout, or a raised fail count.
+"""Infers failed operations for which the files have no result line, as is common in pasted excerpts.
 
-That is common in excerpts that people paste.  If the node's log has any results of operations, only those count, as
-agents also print errors in probes and in runs that succeed.
+The evidence is an agent's errors, output, exit status or timeout, or a raised fail count. Agents also print errors in
+probes and in operations that succeed, so `inferred_failed_operations` has rules for when such lines count.
 
-A *run* is the group of lines about one execution of an agent: the same resource, node and operation, close in time.
+A *run* is the group of lines about one execution of an agent: the same resource, node and operation, close in time. A
+*collected* file was fetched from a node, unlike an excerpt, from which any line may be missing.
 """
 
 from collections.abc import Iterable, Iterator
@@ -44,20 +45,31 @@ _NEW_TIME = lazy_compile(r" -> ([1-9]\d{9})\b")
 
 
 def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
-    """Yield a failed operation for each run that is known only from the agent's errors.
+    """Yield a failed operation for each run that seems to have failed, although `data` has no record of the failure.
 
-    A run counts as failed if it timed out and its result may be missing; if no log reports on the node's operations; if
-    an error follows a request that has no result; if the fail count rose; or if a monitor's exit reason led to a
-    restart. A resource with nothing but ordinary output is left out, unless a status shows it as failed. The failed
-    scripts of Heartbeat's haresources come last.
+    Resources with a recorded failure are skipped, except for a failed stop on another node
+    (`_is_unrecorded_peer_stop`). A run counts as failed in any of these cases:
+
+    - It timed out, and its result may be missing: the node has no results at all, or the run is in an excerpt and the
+      resource has no results.
+    - No line plans, requests or ends any operation on the node, so the agent's lines are all there is to go by. A run
+      that a reboot cut short does not count.
+    - The agent logged an error after the resource's last request, and no result follows that request.
+    - The fail count rose.
+    - A recurring monitor gave an exit reason, and the resource was then started again on that node.
+
+    Even then, a resource whose lines are all `is_plain_output` is left out, unless a status shows it as failed. The
+    failed scripts of Heartbeat's haresources are yielded last.
     """
-    results = controller_operation_events(data)
-    nodes_with_reports = {event.node or event.writer for event in results}
-    nodes_with_results = {event.node or event.writer for event in results if event.kind in _RESULT_KINDS}
-    unfinished = _unanswered_requests(results)
+    reports = controller_operation_events(data)
+    nodes_with_reports = {event.node or event.writer for event in reports}
+    nodes_with_results = {event.node or event.writer for event in reports if event.kind in _RESULT_KINDS}
+    unfinished = _unanswered_requests(reports)
     recorded = failed_by_resource(data)
     lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
-    unrecorded = [event for event in lines if event.base_resource not in recorded or _is_peers_stop(data, event)]
+    unrecorded = [
+        event for event in lines if event.base_resource not in recorded or _is_unrecorded_peer_stop(data, event)
+    ]
     by_resource = grouped(unrecorded, lambda event: event.base_resource)
     shown_as_failed = {base_name(state.id) for state in data.resources if state.failed}
 
@@ -83,9 +95,10 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
 
 
 def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:
-    """Say whether the machine went down during the agent's `run`.
+    """Say whether `run` ends with an agent's error in a collected log, and the node booted within `LONGEST_BOOT`.
 
-    A collected log, unlike an excerpt, would otherwise have the result.
+    A collected log has the result of every operation that ended. So the result is missing because the machine went down
+    while the agent was running, and the error does not show that the operation failed.
     """
     last = run[-1]
     if last.kind != "agent-error" or last.file not in data.collected or last.time_us is None:
@@ -118,7 +131,11 @@ def _states_failure(output: str) -> bool:
 
 
 def _means_failure(row: Symptom, words: str) -> bool:
-    """Say whether `words`, matched by the symptom `row`, prove a failure, unlike an everyday error."""
+    """Say whether `words`, which the symptom `row` matched in an agent's output, prove that the operation failed.
+
+    A row for all agents, unless it has `in_use`, proves that only if it is certain and names no mere class of errors.
+    Any other row does, unless `words` are only a generic error text.
+    """
     if row.breadth == BREADTH_ALL_AGENTS and not row.in_use:
         return row.confidence == CERTAIN and not row.error_class
     return not is_generic_error(words)
@@ -155,10 +172,12 @@ def _known_agents() -> frozenset[str]:
     return frozenset(agent.rpartition(":")[2] for row in symptoms() for agent in row.agents)
 
 
-def _is_peers_stop(data: ClusterData, line: Event) -> bool:
-    """Say whether `line` raises the fail count for a stop on a peer for which no failure is recorded.
+def _is_unrecorded_peer_stop(data: ClusterData, line: Event) -> bool:
+    """Say whether `line` is one node's report of a stop that failed on another node, and is not yet on record.
 
-    Without that failure, the peer's reset would look like a crash.
+    Example: node1 logs that the fail count of db's stop rose on node2, and no failure of db is recorded for node2 (or
+    for an unknown node). The cluster fences a node after a failed stop. If this line were skipped because db has also
+    failed elsewhere, nothing would explain why node2 went down, and the report would take that for a crash.
     """
     if not _raises_fail_count(line) or line.operation != "stop" or line.node in (None, line.writer):
         return False
@@ -170,10 +189,11 @@ def _failed_nodes(data: ClusterData, resource: str) -> set[str | None]:
     return {failed.node for failed in failed_by_resource(data)[resource]}
 
 
-def has_result(data: ClusterData, operation: FailedOperation) -> bool:
-    """Say whether a result or a raised fail count proves that `operation` failed.
+def is_proven_failure(data: ClusterData, operation: FailedOperation) -> bool:
+    """Say whether more than an agent's messages shows that `operation` failed; agents log errors on success, too.
 
-    An error message is no proof: agents also log errors when they succeed.
+    That is so if `operation` has a return code or a status. It is also so without any result of `operation` itself, if
+    the same resource has a recorded failure or a raised fail count, on any node and at any time.
     """
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
@@ -196,10 +216,13 @@ def _has_error_after(run: list[Event], request: Event | None) -> bool:
     return request is not None and any(event.file == request.file and event.line > request.line for event in errors)
 
 
-def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
-    """Return by resource the request for the last operation, where the log ends before the result."""
+def _unanswered_requests(reports: list[Event]) -> dict[str, Event]:
+    """Return by resource the last request in `reports`, if no result follows.
+
+    Requests for monitors and notifications are ignored.
+    """
     requests: dict[str, Event] = {}
-    for event in sorted(results, key=untimed_first):
+    for event in sorted(reports, key=untimed_first):
         name = event.base_resource
         if event.kind == "action-requested" and event.operation not in ("monitor", "notify"):
             requests[name] = event
@@ -214,10 +237,14 @@ def controller_operation_events(data: ClusterData) -> list[Event]:
 
 
 def _is_failure_sign(event: Event) -> bool:
-    """Return whether a line reports that an operation failed.
+    """Say whether `event` may show that an operation failed.
 
-    That is an agent's logged error, an exit reason, or what it printed when it started or stopped; its timeout or exit status; or
-    the fail count that the controller raised for it.
+    These lines count:
+
+    - a message that the agent logged: at the level error or crit, unless it is from a script of haresources;
+    - the agent's output: if it has an exit reason, or is of a known operation other than a monitor;
+    - the agent's exit: with a status other than 0, unless it is of a monitor;
+    - a timeout, and a raised fail count: always.
     """
     if event.kind == "agent-error":
         return event.level in ("error", "crit") and not is_from_haresources_script(event)
@@ -268,14 +295,21 @@ def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
 
 
 def is_replayed_count(data: ClusterData, line: Event) -> bool:
-    """Say whether the fail count in `line` may be old: a joining node logs the peers' counts as if new."""
+    """Say whether `line` has another node's fail count, logged just after the writer started the cluster.
+
+    A node that joins logs the existing counts of its peers as if they had just risen, so the failure may be old.
+    """
     if line.kind != "fail-count" or line.time_us is None or line.writer in (None, line.node):
         return False
     return bool(logged_by(data, line.writer, line.time_us - NEW_MEMBERSHIP, line.time_us, "stack-started"))
 
 
 def _failed_us(data: ClusterData, line: Event) -> int | None:
-    """Return the time of the failure that a line reports; for a replayed fail count, the value of last-failure."""
+    """Return the time of the failure that `line` reports, which is normally the time of the line.
+
+    A replayed fail count (`is_replayed_count`) is logged long after the failure. The time then comes from the attribute
+    last-failure that is logged with it, and is None if there is no such line.
+    """
     if line.time_us is None or not is_replayed_count(data, line):
         return line.time_us
     for event in logged_about(data, line.node, line.time_us - ONE_MOMENT, line.time_us + ONE_MOMENT, "last-failure"):
