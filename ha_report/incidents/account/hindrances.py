@@ -8,7 +8,7 @@ outage. "Typed" means known only from a command in sudo's log.
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import name_and_parent_names
+from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
@@ -124,7 +124,7 @@ def _state_hindrance(data: ClusterData, state: Fact, outage: ServiceOutage) -> H
         kind = HindranceKind.ABSENCE
     elif state.ban_cause is not BanCause.CONSTRAINT:
         kind = HindranceKind.OLD_FAILURE
-    elif (state.constraint or "").startswith("cli-ban-"):
+    elif (state.constraint or "").startswith(MANUAL_BAN_PREFIXES):
         kind = HindranceKind.BAN
     else:
         kind = HindranceKind.CONSTRAINT
