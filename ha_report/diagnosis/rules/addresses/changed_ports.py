@@ -57,7 +57,7 @@ def _step(data: ClusterData, change: PortChange, words: dict[str, str]) -> Step:
     path = port_settings_file(data, change.run.resource, change.run.node, min(change.new))
     place = path or Phrase("the configuration of {resource}", resource=change.run.resource)
     sentence = Phrase(
-        "If clients use port {old}, change {new} to {old} in {place} on {node}, and then restart {resource}:",
+        "If clients use port {old}, change {new} to {old} in {place} on {node}, and then restart {resource}, which interrupts it:",
         place=place,
         **words,
     )
