@@ -38,7 +38,12 @@ def finding_on_fault(data: ClusterData, subject: Subject) -> Finding | None:
 
 
 def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
-    """Return the headline of a subject; None if there is no subject."""
+    """Return the headline on the first fault of `subject`; None if `subject` has neither an incident nor a finding.
+
+    The headline is the finding on that fault, or else a sentence from the incident's account. If the incident had an
+    outage and is over, the headline also gets its `circumstances`: a faulty change before the fault, and the states
+    that hindered the recovery, such as maintenance mode. Outputs join these to the sentence.
+    """
     finding, incident = finding_on_fault(data, subject), subject.incident
     headline = headline_on(finding) if finding else None
     if incident is None:
@@ -51,36 +56,42 @@ def headline_of(data: ClusterData, subject: Subject) -> Headline | None:
 
 
 def _headline_without_finding(data: ClusterData, incident: Incident) -> Headline:
+    """Return the opening statement of the account of `incident` as a headline, with no confidence and no cause."""
     account = account_of(data, incident, (), course_of(data, incident))
     opening = opening_statement(account, orderly_stop_text(data, account))
     # The source of a bare outage is a whole status, so there is no line to quote.
     is_bare_outage = account.fault.link.is_outage and not account.course.obstacles
     evidence = () if is_bare_outage else quotes(data, opening.sources)
-    return Headline(opening.text, "error", None, None, None, evidence)
+    return Headline(opening.text, severity="error", confidence=None, cause=None, finding=None, evidence=evidence)
 
 
 def headline_on(finding: Finding) -> Headline:
-    """Return a finding as a headline."""
+    """Return `finding` as a headline.  The confidence is about the cause, so a finding without a cause shows none."""
     confidence = None if finding.claim.lacks_cause else finding.confidence
     return Headline(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
 
 
 def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = None) -> Statement:
-    """Return the statement of the fault of `account`, adding any known reason for a bare outage or a lost quorum.
+    """Return the sentence that says how the incident of `account` began, with the lines that show this.
 
-    `orderly_stop` is the result of `orderly_stop_text`, and replaces the fault's own words. An outage is explained by
-    its last obstacle if it has one. If nobody is known to have caused or ended it either, the statement says that no
-    reason was found.
+    `orderly_stop` is the result of `orderly_stop_text`, such as "The cluster stopped web on node01". The first case
+    that applies decides:
+    1. The fault is a bare outage, and obstacles explain it: "web had nowhere to run: " and the last obstacle.
+    2. There is an `orderly_stop`, and it is known what triggered or ended the incident: that sentence.
+    3. The fault is a bare outage, and neither is known: `orderly_stop` or else the fault's own words, followed by
+       "ha-report found no reason in these files".
+    4. The fault is a loss of quorum, triggered on known nodes: its words, and "after the cluster was stopped on" them.
+    5. Otherwise: the fault's own words.
     """
     fault, course = account.fault.link, account.course
     has_obstacle = course.obstacles and not _came_and_went_unexplained(account)
     if fault.kind in OUTAGES and has_obstacle:
         last = course.obstacles[-1]
         return last._replace(text=Phrase("{service} had nowhere to run: {why}", service=course.service, why=last.text))
-    has_clue = course.ended_by is not None or account.has_trigger  # what somebody did before it or to end it
-    if orderly_stop and has_clue:
+    has_known_trigger_or_end = course.ended_by is not None or account.has_trigger
+    if orderly_stop and has_known_trigger_or_end:
         return fault.statement._replace(text=orderly_stop)
-    if fault.kind in OUTAGES and not has_clue:
+    if fault.kind in OUTAGES and not has_known_trigger_or_end:
         what = orderly_stop or fault.statement.text
         return fault.statement._replace(text=Phrase("{what}; ha-report found no reason in these files", what=what))
     stopped = [link.node for link in account.links if link.role is LinkRole.TRIGGER and link.node]
@@ -93,9 +104,13 @@ def opening_statement(account: IncidentAccount, orderly_stop: Phrase | None = No
 
 
 def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | None:
-    """Return a sentence that the scheduler stopped or moved resources without a failure.
+    """Return a sentence for an `account` that began when the scheduler stopped resources without a failure.
 
-    Returns None unless such a logged stop, on a single node, is the fault of `account`.
+    The fault must consist only of resources going down on one known node, at least one of them because the scheduler
+    placed it differently. Otherwise the result is None. The sentence says, in order of preference:
+    1. that they were stopped on a node in standby, if the first is still down and the standby lasts;
+    2. that they were moved off the node, if each has moved;
+    3. that they were stopped on the node.
     """
     stops = [fact_with_id(data, fact_id) for fact_id in account.fault.link.statement.facts]
     is_planned = any(stop.stop_cause is StopCause.PLACEMENT for stop in stops)
@@ -120,9 +135,11 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
 
 
 def _came_and_went_unexplained(account: IncidentAccount) -> bool:
-    """Say whether the outage of `account` began in a long gap of the logs, and ended without intervention.
+    """Say whether the obstacles in `account` must not be given as the reason for the outage.
 
-    Its obstacles are then only those that precede any start, and do not explain it.
+    That is so if the outage's beginning is known only to within more than `WIDEST_RANGE`, no obstacle remains at the
+    end of the files, and nothing that somebody did is known to have ended the outage. The obstacles are then just the
+    conditions that precede any start, and the real reason lies in the time that the logs do not show.
     """
     is_held_up = any(link.holds for link in account.links if link.role is LinkRole.OBSTACLE)
     has_begun_unseen = (account.fault.link.time.width_us or 0) > WIDEST_RANGE
@@ -130,10 +147,12 @@ def _came_and_went_unexplained(account: IncidentAccount) -> bool:
 
 
 def related_troubles_of(data: ClusterData, subject: Subject, fault: Finding | None) -> Iterator[RelatedTrouble]:
-    """Yield the lasting troubles of `subject` besides `fault`, beginning with any that keep a service down.
+    """Yield the findings of `subject` to list beside the headline `fault`, each with a label.
 
-    A trouble that is separate from the first fault is always listed. Another finding on that fault is listed only if it
-    explains the outage of further resources, and was not caused by `fault`.
+    Only findings that still need attention count, and those that keep a service down come first.
+    - A finding on a later trouble is always listed: as "Also blocking" if it keeps a resource down, else as "Then".
+    - A second finding on the first fault is listed only if it explains the outage of a further resource, and its root
+      cause is not `fault`: as "Also blocking" if it says that the cluster holds a resource back, else as "Also".
     """
     if subject.incident is None:
         return

@@ -32,9 +32,17 @@ from reports.summary.answer_data import RelatedTrouble
 def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     """Return the finding that leads the answer on `choice` instead of the first fault; None if the fault leads.
 
-    If the incident is over, that is a replica that still cannot start, a disabled resource that the failed one waits
-    for, or (if the user asks about the present) a new failure after the repair. If the incident lasts, it is an
-    operation that is still pending, or else whatever keeps the services down.
+    If the incident is over, the first of these that exists leads:
+    1. a replica that still cannot start, for a known cause;
+    2. the disabling of a resource for which the failed resource waits;
+    3. if the user asks about the present, a new failure after the fault was repaired.
+
+    If the incident lasts:
+    1. a pending operation leads, such as a start that has not returned;
+    2. otherwise, the fault keeps the lead if it only says that a resource is failed or blocked;
+    3. otherwise, whatever keeps the services down leads, such as a failed start or a ban.
+
+    If the finding so chosen is the fault itself, the result is None, too.
     """
     incident, own = choice.subject.incident, choice.subject.findings
     if incident is None:
@@ -52,9 +60,9 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     pending = _pending_operation(own, fault)
     if pending:
         return None if pending is fault else pending
-    # A status shows the resource as failed or blocked now.
-    is_present_state = fault and fault.resource and fault.claim.depth is Depth.STATE
-    if is_present_state:
+    # Such a fault names no past event.  It already describes the present, so no later obstacle can replace it.
+    only_describes_state = fault and fault.resource and fault.claim.depth is Depth.STATE
+    if only_describes_state:
         return None
     return _obstacle_of_outage(data, choice, incident, fault)
 
@@ -81,7 +89,8 @@ def _pending_operation(findings: Sequence[Finding], fault: Finding | None) -> Fi
 def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> Finding | None:
     """Return the finding that keeps the services of `incident` down; None if that is `fault`, or unknown.
 
-    A trouble after which the services have run again does not count.
+    The best candidate's root cause is returned if that still keeps resources down or is still set up wrongly. Otherwise
+    the candidate itself is.
     """
     candidates = _possible_obstacles(data, choice, incident, fault)
     if not candidates or _follows_from_setup(candidates[0], fault):
@@ -94,7 +103,15 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
 
 
 def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> list[Finding]:
-    """Return the findings that may keep the services of `incident` down, best first; none if `fault` does so."""
+    """Return the findings that may keep the services of `incident` down instead of `fault`, the best first.
+
+    Two tests are used. A finding is "possible" (`_may_keep_down`) if its resources are down and have not all run since.
+    It is also "blocking" (`stands_in_the_way`) if it prevents a recovery now: a failed start does, but a crash does
+    not, since the cluster restarts what has crashed. The result depends on how `fault` fares in these tests:
+    - It is missing, or not possible: the blocking findings, or the possible ones if none is blocking.
+    - It is blocking: none, as the fault itself is the obstacle.
+    - It is only possible: the blocking findings that are about another trouble than the fault.
+    """
     down = {fact.resource for fact in _outage_facts(incident)}
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
@@ -105,9 +122,10 @@ def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, f
         return blocking or possible
     if stands_in_the_way(data, fault):
         return []
-    # The fault may still explain the outage, so only a different trouble that blocks the recovery outranks it.
     others = [each for each in blocking if _is_other_trouble(data, each, fault)]
-    if fault.claim.failures:  # what ended the last run says more than a suspicion about another node
+    if fault.claim.failures:
+        # A finding that `lacks_obstacle` knows what stopped the service on a node, but not what keeps it off that node
+        # now. That is too little to replace a fault that explains a failed operation.
         others = [each for each in others if not each.claim.scope.lacks_obstacle]
     return others
 
@@ -145,9 +163,11 @@ def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Se
 
 
 def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
-    """Return when `fault` was over, or else when the resource ran again after the failures were dealt with.
+    """Return the time at which `fault` was repaired; None if the files show no repair.
 
-    The resource need not have been tried on every node.
+    That is the time at which the finding was over, if known. But a failed start on node02 is usually over only once the
+    resource has started on node02 again, which the cluster may never try. So if each failure was cleaned up or followed
+    by a change of parameters, the first later run on any node also counts as the repair.
     """
     failures = explained_failures(data, fault)
     if fault.claim.over_us or not failures:
@@ -184,8 +204,14 @@ def _is_standing_cause(finding: Finding) -> bool:
 def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool:
     """Say whether `later` is a separate trouble, rather than a repeat or a vaguer view of the lasting `fault`.
 
-    A new failed start after a repair is separate. Otherwise, a finding with the same cause is not, and one on another
-    resource or with a named cause is. What remains is a failure of the same resource without a named cause.
+    The first case that applies decides:
+    1. `later` is a new failed start after a repair: separate.
+    2. Both have the same cause: not separate.
+    3. `later` is on another resource, or names a cause of its own: separate.
+    4. `later` has not even a message to quote: separate only if `fault` has none either.
+    5. `later` only quotes a message: separate if `fault` names no cause, or if a monitor in `fault` found the resource
+       stopped. What killed a process, such as a signal, does not explain why the next start fails. Any other named
+       cause, such as a full disk, is assumed to have failed `later`, too.
     """
     if _is_new_attempt(data, later, fault):
         return True
@@ -193,10 +219,8 @@ def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool
         return False
     if later.resource != fault.resource or later.basis.names_cause:
         return True
-    # With not even a message to quote, `later` is the vaguer view, unless the fault has none either.
     if later.basis is Basis.NONE:
         return fault.basis is Basis.NONE
-    # The error that a monitor has found is still there at the next start; what ended a process need not be.
     return not fault.basis.names_cause or any(map(monitor_found_stopped, explained_failures(data, fault)))
 
 
@@ -214,7 +238,13 @@ def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
 
 
 def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> bool:
-    """Say whether the first fault of an incident is over, so that only the present `obstacle` matters."""
+    """Say whether the first fault of `incident` is over, so that the answer shows that fault as "Earlier".
+
+    - While the incident lasts, the fault is over if the first resource to go down had recovered before the present
+      outage began.
+    - Once the incident has ended, the fault is over unless `obstacle`, the finding that now leads, is on a replica that
+      still cannot start.
+    """
     if incident.lasts:
         return _had_recovered(incident)
     return not _keeps_replica_out(data, obstacle)
@@ -230,7 +260,15 @@ def _had_recovered(incident: Incident) -> bool:
 
 
 def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
-    """Say whether `finding` is only on another resource's failed monitor, recovered before `obstacle` arose."""
+    """Say whether the answer can omit `finding`, as an unrelated failed monitor that ended before `obstacle`.
+
+    For example, the monitor of vip fails at 10:00, vip runs again at 10:01, and web fails to start at 10:05 because a
+    file is missing. All of this must hold:
+    - `finding` is on another resource than `obstacle`, is not its cause, and keeps nothing down.
+    - `obstacle` names a cause. Otherwise, the failed monitor might be a clue to that cause.
+    - All failures in `finding` are monitors.
+    - Their resource began a new run after the last of them, and before the first failure in `obstacle`.
+    """
     failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
     is_linked = finding.resource == obstacle.resource or obstacle.links.caused_by == finding.number
     may_explain_outage = is_linked or not obstacle.basis.names_cause
@@ -253,8 +291,10 @@ def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
 def is_the_news(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
     """Say whether `fault` stays the headline although `obstacle` keeps the service down.
 
-    It does if the fault is on no resource, is certain and lasts, while the obstacle is listed in `related` and only
-    describes the cluster's state.
+    It does if the obstacle tells the reader less than the fault, and is shown anyway. All of this must hold:
+    - The fault is about no resource (but, say, a node), its cause is certain, and it is not over.
+    - The obstacle is no failure, but only says that the cluster holds a resource back (the topic HELD_BACK).
+    - The obstacle is among `related`, the troubles that are listed beside the headline.
     """
     if fault is None or fault.resource is not None:
         return False

@@ -58,10 +58,10 @@ def spare_node_lines(
 ) -> Iterator[StateLine]:
     """Yield the line on services that have no node left to fail over to.
 
-    Every other node has failed to start the service, is offline or in standby, or has a ban.
-
-    If the headline's `finding` already says so of its resource, that resource alone is named. Otherwise the obstacles
-    of each of `services` decide.
+    That is so if every other node has failed to start the service, is offline or in standby, or has a ban.
+    1. There is no line if a pasted session is starting nodes or ends with an interruption, as the state is changing.
+    2. If the headline's `finding` already says that its resource has no spare, that resource alone is named.
+    3. Otherwise, the obstacles of each of `services` decide. That takes a status, and a cluster that is not split.
     """
     if nodes_being_started(data) or ends_with_interruption(data):
         return
@@ -137,7 +137,11 @@ def _promoted_resources(data: ClusterData) -> list[str]:
 def _still_running_lines(
     data: ClusterData, state: ServiceState, headline_incident: Incident | None
 ) -> Iterator[StateLine]:
-    """Yield the line on services that are fully running, omitting plain clones, which mostly support the others."""
+    """Yield the line "Still running", which tells the reader which services the trouble has spared.
+
+    There is no line if nothing is wrong, or if the status cannot be trusted to show what runs. The services that were
+    down in `headline_incident` are not listed, even if they run again.
+    """
     # Pacemaker's "Started" proves little if DRBD blocks the I/O below it, or if no monitors run.
     is_status_unreliable = (
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
@@ -158,10 +162,13 @@ def _still_running_lines(
 
 
 def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: set[str]) -> list[str]:
-    """Return the running services that are not in `with_outage` and have not lost a promoted instance.
+    """Return the names of the running services that are not in `with_outage`.
 
-    Of a service with a disabled member, only the members that run are returned.
+    Left out are resources that are impaired or flapping, services that have lost their promoted instance, and clones
+    without a promoted instance, which mostly just support other services. If a service has a stopped member, its
+    running members are named instead of the service.
     """
+    # Once the last node with a log has left the cluster, the files no longer show what runs on the others.
     if last_witness_left_us(data):
         return []
     present = present_state(data)
@@ -213,7 +220,7 @@ def _replica_risk_lines(data: ClusterData) -> Iterator[StateLine]:
         names = [name for name in names if name not in hana_lines]
         gaps = [gap for gap in gaps if gap.resource not in hana_lines]
     for gap in gaps:
-        if gap.resource in names:  # the last line lists it
+        if gap.resource in names:  # it is named under NO_REPLICA, below
             continue
         if are_of_unknown_age(data, gap.copy.sources):
             text = Phrase("{state}, by an output of unknown age", state=gap_clause(data, gap))
@@ -256,7 +263,11 @@ def _lacks_replica(data: ClusterData, name: str) -> bool:
 
 
 def _can_take_over(data: ClusterData, name: str, node: str | None) -> bool:
-    """Say whether an instance has the data, and a promotion score now or once the primary is gone."""
+    """Say whether the instance of the resource `name` on `node` could be promoted if the primary were lost.
+
+    It could not if it is diskless, or has a negative promotion score that would stay so after that loss. An instance on
+    an unknown node is assumed to be able.
+    """
     if node is None:
         return True
     if node in diskless_nodes(data, name):

@@ -106,7 +106,14 @@ def choose_subject(
     state: ServiceState,
     question: Question,
 ) -> Choice:
-    """Return the incident that the user has chosen, or else the first subject in the order of urgency."""
+    """Return what the answer to `question` is about.
+
+    1. If the user has named an incident, that is the subject.
+    2. If the question is about the whole history, but the last status shows trouble or maintenance, the subject is the
+       one that `status` would have chosen at the end of the files. That subject must have a finding, and be more than a
+       fence device that works again.
+    3. Otherwise, it is the most urgent candidate, in the order given at the top of this module.
+    """
     if question.incident:
         return choice_of_incident(question.incident, findings, findings_by_number(data, findings))
     if question.asked_us is None and _is_unsettled(data, state):
@@ -135,7 +142,12 @@ def _most_urgent(
     question: Question,
     preferred: Subject | None = None,
 ) -> Choice:
-    """Choose the `preferred` subject or else the most urgent one, and list the other troubles that go on."""
+    """Choose the `preferred` subject or else the most urgent one, and list the other troubles that go on.
+
+    A subject that explains too little is replaced, if there is a better one:
+    - Nodes that are offline for no known reason give way to a resource that a pasted command has disabled.
+    - An incident without findings gives way to a finding that may be its cause.
+    """
     candidates = _Candidates(data, findings, state, question)
     urgent = [*candidates.lasting(), *candidates.harming_a_running_service()]
     subjects = chain(
@@ -206,7 +218,13 @@ class _Candidates:
         self._unresolved = [finding for finding in self.findings if finding.claim.over_us is None]
 
     def lasting(self) -> Iterator[Subject]:
-        """Yield the subjects in which a service is or may be down, or a node is lost; leftover bans do not count."""
+        """Yield the subjects whose harm lasts at the end of the files.
+
+        They come in this order:
+        1. the lasting incidents, the latest first, but those with a confirmed outage before the others;
+        2. the subjects of findings that keep down a resource which no finding of those incidents does;
+        3. the incidents that lost a node which is not back.
+        """
         lasting = [incident for incident in self._latest_first if incident.lasts]
         lasting.sort(key=_is_outage_unconfirmed)  # the confirmed ones first
         explained: set[str] = set()
@@ -266,7 +284,13 @@ class _Candidates:
                 yield from self._of([finding])
 
     def notices(self) -> Iterator[Subject]:
-        """Yield the first finding's subject, if that finding explains what a status shows or is the only news."""
+        """Yield the subject of the first finding, as the last resort for a headline.  Mere advice never qualifies.
+
+        The finding qualifies in either of two cases:
+        - It explains something in the status: a node that is down, or an old failure that is still listed.
+        - There is nothing else to say: the cluster is not shown to be healthy, there are no other signs of trouble, and
+          the finding is not an old notice on a node that is up.
+        """
         first = next(iter(self.findings), None)
         if first is None or first.claim.depth is Depth.ADVICE:
             return
@@ -310,9 +334,16 @@ class _Candidates:
                     break
 
     def possible_causes_of(self, unexplained: Incident) -> Iterator[Subject]:
-        """The errors outside all incidents.  For a mere state, such as a stopped resource, a lesser finding will do."""
+        """Yield the subjects that may replace `unexplained`, an incident without findings, the best first.
+
+        1. The lasting errors that belong to no incident.
+        2. If the incident is a lasting outage with no trouble, such as a failure: the findings that keep a resource
+           down.
+        3. If none of its troubles has a known onset, as with a node that is simply offline: the present warnings and
+           the notices that belong to no incident.
+        """
         yield from self.errors_outside_incidents()
-        if unexplained.lasts and not unexplained.troubles:  # a known obstacle says more than a bare outage
+        if unexplained.lasts and not unexplained.troubles:
             for finding in self._unresolved:
                 if finding.claim.outages and not was_survived(self._data, finding):
                     yield from self._of([finding])
@@ -322,7 +353,11 @@ class _Candidates:
                     yield subject
 
     def _latest_alike(self, incident: Incident) -> Incident:
-        """Return `incident`, or the latest incident that lost the same node if the outage is unconfirmed."""
+        """Return the incident to show in place of the lasting `incident`; usually that is the same one.
+
+        An incident that began with the loss of a node may last only because the files never show where its resources
+        run. The latest incident that began with the loss of the same node then stands for it.
+        """
         nodes = _lost_nodes(incident)
         if nodes and _is_outage_unconfirmed(incident):
             for other in self._latest_first:
@@ -396,7 +431,8 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
 def _is_current(finding: Finding, asked_us: int) -> bool:
     """Say whether the trouble in `finding` was still going on at `asked_us`.
 
-    Nothing marks the end of a message of unknown meaning, so only its age counts.
+    It was unless it is known to have ended earlier. A finding that only quotes a message of unknown meaning has no
+    known end, so it counts as going on for `PERIODIC_REPORT` after its time.
     """
     if finding.claim.depth is Depth.QUOTATION and finding.time:
         return asked_us - microseconds(finding.time) <= PERIODIC_REPORT
@@ -466,8 +502,13 @@ def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
 
 
 def _was_disruptive(incident: Incident) -> bool:
-    """Say whether an incident interrupted a service or lost a node."""
-    if not incident.troubles:  # a short stop for no visible reason is most likely a move that somebody asked for
+    """Say whether `incident` interrupted a service or lost a node.
+
+    An incident with a trouble, such as a failure, did so if it has any outage or a lost node. One without may be just a
+    move that somebody asked for. It counts only if an outage surely took `QUICK_RECOVERY` or longer, and nothing
+    suggests that the stop was planned.
+    """
+    if not incident.troubles:
         was_long = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         return was_long and not incident.may_be_planned
     return bool(incident.outages) or any(map(_is_loss, incident.troubles))

@@ -82,9 +82,15 @@ class FinalResources:
         return begins[max(begins)] if begins else None
 
     def is_down(self, resource: str) -> bool | None:
-        """Say whether a resource serves nowhere at the end; None if that is not known.
+        """Say whether `resource` serves nowhere at the end; None if that is not known.
 
-        It may be down and yet not be stopped: remains of it can be left on a node in `location(...).possibly`.
+        1. It is known to run on some node: False.
+        2. It may still serve on some node: None. That is ruled out if a monitor found it dead there, if the node has
+           halted, or if the node was lost and the resource has since started elsewhere.
+        3. It is no clone, was found dead, and then failed to stop on a node that is still a member: True.
+        4. Otherwise: True if the files rule out that it runs on any other node, else None.
+
+        So a resource can be down without being stopped: a failed stop may have left a mount or a process behind.
         """
         location = self.location(resource)
         if location.runs:
@@ -137,7 +143,11 @@ class FinalResources:
 
     @cached_property
     def down(self) -> frozenset[str]:
-        """The services that are meant to run, and are down at the end or were last seen in trouble."""
+        """The resources that are meant to run, and are down at the end or probably so.
+
+        If `is_down` is unknown for a resource, it is included if it has failed, was ever active, or the cluster is
+        blocked without quorum. The exception is one last seen healthy on a node that is now in maintenance mode.
+        """
         history = history_of(self._data)
         failed = failed_by_resource(self._data).keys()
         names = {base_name(instance.id) for instance in self._data.resources} | failed
@@ -249,13 +259,17 @@ def _was_found_dead(periods: Sequence[ResourcePeriod]) -> bool:
 
 
 def _has_halted_with_node(data: ClusterData, last: ResourcePeriod) -> bool:
-    """Say whether the period `last` began when the node crashed or froze, by that node's log, with no return since."""
+    """Say whether the instance whose final period is `last` is known to have died with the node.
+
+    The period must have begun with the loss of the node, whose halt is known and which has not returned. The last
+    status must not show the node as unclean, or the resource as still being there.
+    """
     if last.cause is not PeriodCause.LOST_NODE or not last.is_exact:
         return False
     if data.snapshots:
         status = data.snapshots[-1]
         if any(base_name(row.id) == last.resource and row.node == last.node for row in status.resources):
-            return False  # the cluster waits for a fencing, and so do we
+            return False  # the cluster still counts the resource as active there, until the node is fenced
         if any(node.name == last.node and node.is_unclean for node in status.nodes):
             return False
     absence = absence_at(data, last.node, last.begin_us)

@@ -36,9 +36,13 @@ _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
 
 def last_status(data: ClusterData) -> ClusterStatus | None:
-    """Return the status to start from: the last output of crm_mon that lists nodes, else the last of any kind.
+    """Return the status that the final state is based on; None if there is no status that is not outdated.
 
-    If the cluster is split, the side with quorum is preferred.
+    Statuses that are cut off count only if there is no other. Of the rest, the result is:
+    1. the last dated output of crm_mon that lists nodes. If that lacks quorum, and the other side of a split was
+       collected at the same time and has quorum, then the other side's output;
+    2. without a dated one, the last undated output of crm_mon that lists nodes;
+    3. without any, the last status of any kind, such as a CIB.
     """
     not_replaced = [status for status in statuses(data) if not status.is_outdated]
     candidates = [status for status in not_replaced if not status.snapshot.is_cut_off] or not_replaced
@@ -67,7 +71,11 @@ def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
 
 
 def final_node_states(data: ClusterData) -> list[NodeState]:
-    """Return the state of each node at the end of the files."""
+    """Return the state of each node at the end of the files.
+
+    If the last status lists nodes, these are its rows, updated from the logs. Otherwise they are the nodes whose state
+    the logs show, then those that only a snapshot names, and then the hosts that Heartbeat pings.
+    """
     status, history = last_status(data), history_of(data)
     if status is not None and status.snapshot.nodes:
         return [_updated_from_logs(data, node, status) for node in status.snapshot.nodes]
@@ -135,9 +143,12 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
 def _updated_rows(
     data: ClusterData, name: str, old_rows: list[ResourceState], since_us: int
 ) -> Iterator[ResourceState]:
-    """Yield the rows of the resource `name`: the `old_rows` that still hold, and one for each new active node.
+    """Yield the final rows of the resource `name`, given the `old_rows` from the status at `since_us`.
 
-    `old_rows` are from the status at `since_us`. If the resource no longer runs anywhere, yield one row without a node.
+    - If nothing has changed since, these are the old rows.
+    - If the resource is active somewhere, they are the running rows that still hold, and a new row for each other node
+      on which it has a role. A new row is marked as failed unless the resource is known to run there.
+    - Otherwise there is one row without a node. Its role is "Stopped" if that is proved, and else None.
     """
     last = history_of(data).last(name)
     running = [row for row in old_rows if row.runs]
@@ -156,6 +167,7 @@ def _updated_rows(
             failed = None if period.state in RUNNING_STATES else True
             added.append(first._replace(id=name, node=node or None, role=period.role, failed=failed, blocked=None))
     runs_as_before = not added and kept == running
+    # An old row with neither a role nor a failure tells nothing, so it is kept only if the history has nothing either.
     if runs_as_before and (first.role or first.failed or not last):
         yield from old_rows
     elif kept or added:

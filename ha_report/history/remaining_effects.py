@@ -66,9 +66,10 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
 
 
 def is_unattended(data: ClusterData, failure: Failure) -> bool:
-    """Say whether `failure` is still on record, or vanished only with a node that has not come back.
+    """Say whether nobody has dealt with `failure`, so that an answer on the present must still mention the failure.
 
-    Nobody has dealt with such a failure, so it is still news, although it may need no clean-up.
+    That is so while it is on record. Unlike `not is_cleaned_up(...)`, it is also so if the record vanished only because
+    the node left the cluster, without being fenced, and has not come back.
     """
     if not is_cleaned_up(data, failure):
         return True
@@ -120,7 +121,17 @@ def end_of_failures(data: ClusterData, failures: Sequence[Failure]) -> int | Non
 
 
 def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
-    """Return when `failure` was over, by the rules of `end_of_failures`; None if not over."""
+    """Return the time at which `failure` was over; None if not over, or not known to be.
+
+    The failure must have a time, and be cleaned up. A failed start is then over at the next start on the same node,
+    whatever happened later. In every other case, the resource must also have recovered: it runs now, or it ran again
+    until a new failure or the loss of its node. The end then depends on what failed:
+    - A probe: the next start on that node, or else the next probe that found the resource cleanly stopped.
+    - A monitor, on a node not known to be down: the next start there, or an earlier lasting start on another node. For
+      a clone, only the same node counts.
+    - A start whose parameters have changed since: when new parameters cured the same failure on another node.
+    - Anything else: the next start on that node.
+    """
     last = failure.operations[-1].time
     if last is None or not is_cleaned_up(data, failure):
         return None
@@ -131,11 +142,13 @@ def _end_of_failure(data: ClusterData, failure: Failure) -> int | None:
     has_failed_again = bool(recovered_us and latest_us and recovered_us < latest_us)
     start = next_start(data, failure.resource, failure.node, failed_us)
     started_us = start.begin_us if start else None
-    if started_us is not None and failure.operation == "start":  # whatever has stopped the resource since
+    if started_us is not None and failure.operation == "start":
         return started_us
     if not (runs_now or has_failed_again or _was_lost_with_node(data, failure.resource, failed_us)):
         return None
     if started_us is None and was_cleared_in_session(data, failure):
+        # No start is logged, but a pasted status may show the resource running there.  Date that at the end of the
+        # files.
         runs_there = failure.node in final_resources(data).location(failure.resource).running
         started_us = data.window_us[1] if runs_there else None
     if failure.is_probe:
@@ -212,7 +225,11 @@ def membership_after(data: ClusterData, node: str | None, time_us: int | None) -
 
 
 def rejoined_after_boot(data: ClusterData, node: str | None, time_us: int | None) -> int | None:
-    """Return when a node that is away at the end was a member again, after the first boot since a time."""
+    """Return when `node` rejoined the cluster after booting since `time_us`, if the node has left again since.
+
+    Callers use this as the end of a trouble at `time_us`: the node had recovered from it, so its present absence has
+    another reason. The result is None if the node is not away at the end, or did not rejoin in between.
+    """
     if not (node and time_us and current_away_periods(data, node)):
         return None
     boot = next_boot(data, node, time_us)
@@ -266,7 +283,12 @@ def outside_cluster(data: ClusterData, node: str) -> NodeOutsideCluster | None:
 
 
 def _is_seen_outside(data: ClusterData, boot: Boot) -> bool:
-    """Say whether the machine was still up after `boot`, but no member, at the collection or the last status."""
+    """Say whether the machine stayed up after `boot` without joining the cluster.
+
+    It did if the cluster was found stopped on it. Otherwise, the boot must be the node's last known state, with no
+    shutdown after it. In addition, either a later status lists the node, or the machine ran for longer than
+    `LONGEST_BOOT`, by which time it would have joined.
+    """
     if has_stopped_cluster(data, boot.node):
         return True
     status, periods = last_status(data), history_of(data).nodes.get(boot.node, ())

@@ -56,9 +56,13 @@ def gaps_of(data: ClusterData, resource: str) -> list[RunGap]:
 
 
 def meant_to_run_until(data: ClusterData, gap: RunGap) -> int | None:
-    """Return until when the resource was surely meant to run, for a `gap` that ends when the resource is disabled.
+    """Return the last time in `gap` at which the resource was surely still enabled; None if the gap has no end.
 
-    A system log lacks that change, which may have come at any time after the last attempt to start the resource.
+    This is for a gap that ends because the resource is disabled. The caller uses it as the earliest end of the outage.
+
+    If the disabling has an exact time, that is the result. But a system log does not record it, so it may be known only
+    from a later file. The result is then the last sign that the resource was still enabled: a planned, requested or
+    failed start, an earlier CIB, or else the beginning of the gap.
     """
     name, end_us = gap.resource, gap.end_us
     spans = history_of(data).disabled_spans[name]
@@ -178,7 +182,11 @@ def _ends_of_earlier_runs(data: ClusterData, name: str) -> Iterator[TimedResourc
 
 
 def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
-    """Say whether `period` shows the resource down.  If the resource `will_run`, only a failed start or a stop does."""
+    """Say whether `period`, from before the resource's first known run, shows that the resource was down.
+
+    A successful stop does, and so does a failed start. Any other failure does only if no run is known to follow, that
+    is, if `will_run` is false.
+    """
     if period.cause == PeriodCause.FAILURE:
         return period.operation == "start" or not will_run
     return period.operation == "stop" and period.state == State.STOPPED
@@ -187,9 +195,12 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 def _gap_until_run(
     data: ClusterData, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[RunGap]:
-    """Yield the gap from the period `first` to the run `interval`.
+    """Yield the gap from the period `first` to the run `interval`, if there is a gap.
 
-    Yield nothing if the gap's end is unknown, or the resource turned out to have kept running.
+    - If no run follows (`interval` is None), the gap has no end. It is DOWN if the resource is known to be down at the
+      end of the files, and UNSURE if that is unknown. There is no gap if it is known to run.
+    - If a run follows, the gap is DOWN if the logs would show any start in between, and else UNSURE. There is no gap if
+      the run's beginning is not exact, or if a monitor on the same node shows that the resource had kept running.
     """
     name, begin_us = first.resource, first.begin_us
     if interval is None:
@@ -224,13 +235,19 @@ def _gap_until_run(
 def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Span]) -> Iterator[RunGap]:
     """Yield `gap` split into the parts in which the resource was meant to run, and the parts in `disabled_spans`.
 
-    The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
+    For example, web fails at 10:00, is disabled at 10:05, enabled at 10:20, and runs at 10:21. It was then "down" from
+    10:00 to 10:05, and "disabled" from 10:05 to 10:21. The rules at the edges of a span are:
+    - The time from the enabling to the start counts as disabled if it is at most `ONE_TRANSITION`, and no start failed.
+      Otherwise it is a part of its own, in which the resource was meant to run.
+    - A span without an exact beginning is taken to have begun the gap, unless a failure, a lost node or a dependency
+      did.
+    - A span that begins the gap, ends within `QUICK_COMMAND`, and is followed by a failed start is ignored. That is a
+      restart by hand that failed, so the outage began with its stop.
     """
     begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
     for span in disabled_spans:
         if span.end_us <= begin_us or span.begin_us >= end_us:
             continue
-        # A disabling without an exact time is taken to have begun the gap, unless something else did.
         has_caused_gap = not span.is_exact and gap.cause not in (
             PeriodCause.FAILURE,
             PeriodCause.LOST_NODE,
@@ -241,7 +258,7 @@ def _split_by_intent(data: ClusterData, gap: RunGap, disabled_spans: Sequence[Sp
             break
         has_failed = span.end_us < end_us and _failed_starts(data, gap.resource).touches(span.end_us, end_us)
         if has_failed and since_us <= begin_us and span.end_us - begin_us <= QUICK_COMMAND:
-            continue  # a restart that failed: the outage began with its stop
+            continue
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
         has_started_promptly = gap.end_us is not None and end_us - span.end_us <= ONE_TRANSITION and not has_failed

@@ -62,7 +62,12 @@ _DC_OR_ELECTION_STATES = (
 
 @per_cluster
 def blind_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
-    """Return the times in which no log would show a start on a node."""
+    """Return the times in which no log would show a start on `node`.
+
+    These are the times with neither the node's log nor the DC's, unless the node was certainly away. They also include
+    the times in which it may have followed another DC, on the other side of a split. A remote node is blind whenever
+    any node with a controller is.
+    """
     if node in remote_nodes(data):  # any node can hold its connection
         hosts = (
             span
@@ -174,8 +179,13 @@ def absence_spans(data: ClusterData, node: str) -> TimeIndex[SpanUs]:
 
 
 def _lacks_witness(data: ClusterData, absence: Absence) -> bool:
-    """Say whether only nodes without quorum show an absence, so that the cluster may have gone on at the other side."""
-    if absence.node in data.stray_nodes:  # its own files show it in another cluster
+    """Say whether the node of `absence` may in fact have run resources, on the other side of a split.
+
+    That is so if only a minority of the nodes saw it as absent. It is also so if the node is merely shown as unclean by
+    a side without quorum, and at least half of all nodes are: together, these may have quorum. It is never so for a
+    node whose own files show it in another cluster.
+    """
+    if absence.node in data.stray_nodes:
         return False
     if is_view_of_minority(data, absence):
         return True
@@ -214,13 +224,22 @@ def is_away_at_end(data: ClusterData, node: str) -> bool:
 
 
 def is_witnessed_since(data: ClusterData, time_us: int | None) -> bool:
-    """Say whether the files show the final state of all nodes: by logs, or by a status from `time_us` or later."""
+    """Say whether the files would show a start, on any node, between `time_us` and the end of the files.
+
+    Callers ask this before they say that a resource which stopped at `time_us` is still down. In order:
+    1. No, if the last node with a log has left the cluster while others went on.
+    2. Yes, if `time_us` is None, or the last status is from that time or later.
+    3. Yes, if the files have no end time or no node's log. Any lines are then the scheduler's, and cover all nodes.
+    4. No, if a node is in a blind span at the end, and more than `ROUND_TRIP` of that span lies after `time_us`. The
+       exception is that a collector found the cluster stopped on every such node.
+    5. Otherwise, yes.
+    """
     if last_witness_left_us(data):
         return False
     if time_us is None or any(is_same_or_later(status.order_us, time_us) for status in statuses(data)[-1:]):
         return True
     end_us = data.window_us[1]
-    if end_us is None or not coverage_of(data).has_any_log:  # the scheduler's lines, which speak of all nodes
+    if end_us is None or not coverage_of(data).has_any_log:
         return True
     is_unlogged = any(
         max(begin_us, time_us) < end_us - ROUND_TRIP

@@ -66,9 +66,15 @@ def is_observed(data: ClusterData, resource: str, begin_us: int, end_us: int) ->
 def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return the latest time from `begin_us` to `end_us` at which `resource` may have started unobserved, or None.
 
-    A blind span counts if it is long enough for a move to that node and back, and only up to the last stop that the CIB
-    records there. The spans are ignored if a node was busy throughout with the operations that led to the known start.
-    A recorded stop within a blind span always counts.
+    None means that the files would show any start in that time. There are two kinds of evidence for an unobserved run
+    on a node, and the latest time from either is returned:
+    - The CIB records a stop on that node, within one of its blind spans. That proves a run, however short.
+    - The node has a blind span before its last recorded stop, if any, that is long enough for a move there and back
+      (`ROUND_TRIP`). `ROUNDING` is enough if the span ends with the loss of the node, or after an idle pause (see
+      `_is_idle_pause`).
+
+    Without an idle pause, the second kind is ignored if a node ran one operation after another from `begin_us` up to
+    the known start. The cluster was then busy with one recovery, and did not run the resource elsewhere meanwhile.
     """
     ends = []
     recorded_stops = []  # these prove a visit to a node, however short the period
@@ -171,8 +177,15 @@ def _unanswered_starts(data: ClusterData, resource: str) -> TimeIndex[TimedResou
 def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
     """Return until when the instance of the clone `resource` on `node` may have run, if unknown at `begin_us`.
 
-    Return None if its state was known then, if the node was away, or if the next known state shows that it was stopped
-    and the logs would show a stop in between. `end_us` stands in for a missing time.
+    The result is None if its state at `begin_us` is known, or the node was away. Otherwise, the next known state of the
+    instance decides:
+    - There is none: `end_us`.
+    - It is "possibly running": the end of that state.
+    - It shows that the instance was not running (a start, or a probe that found nothing), and the logs would show a
+      stop in between: None, as the instance was stopped all along.
+    - Anything else: the beginning of that state.
+
+    `end_us` also stands in for a missing time.
     """
     history = history_of(data)
     periods = history.periods.get(resource, {}).get(node, ())
@@ -197,9 +210,12 @@ def _unknown_until(data: ClusterData, resource: str, node: str, begin_us: int, e
 
 
 def _idle_since(data: ClusterData, resource: str, node: str, begin_us: int) -> int:
-    """Return when `resource` last stopped on `node` by the last CIB; END_OF_TIME if the CIB does not show that.
+    """Return the time after which, by the last CIB, `resource` cannot have run on `node`.
 
-    Return START_OF_TIME if the CIB has only probes there, and no record can have been erased after `begin_us`.
+    - If the last recorded action there is a stop: the time of that stop, rounded up.
+    - If only probes are recorded: START_OF_TIME, as the resource never ran there. This holds only if no clean-up,
+      change of the fail count or absence of the node can have erased a record since `begin_us`.
+    - Otherwise: END_OF_TIME, as the CIB rules nothing out.
     """
     cib = _last_cib(data)
     if cib is None or (resource, node) not in cib.snapshot.last_actions:
@@ -231,9 +247,11 @@ def _last_cib(data: ClusterData) -> ClusterStatus | None:
 
 
 def _is_idle_pause(data: ClusterData, resource: str, begin_us: int, end_us: int) -> bool:
-    """Say whether a node did nothing for a moment from `begin_us`, and was asked to start `resource` by `end_us`.
+    """Say whether a node paused briefly between `begin_us` and the next request to start `resource`.
 
-    In a restart, that request follows the stop at once.  A pause leaves time for a quick visit to another node.
+    The request must come by `end_us`, more than `ROUNDING` but at most `ROUND_TRIP` after `begin_us`, and the node must
+    have logged no operation in between. In a plain restart, the request follows the stop at once. So a pause suggests
+    that the cluster tried the resource on another node first, even though the time is short.
     """
     requests = events_about(data, [resource], *_REQUEST_KINDS)
     for request in timed_between(requests, begin_us + ROUNDING + 1, min(end_us, begin_us + ROUND_TRIP)):
@@ -265,9 +283,11 @@ def _busy_times(data: ClusterData, resource: str) -> TimeIndex[SpanUs]:
 
 @per_cluster
 def _undone_starts(data: ClusterData, node: str) -> list[tuple[int, int]]:
-    """Return (time of a stop, time of the latest successful start undone by then) for the stops on `node`.
+    """Return a pair of times for each stop on `node` of a resource that had started there, in order.
 
-    One recovery does not stop what it has started, so the cluster has placed its resources anew in between.
+    The first is the time of the stop. The second is the time of the latest successful start that this stop or an
+    earlier one has undone. A single recovery never stops what it has just started, so `_busy_times` does not let one
+    recovery reach back past that start. The first pair is a placeholder, which precedes all times.
     """
     started: dict[str, int] = {}
     undone = [(START_OF_TIME, START_OF_TIME)]

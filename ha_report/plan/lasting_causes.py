@@ -37,7 +37,12 @@ _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents
 
 
 def resources_held_by(data: ClusterData, finding: Finding) -> set[str]:
-    """Return the resources that cannot come back without the steps of `finding`."""
+    """Return the resources that cannot come back without the steps of `finding`.
+
+    - If the finding is an obstacle (see `is_obstacle`): its outages, and all other resources that it affects.
+    - Otherwise, if it is explained: its outages.
+    - Otherwise: none.
+    """
     if is_obstacle(finding):
         return {*finding.claim.outages, *affected_resources(data, finding)}
     return set(finding.claim.outages) if finding.basis.names_cause else set()
@@ -62,9 +67,11 @@ def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) 
 def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield `findings`, dropping from an unexplained one the steps that another finding makes needless.
 
-    The search for the cause is dropped if another finding explains a failure of the same resource. It is also dropped
-    from a failed monitor if another finding explains what now keeps that resource down; such a monitor's finding may
-    lose its other work by hand too.
+    For example, web's monitor fails for no known reason, and its restart then fails because a file is missing. The
+    reader need not search for the cause of the first failure. An unexplained finding is changed as follows:
+    1. If it is on a failed monitor, and an explained finding of another kind keeps that resource down, it loses its
+       search for the cause. If it needs only a clean-up, it keeps just its cautions and the steps with actions.
+    2. Otherwise, if another finding explains a failure of the same resource, it loses only its search.
     """
     known = [each for each in findings if each.basis.names_cause]
     explained = {each.resource for each in known if each.claim.failures}
@@ -92,7 +99,11 @@ def _needs_only_clean_up(data: ClusterData, finding: Finding) -> bool:
 
 
 def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
-    """Say whether the failures of `finding` have left the resource stopped, but free to start on `node`."""
+    """Say whether the failures of `finding` have left the resource stopped, but free to start on `node`.
+
+    Unlike `is_fault_of_other_nodes`, this looks at the present state: the resource must be proved to run nowhere, and
+    must have no remaining failure on `node`, even one of another finding.
+    """
     failures = explained_failures(data, finding)
     if not failures or node in finding.claim.repair.faulty_nodes:
         return False
@@ -104,9 +115,10 @@ def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
 
 
 def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether `resource` has a failure on `node` that is not cleaned up, or whose trouble lasts.
+    """Say whether `resource` has a failure on `node` that speaks against starting there.
 
-    A failed monitor counts only until it is cleaned up.
+    Any failure does until it is cleaned up. One that is not a monitor, such as a failed start, also does so after a
+    clean-up while its trouble lasts, since the operation would fail again.
     """
     for failure in failures_at(data, resource, node):
         would_recur = failure.operation != "monitor" and trouble_of_failure(data, failure).lasts
@@ -150,7 +162,8 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
 def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> bool:
     """Say whether the failures of `finding` ban the resource only from nodes other than `node`.
 
-    That is not so after a failed stop or a fatal error.
+    Each must be a start or a recurring monitor on another known node, with any result but "not configured", which bans
+    the resource everywhere. The finding must also not list `node` among the nodes that have the fault.
     """
     failures = explained_failures(data, finding)
     if not failures or node in finding.claim.repair.faulty_nodes:

@@ -126,7 +126,11 @@ class _Replica:
             yield Step.run(sentence, databases.POSTGRESQL_LOCK.fill(lock=lock).on(self._node))
 
     def _need(self, steps: Steps) -> Rejoin | None:
-        """Return the mildest means of rejoining that suffices, given `steps`, the findings and the copy's state."""
+        """Return how this copy must rejoin; None if the copy needs nothing.
+
+        The plan's `steps`, the steps of the lasting findings and the copy's state may each call for a `Means`. The most
+        drastic wins: if one asks for a start and another for new data, the copy gets new data.
+        """
         advised = (*steps, *(step for finding in self._lasting for step in finding.steps))
         needs = [step.rejoin for step in advised if step.rejoin and self._is_of_recipe(step)]
         if means := self._means_by_state(steps):
@@ -164,13 +168,24 @@ class _Replica:
         return starts_primary and any(map(self._may_start, steps))
 
     def _may_repair(self, step: Step) -> bool:
-        """Say whether a step can make a running copy follow.  Without one, the wait for that would never end."""
+        """Say whether `step` is work on this resource that may make a running but broken copy follow again.
+
+        The recipe for such a copy only waits until it follows. If no step repairs it, that wait would never end.
+        """
         is_work = step.kind is StepKind.TASK and bool(step.actions or not step.commands)
         is_related = self._is_about_resource(step) or not self._names.isdisjoint(step.restores)
         return is_work and is_related and step.purpose is not Purpose.PROTECT
 
     def _is_to_return(self, steps: Steps) -> bool:
-        """Say whether a stopped copy is meant to run.  A standby or a ban that the plan leaves is somebody's choice."""
+        """Say whether this stopped copy is meant to run once `steps` are done.
+
+        The first case that applies decides:
+        1. The node has neither a failure of the resource nor a known copy: no.
+        2. The node is in standby: only if a step ends the standby. Otherwise somebody wants the node idle.
+        3. The node is down: only if a step brings it back.
+        4. Otherwise: if the copy has a failure on record, if a step lifts its ban, or if a step may start it while
+           another node is about to become the primary.
+        """
         data, node = self._data, self._node
         if not (self._has_failure() or node in copy_history(data, self._resource)):
             return False
@@ -215,7 +230,10 @@ class _Replica:
         return *self._with_hold(before, hold), *remaining, *others[end:]
 
     def _with_standby_adopted(self, steps: Sequence[Step], rejoin: Rejoin | None) -> Steps:
-        """Return `steps` with a final end of standby made part of `rejoin`, unless a service waits for that step."""
+        """Return `steps` with the last one made part of `rejoin`, if that step only ends the standby of this node.
+
+        This applies only to a step with the purpose REPAIR. One that restores a service keeps its purpose.
+        """
         for last in steps[-1:]:
             if last.purpose is Purpose.REPAIR and last.actions == (self._end_of_standby,):
                 return *steps[:-1], replace(last, purpose=Purpose.REJOIN, rejoin=rejoin)
@@ -229,7 +247,15 @@ class _Replica:
         return *steps, hold
 
     def _is_replaced(self, step: Step, taken_over: set[Action]) -> bool:
-        """Say whether the recipe makes `step` needless.  `taken_over` are the resuming actions that the recipe runs."""
+        """Say whether `step` must leave the plan because the recipe replaces that step.
+
+        `taken_over` are the recipe's actions that let the cluster carry on, such as a clean-up. The first case that
+        applies decides:
+        1. An earlier step of this copy's recipe, or the notice of its lock file, is replaced.
+        2. A step that protects data or prevents a recurrence stays.
+        3. A step that has only such actions is replaced if all are in `taken_over`.
+        4. Any other step is replaced if it repairs damage that new data cures anyway.
+        """
         if self._is_of_recipe(step) or step.key == (LOCK_NOTICE, self._resource, self._node):
             return True
         if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):

@@ -53,9 +53,11 @@ class ClosedNodes:
         self._after_good_runs = [each for each in self._closings if self._ended_good_run(each)]
 
     def ways_back(self) -> list[str]:
-        """Return the nodes on which the service ran well, and would still; the last to run the service first.
+        """Return the nodes on which the service ran well until they were closed, the last to be closed first.
 
-        With replicated data there is none, as a copy grows stale while its node is closed.
+        A node is left out if the service would meet new parameters or a harmful change there. There are no nodes at all
+        if the service's family has replicated data, since a copy grows stale while its node is closed, or if a cause
+        would follow the service to any node.
         """
         families = {family_of(self._data, name) for name in self._resources}
         if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
@@ -81,7 +83,7 @@ class ClosedNodes:
 
     def _holds_on(self, cause: Finding, closing: Closing) -> bool:
         """Say whether `cause` lies on a shared file system, or in a change that has also reached the closed node."""
-        return self._is_on_shared_volume(cause) or self._has_got(closing, self._triggers_of(cause))
+        return self._is_on_shared_volume(cause) or self._is_affected_by(closing, self._triggers_of(cause))
 
     def attributed(self, step: Step) -> Step:
         """Return `step`, saying who set the standby or ban that the step ends, and whether the service ran until then."""
@@ -131,7 +133,13 @@ class ClosedNodes:
         return [(name, time_us) for name, time_us in times if time_us >= since_us]
 
     def _follows_fault(self, closing: Closing) -> bool:
-        """Say whether, just before `closing`, the service failed there for good or repeatedly, or the machine did."""
+        """Say whether `closing` looks like a reaction to a fault of the node, so that reopening the node is risky.
+
+        The time of the closing must be known well. Within `CAUSE_TO_EFFECT` before it, one of these must have happened
+        on the node:
+        - The service failed more than once, or failed and did not start there again. Only failures on record count.
+        - The machine had a lasting fault, a disk error or a kernel bug.
+        """
         closed_us = closing.time.latest_us
         if closed_us is None or is_vague(closing.time):
             return False
@@ -145,7 +153,11 @@ class ClosedNodes:
         return any(closed_us - CAUSE_TO_EFFECT <= time_us <= closed_us for time_us in times_us)
 
     def _moves_with_service(self, cause: Finding) -> bool:
-        """Say whether `cause` is no fault of a node, as it lies in the CIB or on a file system that moves along."""
+        """Say whether the known `cause` of a failure would follow the service to any node.
+
+        It would if it is a file on a shared volume, or lies in the CIB. The latter is inferred from its repair: every
+        task consists of ready-to-run commands of the cluster's tools, and has no alternative.
+        """
         if not (cause.claim.failures and cause.basis.names_cause):
             return False
         if self._is_on_shared_volume(cause):
@@ -156,7 +168,10 @@ class ClosedNodes:
         return bool(tasks) and is_complete and is_in_cib
 
     def _is_on_shared_volume(self, cause: Finding) -> bool:
-        """Say whether `cause` is a file that moves along.  A denial need not be: each node has its own accounts."""
+        """Say whether `cause` is a faulty file on a volume that moves with the service, other than the mount point.
+
+        Denied access does not count. Each node has its own accounts, so another node may be allowed to use that file.
+        """
         if cause.claim.reasoning.defect is Error.DENIED:
             return False
         path = cause.claim.reasoning.faulty_object or ""
@@ -167,7 +182,7 @@ class ClosedNodes:
         """Say whether a parameter has changed since `closing`, or the node has got the change that broke another."""
         if any(self._is_later_parameter(change, closing) for change in changes_of(self._data)):
             return True
-        return any(self._has_got(closing, self._triggers_of(cause)) for cause in self._causes)
+        return any(self._is_affected_by(closing, self._triggers_of(cause)) for cause in self._causes)
 
     def _is_later_parameter(self, change: Change, closing: Closing) -> bool:
         """Say whether `change` has set a parameter with which the service has not run on the node of `closing`."""
@@ -179,8 +194,12 @@ class ClosedNodes:
             each.verb is Verb.SET_PARAMETER and each.resource in self._resources for each in requested_actions(change)
         )
 
-    def _has_got(self, closing: Closing, triggers: Sequence[Change]) -> bool:
-        """Say whether one of `triggers` has reached the node of `closing` since the service last started there."""
+    def _is_affected_by(self, closing: Closing, triggers: Sequence[Change]) -> bool:
+        """Say whether `triggers`, the changes that broke the service elsewhere, also affect the node of `closing`.
+
+        A parameter that was set after the closing does, as the CIB is shared. A change to a machine does if the same
+        change was also made on this node after the service last started there.
+        """
         runs = filter(None, (self._last_run(name, closing.node) for name in self._resources))
         started_us = min((run.span[0] for run in runs), default=0)
         if any(self._is_later_parameter(change, closing) for change in triggers):

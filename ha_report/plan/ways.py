@@ -79,18 +79,29 @@ class WayFinder:
         self._closed = ClosedNodes(data, resources, causes, removals.findings)
 
     def best_proven(self) -> Way | None:
-        """Return the best of the ways after which, in the rehearsal, the service runs."""
+        """Return the best of the ways after which, in the rehearsal, the service runs; None if there is none.
+
+        The result is also None if the best way overrides the configuration, while some node has an obstacle (other than
+        a lack of capacity) that work by hand would remove. That work cannot be rehearsed, but is the better advice.
+        """
         if self._start is None:
             return None
         way = self._best(self._proven_way(self._start, node) for node in self._nearest)
-        if way and way.doubt is Doubt.AGAINST_DESIGN:  # a repair by hand is better, though it cannot be rehearsed
+        if way and way.doubt is Doubt.AGAINST_DESIGN:
             reasons = (each for node in self._nearest for each in self._obstacles[node] if each.kind != "capacity")
             if any(map(self._removals.needs_hands, reasons)):
                 return None
         return way
 
     def best_unproven(self) -> Way | None:
-        """Return the best of the ways that remove what is known, with a caution if that is not enough."""
+        """Return the best way that repairs the known causes, although no rehearsal shows that the service then runs.
+
+        Only nodes that may have the latest data are tried. If none of them has a way, the repair of the causes alone is
+        returned. A caution is appended if obstacles are known to remain.
+
+        The result is None if there are no causes. Without a CIB, it is also None if the cluster has restarted the
+        resource after each failure that the way repairs: those failures cannot be why the service is down now.
+        """
         if not self._causes:
             return None
         repair = self._removals.of_causes(self._causes)
@@ -102,13 +113,15 @@ class WayFinder:
             ways = (self._unrehearsed_way(node) for node in self._preferring_intact_node(nodes))
         way = self._best(ways) or self._way_of([repair])
         if way.findings and not self._start and all(was_restarted_in_place(self._data, each) for each in way.findings):
-            return None  # something else has stopped the service since
+            return None
         return way._replace(steps=(*way.steps, *self._what_is_left(way)))
 
     def _preferring_intact_node(self, nodes: list[str]) -> list[str]:
-        """Return which of `nodes` to try.  If one needs no repair, the repair of any other can wait.
+        """Return which of `nodes` to try, so that a node that needs no repair is preferred to repairing another.
 
-        A node that only has to be opened is still tried, unless each cause on the intact node is known.
+        - If no intact node is among them: all of `nodes`.
+        - If every cause that applies on the intact node is known: only that node.
+        - Otherwise, the service may fail there again: that node, and each node that has an opening.
         """
         intact = self._intact_node
         if intact is None or intact not in nodes:
@@ -139,7 +152,14 @@ class WayFinder:
         return way._replace(steps=tuple(map(self._closed.attributed, way.steps)))
 
     def _way_back(self, node: str) -> Way | None:
-        """Return the way that only reopens `node`, where the service ran well; None if that would not be enough."""
+        """Return the way that only reopens `node`, where the service ran well; None if that would not be enough.
+
+        A start that failed on another node with "not configured" bans the resource from all nodes. The way then also
+        gets a "detour": the steps that ban the resource from that other node, and clear the failure.
+
+        With a CIB, the way is enough if the rehearsal restores the service. Without one, `node` must have no obstacle
+        that stems from a failure, and none of the causes may apply there. In both cases, it must have no hidden fault.
+        """
         openings = self._removals_from(self._start, node, Doubt.NONE) if self._start else self._openings.get(node)
         if not openings or node not in self._obstacles:
             return None
@@ -211,9 +231,16 @@ class WayFinder:
         return self._way_of([*self._hidden_faults(way, starts), *way.removals])
 
     def _causes_on(self, node: str) -> list[Finding]:
-        """Return the causes that must be repaired for the resources to run on a node.
+        """Return the causes that must be repaired for the resources to run on `node`.
 
-        A node without known obstacles is no way around a fault: the cluster would already have used it.
+        A cause is left out in these cases:
+        - The node has an opening, and the cause does not apply there, or the cluster has already recovered from it.
+        - The node has an opening or is banned after failures, and the cause is the loss of a node that is not needed.
+        - The node is the intact one, and the cause only says what stopped the service on another node, or is a fault of
+          other nodes.
+
+        If that leaves no cause and the node has no opening, all causes are returned. Nothing would then explain why the
+        cluster has not already started the service there, so the node cannot be trusted to avoid them.
         """
         has_openings = bool(self._openings[node])
         causes = []
@@ -257,7 +284,12 @@ class WayFinder:
 
     @cached_property
     def _intact_node(self) -> str | None:
-        """The node that needs no repair, only a clean-up or the end of a ban; of several, the last to run the service."""
+        """The node that can run the service without a repair; None if there is none.
+
+        Only nodes without an opening qualify. The first choice is a node that is banned after failures, and needs only
+        a clean-up; of several, the one that failed last. The second is the node of a cause which says that the cluster
+        holds the service back.
+        """
         failed_us = {}
         for node in self._nearest:
             if self._openings[node] == [] and self._is_banned_from(node) and self._needs_only_clean_up(node):
@@ -271,7 +303,12 @@ class WayFinder:
         return None
 
     def _needs_only_clean_up(self, node: str) -> bool:
-        """Say whether the causes that apply on `node` are all failed monitors that call for no repair."""
+        """Say whether a clean-up is enough for the service to run on `node`.
+
+        At least one cause must apply on that node, and each that does must be a failed monitor that calls for no
+        repair. If one of them is unexplained, there must also be no later failed start on another node: the same
+        unknown fault may be behind both, and would then fail the start on `node`, too.
+        """
         local, elsewhere = [], []
         for cause in self._causes:
             if is_fault_of_other_nodes(self._data, cause, node):
@@ -282,7 +319,6 @@ class WayFinder:
             return False
         if all(cause.basis.names_cause for cause in local):
             return True
-        # If a service dies for no known reason and then fails to start elsewhere, one fault may be behind both.
         died_us = max(self._failure_times(local, node), default=0)
         for cause in elsewhere:
             for failure in explained_failures(self._data, cause):
@@ -302,14 +338,18 @@ class WayFinder:
         return {node: self._removals.of_records(reasons) for node, reasons in self._obstacles.items()}
 
     def _is_avoided(self, cause: Finding, node: str) -> bool:
-        """Say whether using `node` avoids `cause`.
+        """Say whether the service can run on `node` without the steps of `cause`.
 
-        It does if the cause is a fault of other nodes, or only sums up the separate obstacles of each node.
+        - A cause such as a failed start is avoided if it leaves the resource free to start on `node`, and no obstacle
+          there stems from a failure.
+        - A cause with the topic HELD_BACK may only sum up the nodes' settings, as in "node01 is in standby, and web is
+          banned from node02". It is avoided if all its steps are openings, and one is for `node`: opening that node is
+          then enough. This needs the configuration, without which `node` may have further, unknown obstacles.
         """
         if cause.claim.topic is not Topic.HELD_BACK:
             has_failures = any(map(is_after_failure, self._obstacles[node]))
             return not has_failures and spares_node(self._data, cause, node)
-        if not properties_of(self._data):  # without the configuration, any one node may be closed to the service
+        if not properties_of(self._data):
             return False
         known = actions_of(removal for openings in self._openings.values() for removal in openings or ())
         local = actions_of(self._openings[node] or ())
@@ -393,11 +433,15 @@ class WayFinder:
         return current in (None, node)
 
     def _with_data_warnings(self, way: Way) -> Way:
-        """Return `way` with a warning about damaged data on the steps that take a failed resource to another node."""
+        """Return `way` with a warning about damaged data on the steps that only change the cluster's state.
+
+        The warning is for a failed resource that `way` starts on another node without repairing it. If damaged data
+        caused the failure, the resource would use the same data there.
+        """
         repaired = {finding.resource for finding in way.findings}
         openings = {step for each in way.removals if each.doubt is Doubt.NONE for step in each.procedure.steps}
         bypassed = [each for each in self._causes if each.resource not in repaired]
-        if way.leads_back:  # what has not started elsewhere has the data that it was stopped with
+        if way.leads_back:  # a resource that only failed to start still has the data of its last good run
             bypassed = [each for each in bypassed if not _has_only_failed_starts(self._data, each)]
         warnings = damaged_data_warnings(self._data, bypassed)
 

@@ -83,7 +83,15 @@ def _vote_command(data: ClusterData) -> str | None:
 
 
 def _may_be_split(data: ClusterData, present: Sequence[str], findings: Sequence[Finding]) -> bool:
-    """Say whether the cluster may be split, or a network fault may keep the `present` nodes from hearing the rest."""
+    """Say whether the missing nodes may be alive, and only unable to reach the `present` ones.
+
+    Any of these signs is enough:
+    - A node has started without joining, nodes have separate memberships, or a partition has not ended.
+    - A present node does not list all present nodes as members.
+    - DRBD is connected to a node that is not present, or to any peer although at most one node is present.
+    - corosync counts fewer votes than there are present nodes.
+    - One of the lasting `findings` blames the network.
+    """
     if (
         unjoined_nodes(data)
         or separate_memberships(data)
@@ -108,12 +116,19 @@ def _blames_network(finding: Finding) -> bool:
     if finding.claim.topic is Topic.NETWORK:
         return finding.basis.names_cause  # the links to a dead node are down, too
     programs = next((row.programs for row in daemon_symptoms() if row.id == finding.symptom), ())
-    # cman's errors follow from the missing node, and corosync is heard without a raised priority.
+    # An error of corosync may mean that its messages do not arrive, with two exceptions.  Errors that cman also logs
+    # are a mere result of the missing node.  And corosync still communicates if it cannot raise its priority.
     return "corosync" in programs and "cman" not in programs and finding.symptom != "corosync-no-priority"
 
 
 def _shows_life(data: ClusterData, node: str) -> bool:
-    """Say whether the machine of the missing `node` was seen running after the node left the cluster."""
+    """Say whether the machine of the missing `node` may have been running after the node left the cluster.
+
+    - It was if the cluster was found stopped on it, or if it was last seen booting, joining or cut off.
+    - If it is not known when the node left, any file or log line from the node counts as a sign of life.
+    - Otherwise, a file collected from the node counts, and so does a line from more than `SHUTDOWN_DELAY` after it
+      left.
+    """
     away = current_away_periods(data, node)
     if has_stopped_cluster(data, node) or (away and away[-1].state in _RUNNING_STATES):
         return True
