@@ -70,12 +70,16 @@ class CauseObjects:
 
         The sections are "said" (the service's own messages), "waited" (what a slow operation waited for), "unusual"
         (lines of other programs) and "differs" (differences between nodes or times).  Any other holds what was done.
+
+        A message in "said" counts if it names an object other than the service itself, which any of its messages may
+        name.  It also counts if it may be the real cause: the finding quotes no message and this one is not systemd's,
+        or this one is fatal and the quoted one is not.
         """
         clue = clue._replace(text=without_wording(clue.text))
-        if part == "said":  # every message of a service may name the service
-            is_only_testimony = not self._message.words and clue.program != "systemd"
-            may_be_cause = is_only_testimony or self._is_graver_than_cause(clue)
-            return may_be_cause or self._is_named_in(f"{clue.program} {clue.text}", self._own_names)
+        if part == "said":
+            may_be_missing_message = not self._message.words and clue.program != "systemd"
+            may_be_cause = may_be_missing_message or self._is_graver_than_cause(clue)
+            return may_be_cause or self._names_object(f"{clue.program} {clue.text}", self._own_names)
         if part == "waited":
             return self._shares_wait(clue)
         if part == "unusual":
@@ -85,17 +89,25 @@ class CauseObjects:
         return self._shares_action(clue)
 
     def shares_change(self, change: Change) -> bool:
-        """Say whether a change to a node, or to the configuration of the affected resources, touches an object."""
+        """Say whether `change` touches an object of the cause.  The first rule that applies decides.
+
+        1. For an edit of the cluster's configuration, see `_shares_setting`.
+        2. If the trouble is not that of a resource, every change to the node counts, except a command.
+        3. A change that is no command, file or package counts, because a boot or the like affects all of the node.
+        4. A file that no known person changed counts only if the cause names it or the service uses it.  The service
+           may have written the file itself.
+        5. For the remaining commands, files and packages, see `_shares_action`.
+        """
         if change.kind not in NODE_KINDS:
             return self._shares_setting(change)
         if change.kind != COMMAND and not self._trouble.resource:
-            return True  # a file or a package of the cluster's own software
+            return True
         if change.kind not in (COMMAND, FILE, PACKAGE):
-            return True  # a boot renews all that a node holds
+            return True
         words = without_wording(f"{change.subject}", change.command_text)
         package = change.subject if change.kind == PACKAGE else None
-        if change.kind == FILE and change.user is None:  # the service itself may have written it
-            return self._is_named_in(words) or self._is_in_own_settings(words)
+        if change.kind == FILE and change.user is None:
+            return self._names_object(words) or self._names_what_service_uses(words)
         return self._shares_action(Clue(words, (), is_by_person=True, package=package))
 
     def only_file(self) -> str | None:
@@ -124,7 +136,7 @@ class CauseObjects:
         if speaks_for_machine(clue.program) and self._is_held_by_kernel(clue.text):
             return True
         text = f"{clue.program} {clue.text}"
-        return self._is_named_in(text, self._own_names) or self._is_on_network(text, clue)
+        return self._names_object(text, self._own_names) or self._is_on_network(text, clue)
 
     def _shares_wait(self, clue: Clue) -> bool:
         """Say whether `clue`, on what an operation waited for, fits the cause.
@@ -134,7 +146,7 @@ class CauseObjects:
         """
         if clue.is_measure:
             return self._lies_in(clue.subsystem) or self._is_of_whole_machine
-        return not self._message.words or self._is_named_in(clue.text)
+        return not self._message.words or self._names_object(clue.text)
 
     def _lies_in(self, subsystem: Subsystem | None) -> bool:
         """Say whether the fault lies in `subsystem`.  A faulty file counts as storage."""
@@ -145,14 +157,21 @@ class CauseObjects:
         return subsystem is not None and subsystem.value == self._culprit
 
     def _shares_difference(self, clue: Clue) -> bool:
-        """Say whether `clue`, a difference such as a file with another owner, concerns an object of the cause."""
+        """Say whether `clue`, a difference such as a file with another owner, concerns an object of the cause.
+
+        1. A dated difference must name an object, or a file or program of the service.
+        2. An undated one with several lines of proof, as from two nodes, does not count if something ran short: it may
+           be old, and does not explain why the shortage came now.
+        3. A difference in storage must name a path that contains one of the cause's paths.
+        4. Any other must name an object, or concern the network if the cause does.
+        """
         if clue.time:
-            return self._is_named_in(clue.text) or self._is_in_own_settings(clue.text)
+            return self._names_object(clue.text) or self._names_what_service_uses(clue.text)
         if self._is_shortage and len(clue.proof) > 1:
-            return False  # an old difference between the nodes does not explain why something ran short
+            return False
         if clue.subsystem is Subsystem.STORAGE:
             return any(is_below(own, *Message(clue.text).paths) for own in self._paths)
-        return self._is_named_in(clue.text) or self._is_on_network(clue.text, clue)
+        return self._names_object(clue.text) or self._is_on_network(clue.text, clue)
 
     def _shares_action(self, clue: Clue) -> bool:
         """Say whether the command, job or package in `clue` may have touched an object of the cause.
@@ -161,7 +180,7 @@ class CauseObjects:
         machine is at fault, any action counts that is not minor.  Otherwise, an action on the service's own files or
         programs counts if it is recent or was a person's.
         """
-        if self._is_named_in(clue.text) or self._is_within_path(clue.text):
+        if self._names_object(clue.text) or self._is_within_path(clue.text):
             return True
         is_on_package = clue.package is not None and self._is_in_package(clue.package)
         if is_on_package or self._is_on_network(clue.text, clue):
@@ -172,21 +191,25 @@ class CauseObjects:
         # A job that the service has survived since is not to blame.
         is_recent = bool(clue.time and period and microseconds(clue.time) >= period.begin_us)
         may_have_harmed = clue.is_by_person or is_recent
-        return may_have_harmed and self._is_in_own_settings(clue.text)
+        return may_have_harmed and self._names_what_service_uses(clue.text)
 
     def _shares_setting(self, change: Change) -> bool:
-        """Say whether an edit can matter to the cause: one to parameters, or to what must run before the resource.
+        """Say whether the configuration edit `change` can matter to the cause.  The first rule that fits decides.
 
-        A ban always matters.  An edit of groups, orders or colocations matters unless the resource had started and the
-        cause is certain.  An edit of an operation matters only after a timeout that more time might have avoided.
+        1. Every edit matters if the trouble is no failed operation.
+        2. An edit of a parameter or the agent matters, and so does one whose old or new value names an object.
+        3. A ban matters, because it limits where the resource can recover.
+        4. A change to a whole resource, or an edit of a group, order or colocation, affects what runs before the
+           resource.  It matters unless the resource had started and the cause is certain.
+        5. An edit of an operation matters only after a timeout that more time might have avoided.
         """
         name, trouble = change.name_text, self._trouble
         if trouble.failure is None or name.startswith(("params ", "agent")):
             return True
-        if self._is_named_in(" ".join(filter(None, (change.before, change.after))), self._own_names):
+        if self._names_object(" ".join(filter(None, (change.before, change.after))), self._own_names):
             return True
         if name == "location" and "-inf" in (change.after or "").lower():
-            return True  # a ban decides where it can recover
+            return True
         if change.kind == RESOURCE or name in ("members", "order", "colocation"):
             had_started = failures_up_to(self._data, trouble)[0].operation in ("monitor", "stop")
             return not (had_started and self._finding.is_cause_certain)
@@ -194,8 +217,12 @@ class CauseObjects:
         may_have_needed_time = trouble.timed_out and has_waited
         return name.startswith("op ") and may_have_needed_time
 
-    def _is_named_in(self, text: str, ignored: frozenset[str] = frozenset()) -> bool:
-        """Say whether `text` names an object of the cause, or a directory or mount that contains one."""
+    def _names_object(self, text: str, ignored: frozenset[str] = frozenset()) -> bool:
+        """Say whether `text` names an object of the cause, or a directory or mount that contains one.
+
+        The words in `ignored` do not count as objects.  A system directory counts as containing an object only if
+        `text` is about mounting or a file system.
+        """
         for path in Message(text).paths:
             can_hold = not is_system_directory(path) or _MOUNT.search(text)
             holds_object = can_hold and any(is_below(own, path) for own in self._paths)
@@ -221,6 +248,7 @@ class CauseObjects:
         return any(is_below(path, *directories) for path in Message(text).paths)
 
     def _is_on_network(self, text: str, clue: Clue) -> bool:
+        """Say whether the cause and the `text` of `clue` both concern the network.  A minor clue must be a person's."""
         if clue.is_minor and not clue.is_by_person:
             return False
         is_network_clue = clue.subsystem is Subsystem.NETWORK or concerns_network(text)
@@ -232,8 +260,12 @@ class CauseObjects:
         stems = set(_STEM_OF_PACKAGE.findall(package.lower())) - _COMMON_STEMS
         return any(stem in named for stem in stems)
 
-    def _is_in_own_settings(self, text: str) -> bool:
-        """Say whether a text names a file or a program of the service, and the cause is not known to lie in another."""
+    def _names_what_service_uses(self, text: str) -> bool:
+        """Say whether `text` names a file or a program that the service uses, and that may therefore be at fault.
+
+        This is False for any `text` if the cause is already located: the faulty object is a path, or there is no faulty
+        object but the cause names a file or has a trigger.
+        """
         if self._culprit:
             return not self._culprit.startswith("/") and self._used.is_named_in(text)
         is_located = Message(self._values).paths or _FILE_NAME.search(self._values)

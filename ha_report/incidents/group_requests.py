@@ -26,7 +26,12 @@ from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 
 
 def request_of(data: ClusterData, group: Sequence[TroublePiece]) -> Fact | None:
-    """Return what made the cluster stop the first service, if no trouble did."""
+    """Return the request that made the cluster stop the first service of `group`, or None.
+
+    There is none if the group did not begin with the stop of a healthy resource, or may have begun in a gap of the
+    logs.  If no request is found, or only an edit of unknown content, the end of an absence, ban or lost ping just
+    before the stop is preferred.
+    """
     stop = _first_stop(group)
     if stop is None or began_unseen(group):
         return None
@@ -75,7 +80,12 @@ class _CausalOrder(NamedTuple):
 
 
 def cause_first(trouble: Fact) -> _CausalOrder:
-    """Return the key that sorts `trouble` by time, causes first.  A fencing sorts after nearby troubles."""
+    """Return the key that sorts `trouble` by time, and a cause before an effect of the same time.
+
+    At one time, the order is: a dead daemon, a failed monitor or any trouble not listed here, another failed operation,
+    a fencing request, and a fencing's result.  Fencings also sort CLOCK_SKEW later than they were logged, because the
+    trouble that called for them may have been logged by a node whose clock is ahead.
+    """
     time_us = order_of(trouble)
     if trouble.kind is FactKind.FENCING_REQUESTED:
         return _CausalOrder(time_us + CLOCK_SKEW, rank=2)

@@ -105,7 +105,13 @@ def links_by_record(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterat
 
 
 def _recorded_cause(data: ClusterData, stop: Fact) -> str | None:
-    """Return the id of the trouble that Pacemaker's record names as the reason for the first stop of an outage."""
+    """Return the id of the trouble to which `stop`, the first fact of an outage, must be linked; or None.
+
+    - If `stop` already belongs to a trouble (`follows`), that trouble is returned only for a clone that still has no
+      promoted instance.  A gap in the logs must not make a new incident of that outage.
+    - Otherwise it is the failure that aborted the transition, and so made the scheduler plan the stop.
+    - Failing that, it is the failure that somebody was repairing with the change that caused the stop.
+    """
     if stop.follows is not None:
         return stop.follows if _still_lacks_primary(stop) else None
     failure = aborting_failure(data, stop)
@@ -115,7 +121,7 @@ def _recorded_cause(data: ClusterData, stop: Fact) -> str | None:
 
 
 def _still_lacks_primary(outage: Fact) -> bool:
-    """Return whether a clone has no promoted instance at the end: a gap in the logs then begins no new incident."""
+    """Say whether `outage` is that of a clone which has no promoted instance when the files end."""
     return outage.kind is FactKind.NOT_PROMOTED and outage.lasts
 
 
@@ -152,9 +158,16 @@ def links_by_common_failure(data: ClusterData, pieces: Sequence[TroublePiece]) -
 
 
 def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiece) -> bool:
-    """Say whether the failures `first` and `second` came at the same time.
+    """Say whether the failure `second` came so soon after `first` that one fault probably caused both.
 
-    Monitors of one agent may be up to an interval apart, as each finds a dead link or device in its own turn.
+    The time allowed between them is:
+
+    - CLOCK_SKEW for any two failures;
+    - DEFAULT_TIMEOUT if `first` timed out, since two operations that hang together may time out at different times;
+    - the monitor interval of `second`, up to SETTLED, if the same agent returned the same code.  Each monitor finds a
+      dead link or device only when it next runs.
+
+    A failure that is dated only by a later repeat never counts, because its real time is unknown.
     """
     if first.trouble is None or second.trouble is None:
         return False
@@ -165,7 +178,7 @@ def _failed_together(data: ClusterData, first: TroublePiece, second: TroublePiec
     apart_us = second.begin_us - first.begin_us
     if apart_us <= CLOCK_SKEW:
         return True
-    if one.timed_out and apart_us <= DEFAULT_TIMEOUT:  # both hung at once
+    if one.timed_out and apart_us <= DEFAULT_TIMEOUT:
         return True
     has_same_result = one.agent is not None and (one.agent, one.rc) == (other.agent, other.rc)
     interval_us = (other.first.interval_ms or 0) * MILLISECOND
@@ -177,13 +190,14 @@ def links_by_command(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
     holders: dict[str, int] = {}
     for position, piece in enumerate(pieces):
         failure = piece.trouble
-        if failure is None or failure.id not in failures_by_fact(data):  # only an agent's error may show it
+        if failure is None or failure.id not in failures_by_fact(data):  # `can_repair` needs the failure's record
             continue
         if failure.operation is not Operation.MONITOR or failure.time_us is None:
             continue
         # The last good check is where the outage may have begun, but at most TROUBLE_ONSET before the failure.
         well_us = max([failure.time_us - TROUBLE_ONSET, *(outage.span[0] for outage in piece.shared[:1])])
         for command in facts_during(data, (well_us - QUICK_COMMAND, failure.time_us), FactKind.CHANGED):
+            # A command that touches enough of a resource to repair it can also have broken it.
             is_local_command = command.change_kind == COMMAND and command.node == failure.node
             if is_local_command and can_repair(data, change_of(data, command), failures_by_fact(data)[failure.id]):
                 yield holders.setdefault(command.id, position), position
@@ -240,9 +254,12 @@ def _continues(data: ClusterData, piece: TroublePiece, end_us: int, *, is_troubl
 
 
 def _failed_after_settling(piece: TroublePiece, end_us: int) -> bool:
-    """Say whether the failure in `piece` came after the cluster had settled from what ended at `end_us`.
+    """Say whether the outage in `piece` only seems to overlap the earlier piece, which ended at `end_us`.
 
-    The outage then reaches back to that time only because its last good monitor was the one right after a start.
+    An outage that a failure caused is dated back to the last good monitor.  Say that a move ends at 10:00:00 with a
+    start and a good monitor, and the next monitor fails at 10:01:00.  The outage then seems to touch the move, although
+    the failure came a minute later.  So this is true if the overlap is at most SERVICE_STARTUP, and the resource is not
+    known to have been down until more than SETTLED after `end_us`.
     """
     if piece.outage is None or end_us - piece.begin_us > SERVICE_STARTUP:
         return False
@@ -305,9 +322,13 @@ def _is_restart_in_place(data: ClusterData, piece: TroublePiece) -> bool:
 
 
 def _is_rebalancing(data: ClusterData, move: TroublePiece, after: _Edge) -> bool:
-    """Say whether nobody asked for `move`, which follows the edge `after`.
+    """Say whether the scheduler made `move` by itself, in response to the edge `after` of another piece.
 
-    After a trouble, clean-ups, expired bans and older requests do not count as requests.
+    1. It did not if Pacemaker's record shows that a change led to the move, unless the request behind the move is a
+       clean-up or the end of a ban.
+    2. It did if no request is found.
+    3. With a request, it did only if `after` belongs to a trouble, and the request is a clean-up, the end of a ban, or
+       older than `after`.
     """
     request = request_of(data, [move])
     is_recovery = request is not None and request.kind in _RECOVERIES

@@ -1,6 +1,7 @@
 """Begins a new incident where a service had run again, and something else then ended that run.
 
-The fault of an outage is whatever ended the service's last run, even if another trouble came only seconds before.
+For example, node01 crashes, web starts on node02, and 20 seconds later its monitor fails there.  `joining.py` puts both
+troubles into one *group* of pieces, as they are close in time.  But the crash did not cause the second outage.
 
 A group is first cut into *spells*, between which nothing was down.  A spell then begins a new incident if it takes down
 a service that had recovered, is another kind of fault than before, and shares no fact with the earlier spells.
@@ -57,9 +58,12 @@ def _spells(data: ClusterData, group: Sequence[TroublePiece]) -> list[list[Troub
 
 
 def _well_until_us(data: ClusterData, piece: TroublePiece) -> int:
-    """Return the last time before `piece` at which the service was still well.
+    """Return the last time before `piece` at which the service counts as well, so that `_spells` can find pauses.
 
-    The monitor right after a start shows that a service came up.  But if the next one keeps failing, it never really ran.
+    That is normally the beginning of the piece.  But an outage that a monitor found begins at the last good monitor,
+    which may be the one right after the previous recovery, and would leave no pause.  So if the monitor failed only
+    once, the service counts as well until just before it was known to be down.  If the monitor failed repeatedly, the
+    service is taken never to have recovered, and the beginning stands.
     """
     first = piece.first_fact
     if piece.outage is None or first.follows is None:
@@ -107,7 +111,9 @@ def _was_left_stopped(data: ClusterData, outage: ServiceOutage) -> bool:
 def _recovered_services(data: ClusterData, spell: Sequence[TroublePiece]) -> set[str]:
     """Return the services that ran again after `spell`.
 
-    Without the node's own log, a restart in place shows only as a failed monitor.
+    If the spell has outages, these are the services whose outage has a logged end.  A spell may have none because the
+    node's own log is missing, so that a restart in place shows only as a failed monitor.  If all its pieces are
+    failures with the result "not running", their services are assumed to have been restarted.
     """
     outages = [piece.outage for piece in spell if piece.outage]
     if outages:

@@ -98,7 +98,7 @@ def phases_of(data: ClusterData, incident: Incident, outage: ServiceOutage) -> l
         reached_us = max(begin_us, min(_noticed_us(data, trouble, work, begin_us), end_us))
     if reached_us > begin_us:
         stretches.append(PhaseStretch(PhaseKind.DETECTION, begin_us, reached_us))
-    stretches += _explained(data, outage, list(_in_sequence(data, outage, work, reached_us, end_us)))
+    stretches += _with_stranded_pauses(data, outage, list(_in_sequence(data, outage, work, reached_us, end_us)))
     lengths = _downtimes_in(stretches, outage)
     phases = []
     for kind, parts in grouped(stretches, attrgetter("kind")).items():
@@ -128,7 +128,13 @@ def _end_of_phases_us(data: ClusterData, outage: ServiceOutage) -> int | None:
 
 
 def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
-    """Say whether the cluster had to detect `trouble`, rather than beginning `outage` with a stop or a fencing."""
+    """Say whether `outage` begins with a phase of detection, in which the cluster did not yet know of `trouble`.
+
+    - A failed monitor, or a failure of an unknown operation, had to be detected.  A failed start or stop did not, as
+      the cluster was waiting for the result.
+    - A node that was fenced or shut down did not have to be detected, because the cluster took part in that.
+    - Any other trouble did, unless it began only after the service was down.
+    """
     if trouble.kind is FactKind.FAILED:
         return trouble.operation in (None, Operation.MONITOR)
     is_ordered = trouble.onset in (Onset.FENCED, Onset.REQUEST)
@@ -136,9 +142,11 @@ def _had_to_be_noticed(trouble: Fact, outage: ServiceOutage) -> bool:
 
 
 def _downtimes_in(stretches: Sequence[PhaseStretch], outage: ServiceOutage) -> dict[PhaseStretch, Bounds]:
-    """Return the bounds of the downtime in each of `stretches`, sharing out the certain downtime of `outage`.
+    """Return the least and the most downtime that each of `stretches` contributes to `outage`.
 
-    A service goes down at some moment of its stop, and comes back at some moment of its start.
+    The most is the length of the stretch.  The least is the part of the stretch in which the service was certainly
+    down.  A start of 5 s can thus contribute 0 to 5 s, as the service comes back at an unknown moment of the start.
+    Together, the lower bounds never exceed that of the outage.
     """
     down = [segment.span for segment in outage.candidate_segments if segment.served is Served.NO]
     certain = TimeIndex(merge_spans(down), lambda span: span)
@@ -322,7 +330,8 @@ def _in_sequence(
 ) -> Iterator[PhaseStretch]:
     """Yield `work` and the pauses as stretches that cover `begin_us` to `end_us` without overlaps.
 
-    A short pause belongs to the work after it.
+    Where two pieces of work overlap, the one that began first keeps the shared time.  A pause between them becomes an
+    UNKNOWN stretch if it is a real wait (see `_is_wait`), and is otherwise added to the work after it.
     """
     reached_us = begin_us
     for stretch in sorted(work, key=attrgetter("begin_us")):
@@ -351,7 +360,10 @@ def _is_wait(data: ClusterData, outage: ServiceOutage, begin_us: int, end_us: in
 
 
 def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
-    """Say whether the state of the service of `outage` was merely unknown in `span`, as on a node that was cut off."""
+    """Say whether the service of `outage` may have been running in the middle of `span`, as on a cut-off node.
+
+    That is so if all facts of the outage that had begun by then are UNSEEN, so that no part was known to be down.
+    """
     middle_us = sum(span) // 2
     for fact in outage.facts:
         has_begun = fact.span[0] <= middle_us
@@ -360,8 +372,14 @@ def _may_have_run(outage: ServiceOutage, span: tuple[int, int]) -> bool:
     return True
 
 
-def _explained(data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]) -> Iterator[PhaseStretch]:
-    """Yield `stretches`, marking the pauses in which the service of `outage` could run nowhere."""
+def _with_stranded_pauses(
+    data: ClusterData, outage: ServiceOutage, stretches: Sequence[PhaseStretch]
+) -> Iterator[PhaseStretch]:
+    """Yield `stretches`, with NOWHERE_TO_RUN for each pause in which no node could take the service of `outage`.
+
+    Only the `_MAX_PAUSES` longest pauses are examined.  If the first obstacle was lifted well before the pause ended,
+    the pause is split there, and the rest stays UNKNOWN.
+    """
     pauses = [part for part in stretches if part.kind is PhaseKind.UNKNOWN]
     longest = sorted(pauses, key=attrgetter("length_us"))[-_MAX_PAUSES:]
     for part in stretches:

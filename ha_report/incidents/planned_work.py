@@ -112,7 +112,7 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         return None
     requests = [request for _, request in reversed(_requests(data).overlapping(max(since_us, first_us), last_us))]
     if change is None:
-        requests = [request for request in requests if not _set_nothing_off(data, request, stop)]
+        requests = [request for request in requests if not _was_scheduled_without_stop(data, request, stop)]
     for request in requests:
         if _concerns(data, request, stop):
             return request
@@ -216,7 +216,7 @@ def _disabling_during_maintenance(data: ClusterData, stop: Fact) -> Fact | None:
     return max(disablings, key=order_of, default=None)
 
 
-def _set_nothing_off(data: ClusterData, request: Fact, stop: Fact) -> bool:
+def _was_scheduled_without_stop(data: ClusterData, request: Fact, stop: Fact) -> bool:
     """Say whether the scheduler had already run after the edit `request`, and had seen no reason for `stop`."""
     decision = decision_to_stop(data, stop.resource, stop.time_us)
     if decision is None or request.kind is not FactKind.CHANGED:
@@ -241,13 +241,16 @@ def _decided_us(data: ClusterData, stop: Fact) -> int:
 
 
 def return_before(data: ClusterData, stop: Fact) -> Fact | None:
-    """Return the absence, ban or lost ping that ended just before `stop`, and so let the service move back."""
+    """Return the absence, ban or lost ping that ended just before `stop`, and so let the service move back.
+
+    The obstacle must concern a node or the family of the resource.  Without a configuration the family may be unknown,
+    so a resource in the same plan of the scheduler, or a possible group or clone, is accepted too.
+    """
     span = _decided_us(data, stop) - SETTLED, order_of(stop) + CLOCK_SKEW
     obstacles = _ended_obstacles(data).overlapping(*span)
     decision = decision_to_stop(data, stop.resource, stop.time_us)
-    if decision is None and ends_on_same_node(
-        data, stop
-    ):  # it did not move, so only the time ties it to a node's return
+    # If the resource did not move and no decision is logged, nothing shows that a node's return caused the stop.
+    if decision is None and ends_on_same_node(data, stop):
         obstacles = [obstacle for obstacle in obstacles if obstacle.kind is not FactKind.ABSENT]
     for obstacle in obstacles:
         if _concerns(data, obstacle, stop):
@@ -265,7 +268,17 @@ def ends_on_same_node(data: ClusterData, stop: Fact) -> bool:
 
 
 def is_meant_to_stop(data: ClusterData, outage: ServiceOutage, request: Fact | None, time_us: int) -> bool:
-    """Say whether a service was down because of a schedule, a disabled resource, or a stop of the whole cluster."""
+    """Say whether the service of `outage` was meant to be down at `time_us`.  `request` led to the outage, if known.
+
+    It was in each of these cases:
+
+    - The request is a rule that took effect, such as a schedule.
+    - The request disabled the service, or something that may be its group.
+    - A resource of its family was disabled, unmanaged or blocked.  This excludes a hold for lack of quorum, a resource
+      that had been disabled well before the request, and one that took the service down only through a constraint.
+    - The whole cluster was in maintenance mode.
+    - Every node was absent at some time during the first resource's outage.
+    """
     if request and request.change_kind == RULE:
         return True
     typed = _disabled_by_command(data, request) if request else []
@@ -321,9 +334,11 @@ def _is_disabling(data: ClusterData, request: Fact) -> bool:
 
 
 def unexplained_until_us(data: ClusterData, stop: Fact) -> int | None:
-    """Return when the scheduler wanted a resource again after `stop`, if a request that no file has may explain the wait.
+    """Return when the scheduler next planned a start after `stop`, if no file explains that stop; else None.
 
-    A system log lacks the changes of the configuration, and reads the same for a disabled resource as for a banned one.
+    This applies if the scheduler decided that no node may run the resource, with no failure, change or request behind
+    that decision.  A system log lacks the edits of the configuration, so somebody may have disabled the resource.  The
+    caller therefore marks the outage as perhaps planned, up to the time that is returned.
     """
     decision = decision_to_strand(data, stop)
     if decision is None:

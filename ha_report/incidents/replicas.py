@@ -112,7 +112,13 @@ def _is_unregistered(data: ClusterData, resource: str, node: str, time_us: int) 
 
 
 def _hana_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:
-    """Return a sentence on what is specific to HANA for `copy`: registration, and takeover versus restart."""
+    """Return a HANA-specific sentence on `copy` at the start of `outage`; None leaves the copy to `_copy_sentence`.
+
+    1. A copy that was not registered as a secondary, and is not the `successor`, could not take over.
+    2. Any other copy that was not in sync gets None.
+    3. A copy in sync took over; or was passed over because PREFER_SITE_TAKEOVER prefers a restart; or, failing both, is
+       said not to have prevented a takeover.
+    """
     resource, lost_us = str(outage.resource), order_of(outage)
     preference = (parameters_at(data, resource, lost_us) or {}).get("PREFER_SITE_TAKEOVER")
     words = {"node": copy.node, "former": outage.node, "state": copy_label(data, copy), "value": preference}

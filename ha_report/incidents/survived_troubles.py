@@ -25,7 +25,7 @@ def have_run_since(data: ClusterData, resources: Collection[str], finding: Findi
     if trouble_us is None:
         return False
     for name in resources:
-        last_run_us = max(_last_start_us(data, name), _last_check_us(data, name, finding))
+        last_run_us = max(_last_start_us(data, name), _last_monitor_elsewhere_us(data, name, finding))
         if last_run_us <= trouble_us:
             return False
     return True
@@ -61,8 +61,12 @@ def _last_start_us(data: ClusterData, resource: str) -> int:
     return 0
 
 
-def _last_check_us(data: ClusterData, resource: str, finding: Finding) -> int:
-    """Return when a monitor last failed on a node other than the finding's, which proves a start there; 0 if none did."""
+def _last_monitor_elsewhere_us(data: ClusterData, resource: str, finding: Finding) -> int:
+    """Return when a monitor of `resource` last failed on a node where `finding` has no failure; 0 if none did.
+
+    A monitor runs only after a start.  So this time shows that the resource had been started on another node, even if
+    that node's log is missing.  It proves nothing for a clone, which runs on several nodes anyway.
+    """
     if resource in multi_node_resources(data) or not finding.claim.failures:
         return 0
     own_nodes = {fact_with_id(data, fact_id).node for fact_id in finding.claim.failures}

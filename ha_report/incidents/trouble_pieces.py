@@ -108,9 +108,11 @@ def _lost_before_gap_us(data: ClusterData, outage: ServiceOutage) -> int | None:
 
 
 def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iterator[tuple[int, int]]:
-    """Link each stop of corosync under Pacemaker to the outages, however late, of the resources left running.
+    """Link each stop of corosync under a running Pacemaker to the later outages of the resources on that node.
 
-    The node's absence looks like a requested shutdown, so it is not a trouble, and cannot provide the link.
+    Pacemaker then exits without stopping its resources, so their outages may begin much later.  These outages follow
+    from the node's absence.  But that absence looks like a requested shutdown, and so is not among `pieces`.  The
+    outages are therefore linked to the stop of corosync, unless Pacemaker ran an operation on the node in between.
     """
     stops: dict[str, int] = {}  # by the id of the absence
     for position, piece in enumerate(pieces):
@@ -129,7 +131,7 @@ def links_by_absence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Itera
         stop_position = stops[first.follows]
         since_us = pieces[stop_position].end_us + ROUNDING
         until_us = piece.outage.begin.earliest_us or piece.begin_us
-        if not logged_by(data, first.node, since_us, until_us, "operation-result"):  # Pacemaker stayed away
+        if not logged_by(data, first.node, since_us, until_us, "operation-result"):
             yield stop_position, position
 
 
@@ -187,9 +189,11 @@ def _outages_of(data: ClusterData, resource: str) -> TimeIndex[Fact]:
 
 
 def is_sign_of_outage(data: ClusterData, unseen: Fact) -> bool:
-    """Say whether the fact `unseen` is more than a gap in the logs.
+    """Say whether `unseen`, a time in which the files do not show a resource, is more than a gap in the logs.
 
-    It is if a trouble began it, or if its service then failed a start or a stop.
+    1. It is if it follows from a trouble, such as a lost node.
+    2. Otherwise it is not if it still lasts when the files end.
+    3. Otherwise it is if a start or a stop of the same service failed in that time.
     """
     if unseen.follows or unseen.lasts:
         return unseen.follows is not None
@@ -202,12 +206,19 @@ def is_sign_of_outage(data: ClusterData, unseen: Fact) -> bool:
 
 
 def _is_trouble(fact: Fact) -> bool:
-    """Say whether a fact about nodes shows that something went wrong."""
+    """Say whether `fact`, of a kind in `_NODE_TROUBLES`, shows that something went wrong.
+
+    All do, except three kinds of absences:
+
+    - a requested shutdown;
+    - a node whose departure no file shows and that has joined since, as it may only have started late;
+    - a node that left for less than a second, which happens when corosync forms two memberships in a row.
+    """
     if fact.kind is not FactKind.ABSENT:
         return True
-    if fact.onset is Onset.UNKNOWN:  # a node that joined late, unless it is still away
+    if fact.onset is Onset.UNKNOWN:
         return fact.lasts
-    if fact.onset is Onset.LEFT and fact.length.latest_us is not None:  # perhaps two memberships in a row
+    if fact.onset is Onset.LEFT and fact.length.latest_us is not None:
         return fact.length.latest_us >= ROUNDING
     return fact.onset is not Onset.REQUEST
 
@@ -263,7 +274,11 @@ def _stops_on_node(data: ClusterData, node: str | None, span: tuple[int, int]) -
 
 
 def _may_be_effect_of(effect: Fact, fencing: Fact) -> bool:
-    """Say whether a fact still holds, or is close enough in time to a fencing that only a status lists."""
+    """Say whether `effect` still holds, or is within RETRY_PAUSE of `fencing`, which only a status lists.
+
+    Such a fencing may be months old, and the status omits the node's returns since.  So a past outage at another time
+    must not be put down to it.
+    """
     return effect.lasts or abs(order_of(effect) - order_of(fencing)) <= RETRY_PAUSE
 
 

@@ -22,11 +22,15 @@ def are_of_unknown_age(data: ClusterData, lines: Sequence[Source]) -> bool:
 
 
 def is_undated(data: ClusterData, line: Evidence | Source, *, is_of_cluster: bool) -> bool:
-    """Say whether nothing dates `line`: no time, no collector, and no place in a paste.
+    """Say whether nothing tells when `line` was printed.  The first rule that applies decides.
 
-    `is_of_cluster` is true if the line is about the whole cluster, which a status could contradict, and false if it is
-    about one node.  A line on one node is dated by any status in the same file, or by lying in a node's folder.  A line
-    on the cluster is dated by a status in the same file, unless it stands above that status's time.
+    `is_of_cluster` is true for a line about the whole cluster, and false for a line about one node.
+
+    1. A line that sos or a collector saved is dated by that collection.
+    2. In a file with statuses, a line about a node is dated.  A line about the cluster is undated if it stands above
+       the "Last updated" line of every status, as it may then be older than they are.
+    3. A line about a node is dated if its file is in a node's folder.
+    4. Any other is undated if its file has no times and is not a configuration.
     """
     if _SOS_OUTPUTS in line.file or line.file.startswith(tuple(data.manifests)):
         return False

@@ -27,7 +27,7 @@ class EarlierViews:
 
     def apply(self, command: TypedCommand) -> None:
         """Forget the views that a command may have changed."""
-        self._views = [view for view in self._views if not self._changes(command, view)]
+        self._views = [view for view in self._views if not self._may_have_changed(command, view)]
         if command.effect in TAKE_NODE_DOWN:
             self._taken_down.update(command.nodes)
 
@@ -46,13 +46,21 @@ class EarlierViews:
             return []
         return [view for view in self._views if is_apart(view, status) and online_nodes(view) <= offline_nodes(status)]
 
-    def _changes(self, command: TypedCommand, view: Snapshot) -> bool:
-        """Say whether `command` may have changed the side that printed `view`."""
+    def _may_have_changed(self, command: TypedCommand, view: Snapshot) -> bool:
+        """Say whether `command` may have changed the side that printed `view`.  The first rule that applies decides.
+
+        1. A command that interrupts nothing, kills a process or changes the network has not.
+        2. The start of a node that an earlier command took down has.  The view lacks that node because it was down, and
+           not because of a split.
+        3. Starting or taking down nodes has, if the command names no node or one on this side.
+        4. Any other command has, unless it was typed on a node that `view` shows offline: a request to the cluster
+           reaches only the side on which it is typed.
+        """
         if not command.interrupts or command.effect in _LEAVE_CLUSTER_ALONE:
             return False
         side = online_nodes(view)
         if command.effect is Effect.START and not self._taken_down.isdisjoint(command.nodes):
-            return True  # the view lacks that node because it was down, not because they were apart
+            return True
         if command.effect in (*TAKE_NODE_DOWN, Effect.START):
             return not command.nodes or not side.isdisjoint(command.nodes)
-        return command.host not in offline_nodes(view)  # a request reaches only the side on which it is typed
+        return command.host not in offline_nodes(view)

@@ -147,12 +147,16 @@ def other_views(statuses: Iterable[Snapshot], present: Snapshot) -> list[Snapsho
 def is_apart(view: Snapshot, present: Snapshot) -> bool:
     """Say whether the statuses `view` and `present` are from nodes that do not see each other.
 
-    If they name different hosts, neither may show the other's host online; a `present` with no node online is apart
-    from any other host's view. Otherwise each must show online nodes, all of which the other shows offline.
+    If they are known to come from two different hosts, neither may show the other's host online.  There is one
+    exception: if `present` shows no node online, its host has not joined any cluster yet, and is apart whatever `view`
+    shows.
+
+    If a host is unknown, or both are the same, each status must show some nodes online, and all of them must be offline
+    in the other.
     """
     online, online_now = online_nodes(view), online_nodes(present)
     if view.host and present.host and view.host != present.host:
-        was_together = present.host in online and bool(online_now)  # a node that has not joined outdates nothing
+        was_together = present.host in online and bool(online_now)
         return view.host not in online_now and not was_together
     return bool(online and online_now) and online <= offline_nodes(present) and online_now <= offline_nodes(view)
 

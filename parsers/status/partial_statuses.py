@@ -29,7 +29,12 @@ def add_inactive_resources(statuses: Sequence[Excerpt]) -> None:
 
 
 def _inactive_resources(status: Excerpt, whole: Excerpt) -> list[ResourceState]:
-    """Return the resources that `whole` lists and `status` does not, if that makes up the count in both headers."""
+    """Return a stopped row for each resource that the earlier, full status `whole` lists and `status` omits.
+
+    Say that both headers count 5 instances, and `status` lists 3.  If exactly 2 rows of `whole` are missing, these are
+    the stopped ones.  Nothing is returned if the numbers do not add up, or if the header counts 1 of the 2 as disabled,
+    since it does not say which.
+    """
     listed = {base_name(row.id) for row in status.snapshot.resources}
     unlisted = [row for row in whole.snapshot.resources if base_name(row.id) not in listed]
     count, disabled_count = status.header.instances, status.header.disabled_instances or 0
@@ -135,7 +140,10 @@ def completed(part: Snapshot, previous: Snapshot, commands: Sequence[TypedComman
 
 
 def _may_change_others(commands: Sequence[TypedCommand], part: Snapshot) -> bool:
-    """Say whether a command may have stopped or started a resource that the part of a status does not list."""
+    """Say whether one of `commands` may have stopped or started a resource that the partial status `part` omits.
+
+    Any command may have, except a move, clean-up or enabling of a resource that `part` lists.
+    """
     listed = names_in(part.resources)
     return not all(command.effect in _STOP_NOTHING and command.resource in listed for command in commands)
 

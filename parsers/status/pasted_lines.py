@@ -71,7 +71,11 @@ def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
 
 
 def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
-    """Return the width of the terminal that broke `lines`, judged by the widest broken one; None if none did."""
+    """Return the width of the terminal that broke `lines`, judged by the widest broken one; None if none did.
+
+    If the widest is one short of a usual width, such as 79, the terminal is taken to have that usual width: the line
+    was broken at a space, which was then lost.
+    """
     widths = [
         line.width
         for line, following in itertools.pairwise(lines)
@@ -79,7 +83,7 @@ def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
     ]
     widest = max(widths, default=0)
     if widest + 1 in (80, 100, 120, 132):
-        widest += 1  # a usual width: all broken lines were broken at a space
+        widest += 1
     return widest if widest >= NARROWEST_TERMINAL else None
 
 
@@ -132,7 +136,12 @@ def _join_wrapped_lines(lines: list[StatusLine]) -> Iterator[StatusLine]:
 
 
 def _continues(line: StatusLine, following: StatusLine) -> bool:
-    """Return whether `following` is the rest of `line`; parsers.status.failed_action_lines joins failed actions."""
+    """Say whether `following` is the rest of `line`.
+
+    `line` must begin like a line of crm_mon, and `following` must not.  Then `line` must either be visibly unfinished,
+    as with an open "[", or fill the terminal's width, with `following` indented by at most one column.  Failed actions
+    are not joined here, but in `failed_action_lines.py`.
+    """
     if (
         line.blank
         or following.blank
@@ -145,7 +154,11 @@ def _continues(line: StatusLine, following: StatusLine) -> bool:
 
 
 def _join(line: StatusLine, following: StatusLine) -> StatusLine:
-    """Join `line` and the `following` rest, restoring a space that may have been lost at the break."""
+    """Join `line` and the `following` rest, restoring a space that may have been lost at the break.
+
+    A space is put in if `following` is indented.  Otherwise the terminal's width decides, through `line.separator`.  If
+    that is unknown, a space is put in except between two digits.
+    """
     inside_number = line.bare[-1].isdigit() and following.bare[0].isdigit()
     separator = line.separator
     if separator is None:

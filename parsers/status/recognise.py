@@ -56,7 +56,11 @@ def looks_like_status(text: str) -> bool:
 
 
 def has_hints(text: str) -> bool:
-    """Return whether a text may contain status output; always True for control characters, which may hide the hints."""
+    """Say whether `text` may contain status output, by a fast search for typical words.
+
+    It may if it has one of `_STRONG_HINTS`, a heading that ends its line, or two kinds of `_HINTS`.  A text
+    with control characters always may, since colours inside words would hide the hints.
+    """
     if has_control_characters(text):
         return True
     lower = text.replace("\u00a0", " ").replace("\t", " ").lower()
@@ -66,7 +70,6 @@ def has_hints(text: str) -> bool:
         if lower.endswith(_BEFORE_LOGGED_RESULT, 0, begin):
             continue
         kind = kinds[hint]
-        # A heading appears alone on its line.
         if kind is None or (kind == _HEADING and not lower[end : end + 200].partition("\n")[0].strip()):
             return True
         seen.update({kind} - {_HEADING})

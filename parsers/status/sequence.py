@@ -100,10 +100,15 @@ class _SequenceBuilder:
         self._moment.append(status)
 
     def add_unanswered(self, asked: UnansweredStatus) -> None:
-        """Note that the status command `asked` found no cluster.
+        """Note that the status command `asked` found no cluster.  There are three cases:
 
-        That is expected on a host that was offline, or on which somebody stopped the cluster; elsewhere the cluster
-        counts as lost. After a loss or a stop, the last status is replaced by what is still known of it.
+        - Its host was offline in the last status, and no command has stopped a node since.  Nothing changes.
+        - Its host was offline or stopped, and commands have stopped nodes since.  A new moment begins, with what is
+          still known of the last status.
+        - Its host should have been up.  A new moment begins likewise, and the cluster is recorded as lost, with the
+          last command that took the host down, if any.
+
+        If the host is unknown, it is assumed to be one of the offline or stopped nodes, if there are any.
         """
         if not self._moment:
             return
@@ -142,10 +147,12 @@ class _SequenceBuilder:
         self._moment, self._pending, self._changes = [], [], []
 
     def _end_moment(self) -> list[Snapshot]:
-        """Add the statuses of the moment to the order, and return the latest status of each side.
+        """Add the statuses of the current moment to `_order`, and return the latest of each side, the very latest last.
 
-        Without a split, all statuses up to the latest are added.  With one, only the latest of each side is, after any
-        earlier statuses that are not apart from any side.
+        Without a split, all statuses up to the latest are added.  With a split, only the latest of each side is,
+        preceded by the statuses from before the split: the ones above them that are not apart from any side.
+
+        A status that is apart from another, of this moment or an earlier one, is also noted in `_one_sided`.
         """
         if not self._moment:
             return []

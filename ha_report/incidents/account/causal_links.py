@@ -1,7 +1,11 @@
 """Links each finding to the one that caused it.  The account follows these links back to the fault.
 
-Findings are referred to by number.  The *link table* is knowledge/data/links.toml.  Each row names possible causes and
-effects, and a condition in `link_conditions.py` that must hold between the two.
+Findings are referred to by number.  A cause is found in one of two ways:
+
+- By the *link table*, knowledge/data/links.toml.  Each row names possible causes and effects, and a condition in
+  `link_conditions.py` that must hold between the two.
+- By an *object*, such as a path or an address.  If the file system on /srv failed, and a web server on the same node
+  logs "cannot open /srv/www/index.html", the first finding is the cause of the second.
 """
 
 from __future__ import annotations
@@ -28,31 +32,31 @@ from ha_report.results.finding import Finding
 
 
 def with_causes(data: ClusterData, findings: Mapping[int, Finding]) -> dict[int, Finding]:
-    """Return `findings` with `caused_by` set on each finding that another one caused.
+    """Return `findings` with `caused_by` set on each effect, and with some effects' outages added to their causes.
 
-    The cause that each finding states for itself is unchanged.
+    `claim.outages` lists the resources that a finding keeps down at the end of the files.  If an effect is a fault with
+    no known cause of its own, its outages are also added to the finding that caused it, unless that problem is over.
+    So if web fails for no known reason because a file system is missing, the finding on the file system keeps web down,
+    too.
     """
     linked = dict(findings)
     for effect, cause in _causes(data, findings):
         claim = linked[effect].claim
         linked[effect] = linked[effect].with_links(linked[effect].links._replace(caused_by=cause))
-        if claim.is_cause_unknown and claim.topic is Topic.FAULT:
+        is_unexplained_fault = claim.is_cause_unknown and claim.topic is Topic.FAULT
+        is_cause_over = linked[cause].claim.over_us is not None
+        if is_unexplained_fault and not is_cause_over:
             linked[cause] = _with_outages(linked[cause], claim.outages)
     return linked
 
 
 def _with_outages(cause: Finding, outages: Iterable[str]) -> Finding:
-    """Return `cause` with the `outages` of an unexplained effect added, unless the cause is over."""
-    if cause.claim.over_us is not None:
-        return cause
+    """Return `cause` with `outages` added to the resources that the finding keeps down."""
     return cause._replace(claim=cause.claim._replace(outages=tuple(sorted({*cause.claim.outages, *outages}))))
 
 
 def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tuple[int, int]]:
-    """Yield pairs of numbers of `findings`: each effect, with the most confident of the effect's causes.
-
-    Causes come from the link table, or from a faulty path or address that the finding's messages mention.
-    """
+    """Yield (effect, cause) as numbers of `findings`.  Of several possible causes, the most confident one is chosen."""
     by_object: dict[tuple[str | None, str], list[int]] = defaultdict(list)
     by_rule_or_symptom: dict[str | None, list[int]] = defaultdict(list)
     for number, finding in findings.items():
@@ -60,32 +64,40 @@ def _causes(data: ClusterData, findings: Mapping[int, Finding]) -> Iterator[tupl
         by_rule_or_symptom[finding.symptom].append(number)
         for object_name in _faulty_objects(data, finding):
             by_object[finding.node, object_name].append(number)
-    for target, effect in findings.items():
-        sources = list(_causes_in_table(data, findings, by_rule_or_symptom, target))
+    for effect_number, effect in findings.items():
+        candidates = list(_causes_in_table(data, findings, by_rule_or_symptom, effect_number))
         for object_name in _mentioned_objects(effect):
-            providers = by_object.get((effect.node, object_name), ())
-            sources += [source for source in providers if _was_broken_then(data, findings[source], effect)]
-        if sources:
-            sources.sort()  # of equally confident causes, the first counts
-            yield target, min(sources, key=lambda source: finding_rank(findings[source].confidence))
+            with_faulty_object = by_object.get((effect.node, object_name), ())
+            candidates += [
+                candidate for candidate in with_faulty_object if _was_broken_then(data, findings[candidate], effect)
+            ]
+        if candidates:
+            candidates.sort()  # of equally confident causes, the lowest number wins
+            yield effect_number, min(candidates, key=lambda candidate: finding_rank(findings[candidate].confidence))
 
 
 def _causes_in_table(
-    data: ClusterData, findings: Mapping[int, Finding], by_rule_or_symptom: Mapping[str | None, list[int]], target: int
+    data: ClusterData,
+    findings: Mapping[int, Finding],
+    by_rule_or_symptom: Mapping[str | None, list[int]],
+    effect_number: int,
 ) -> Iterator[int]:
-    """Yield the numbers of the findings that a row of the link table makes a cause of the finding `target`."""
-    effect = findings[target]
+    """Yield the numbers of the findings that the link table gives as causes of the finding `effect_number`."""
+    effect = findings[effect_number]
     for link in causal_links():
         if effect.rule not in link.effects:
             continue
         for name in link.causes:
-            for source in by_rule_or_symptom.get(name, ()):
-                if source != target and CONDITIONS[link.test](data, findings[source], effect):
-                    yield source
+            for candidate in by_rule_or_symptom.get(name, ()):
+                if candidate != effect_number and CONDITIONS[link.test](data, findings[candidate], effect):
+                    yield candidate
 
 
 def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
-    """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
+    """Return the objects that `finding` shows to be broken; none unless the finding is an error about a fault.
+
+    These are the resource's `directory` and `ip` parameters, and the object that the diagnosis proved faulty.
+    """
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
     objects = [finding.claim.reasoning.faulty_object]
@@ -96,7 +108,10 @@ def _faulty_objects(data: ClusterData, finding: Finding) -> list[str]:
 
 
 def _mentioned_objects(finding: Finding) -> Iterator[str]:
-    """Yield the addresses, paths and parent directories in the messages of a failure that has no proven fault."""
+    """Yield the addresses and paths that the messages in `finding` name, and the directories above each path.
+
+    A finding yields nothing if it has no resource, or if its own faulty object is known, which already explains it.
+    """
     if not finding.resource or finding.claim.reasoning.faulty_object:
         return
     for message in map(Message, quoted_messages(finding)):
@@ -106,16 +121,23 @@ def _mentioned_objects(finding: Finding) -> Iterator[str]:
 
 
 def _was_broken_then(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the fault in `cause` was present when `effect` began.
+    """Say whether the object that `cause` shows to be broken was already broken at the time of `effect`.
 
-    A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
+    The two findings must be about different resources, both must have a time, and `cause` must not have ended before
+    `effect`.  Then the order decides:
+
+    - `cause` came first.  It counts if `effect` is in the same incident, or came within CAUSE_TO_EFFECT.  The time
+      alone is enough because services that share a path, but no constraint, get separate incidents.
+    - `cause` came later, by at most EFFECTS_APART, and is no failed stop.  It still counts: a service fails as soon as
+      its file system is gone, while the cluster notices the loss only at the next monitor of that file system.
+    - `cause` came later, and is a failed stop.  It does not count: the cluster tried that stop while it was recovering
+      from `effect`, so the failure says nothing about the time before.
     """
     operations = {fact_with_id(data, fact_id).operation for fact_id in cause.claim.facts}
     is_failed_stop = bool(operations) and operations <= {None, Operation.STOP}
     if is_failed_stop and seconds_between(cause, effect) < 0:
         return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
-    # A shared object ties services that no constraint does, and that therefore have separate incidents.
     is_near = -EFFECTS_APART // SECOND <= seconds_between(cause, effect) <= CAUSE_TO_EFFECT // SECOND
     is_in_time = is_near or can_follow(cause, effect, EFFECTS_APART // SECOND)
     was_broken = is_in_time and not is_over

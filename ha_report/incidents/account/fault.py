@@ -36,20 +36,23 @@ def is_fencing(fact: Fact) -> bool:
 
 
 def is_spontaneous(trouble: Fact) -> bool:
-    """Say whether `trouble` arose spontaneously, rather than from an action of the cluster."""
+    """Say whether `trouble` is a failed monitor or a loss of contact, which no action of the cluster brings about."""
     return trouble.kind in _LOSSES_OF_CONTACT or trouble.operation is Operation.MONITOR
 
 
 def onset_of(incident: Incident) -> list[Fact]:
-    """Return the first trouble of `incident`, with the other signs of the same fault.
+    """Return the first trouble of `incident`, followed by the other signs of the same fault.
 
-    For example, a split is a sign of a broken link.
+    - If the first trouble is a fencing, the files do not show what called for it.  The fencing itself is then the
+      fault, and its further steps are the signs.
+    - Otherwise the signs are the troubles within SETTLED of the first that pass `_is_sign_of`, such as the split after
+      a broken link.  A second, separate loss of a node is left out.
     """
     if not incident.troubles:
         return []
     first = incident.troubles[0]
     later = islice(incident.troubles, 1, None)
-    if is_fencing(first):  # its reason is in no file, so the fencing is the fault, whatever its result
+    if is_fencing(first):
         return _fencing_steps(first, later)
     signs = [first]
     for fact in later:
@@ -92,14 +95,18 @@ def _continues_fencing(first: Fact, fact: Fact) -> bool:
 
 
 def _is_sign_of(first: Fact, fact: Fact) -> bool:
-    """Say whether `fact`, a trouble soon after `first`, is a sign of the same fault."""
+    """Say whether `fact`, a trouble soon after `first`, is a sign of the same fault.
+
+    - If `first` is a failed operation, a sign must be on the same node.  It is either a hang, or the same operation
+      failing for another resource at about the same time, as happens when a disk is full.
+    - After any other trouble, each loss of contact is a sign, unless a fencing caused it.
+    """
     if first.kind is not FactKind.FAILED:
         return fact.kind in _LOSSES_OF_CONTACT and not is_fencing(fact)
     if fact.node != first.node:
         return False
     is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
     is_same_operation = first.operation is not None and fact.operation is first.operation
-    # A full disk or a frozen machine fails the same operation of several resources at once.
     failed_alike = is_simultaneous and is_same_operation and fact.resource != first.resource
     return failed_alike or fact.kind is FactKind.HUNG
 
@@ -150,13 +157,16 @@ def _order_in_time(finding: Finding) -> tuple[int, int]:
 
 
 def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Finding]) -> Finding | None:
-    """Return the root cause of the best of `findings` on how `incident` began, or None."""
+    """Return the root cause of the best of `findings` on how `incident` began, or None.
+
+    The best has the lowest `_weakness`.  Among equals, one that involves the loss of a node wins, and then the
+    earliest.
+    """
     candidates = [each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)]
     if not candidates:
         return None
     best = _weakness(candidates[0])
     for candidate in candidates:
-        # Of equally good explanations, the one that cost a node did the harm.
         is_equally_good = _weakness(candidate) == best
         if is_equally_good and involves_node_loss(data, candidate):
             return root_of(candidate, findings)
@@ -252,9 +262,14 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
 
 
 def can_explain(finding: Finding, trouble: Fact) -> bool:
-    """Say whether `finding` can give the cause of `trouble`.
+    """Say whether `finding` is of a kind that can give the cause of `trouble`.
 
-    A finding on a refused start or on a fencing may mention a trouble without explaining it.
+    Some findings mention a trouble of which they are the consequence.  The first rule that applies decides:
+
+    1. A finding that waits for a fencing cannot explain a loss of contact, because the loss came first.
+    2. For a finding on a resource that the cluster holds back, see `_can_hold_back`.
+    3. A finding on fencing cannot explain a loss of contact either, unless the files do not show how the node left.
+    4. Any other finding can.
     """
     if finding.claim.scope.awaits_fencing and trouble.kind in _LOSSES_OF_CONTACT:
         return False
@@ -266,7 +281,12 @@ def can_explain(finding: Finding, trouble: Fact) -> bool:
 
 
 def _can_hold_back(trouble: Fact, refusal: Finding) -> bool:
-    """Say whether `trouble` can be why the cluster refuses a start in `refusal`: no quorum, no ping, or no node."""
+    """Say whether `trouble` can be why the cluster refuses a start in the finding `refusal`.
+
+    - A loss of quorum can if it still lasts, and `refusal` is about quorum or states that loss.
+    - A lost ping can if it still lasts, or `refusal` refers to it.
+    - Of the other troubles, only the absence of a node can, and only if the files do not show how the node left.
+    """
     claim = refusal.claim
     if trouble.kind is FactKind.NO_QUORUM:
         is_about_quorum = claim.scope.includes_quorum or trouble.id in claim.stated

@@ -81,9 +81,10 @@ def _shutdown_links(data: ClusterData, lost_quorum: Fact) -> Iterator[AccountLin
 
 
 def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
-    """Return the last order like `request` before the failed start that began `incident`; else `request`.
+    """Return the last change like `request` before the failed start that began `incident`; else `request`.
 
-    A restart is an order to stop, and then one to start.
+    `crm resource restart web` makes two edits: it sets target-role to Stopped, and then to Started.  `request` is the
+    first of them, but the start that failed was due to the second.
     """
     began_with_failed_start = bool(incident.troubles) and incident.troubles[0].operation is Operation.START
     if not (request.resource and began_with_failed_start):
@@ -96,9 +97,10 @@ def _last_order(data: ClusterData, incident: Incident, request: Fact) -> Fact:
 
 
 def was_carrying_out(incident: Incident) -> bool:
-    """Say whether a request can have caused the first trouble of `incident`.
+    """Say whether the cluster can have been carrying out a request when `incident` began.
 
-    A later failed monitor or crash is a coincidence.
+    That is so if nothing failed, or if the first trouble is a failed action, such as a start or a stop.  A request
+    leads to such actions, but not to a failed monitor or a crash, so one that precedes these is only a coincidence.
     """
     return not incident.troubles or _is_failed_action(incident.troubles[0])
 
@@ -119,7 +121,12 @@ def _fitting_triggers(data: ClusterData, incident: Incident, finding: Finding) -
 
 
 def _can_cause(change: Fact, trouble: Fact) -> bool:
-    """Say whether a change can cause a trouble.  No setting makes a node vanish, and no standby kills a service."""
+    """Say whether `change` is of a kind that can cause `trouble`.
+
+    A change to a node, such as a command or a package, can cause anything.  An edit of the cluster's configuration
+    cannot cause the absence of a node.  It can cause a failed monitor only if it changes the definition of a resource,
+    unlike a standby or a constraint.
+    """
     if change.change_kind not in CONFIGURATION_KINDS:
         return True
     if trouble.kind is FactKind.ABSENT:
@@ -133,9 +140,13 @@ def _is_of_resource(change: Fact) -> bool:
 
 
 def _request_link(data: ClusterData, incident: Incident, request: Fact) -> AccountLink:
-    """Return the trigger link for `request`.
+    """Return the trigger link for `request`, which set `incident` off.  The first case that applies words the link.
 
-    The end of a standby, ban or absence counts as a request too, since it lets a service move back.
+    1. Planned shutdowns of several nodes: "The cluster was stopped on node01 and node02".
+    2. The end of a standby, ban or absence, which let a service move back: the link tells that end.
+    3. A shutdown during which something failed: "node01 began to leave the cluster".  A node stops its resources before
+       it leaves, so the departure itself is dated after the failure.
+    4. Any other request: the link tells the change made at that time, or else the beginning of the request.
     """
     if incident.is_planned:
         shutdowns = [fact for fact in incident.facts if fact.onset is Onset.REQUEST]
@@ -145,7 +156,6 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
             return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     is_period = request.end != request.begin  # a standby has a length, whereas a command is an instant
     is_outside_period = is_period and request not in incident.facts
-    # A node came back from standby, and the service stopped elsewhere in order to move back to it.
     is_return = is_outside_period and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return:
         link = end_link(LinkRole.TRIGGER, [request])
@@ -153,7 +163,6 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
             return link
     begin_us = incident.begin.latest_us
     is_dated_later = begin_us is not None and begin_us // SECOND < request.span[0] // SECOND
-    # A stop failed during a shutdown.  A node stops its resources before it leaves, and only its departure is dated.
     failed_while_leaving = request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned
     if failed_while_leaving:
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])
@@ -206,7 +215,11 @@ def _rejoining_links(data: ClusterData, incident: Incident, course: RecoveryCour
 
 
 def is_uncorrected(data: ClusterData, incident: Incident) -> bool:
-    """Say whether no later change can have removed the cause of an incident."""
+    """Say whether nothing that could remove the cause of `incident` was changed after the last trouble.
+
+    Moves, the cluster's own commands and stray files do not count as such changes.  For an incident without a trouble,
+    any change since its beginning counts.
+    """
     if not incident.troubles:
         changes = facts_of(data, FactKind.CHANGED)
         return not changes or order_of(changes[-1]) < incident.span[0]

@@ -84,7 +84,15 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
 
 
 def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
-    """Leave out what a wider fact covers: a ban, one of two runs, or a link to a node that is gone."""
+    """Yield `facts` without duplicates, and without any that another one makes redundant.
+
+    These are left out:
+
+    - a ban from one node, if the resource is banned from all nodes;
+    - a ban, if the resource is also held there;
+    - a run, if the resource is known to run twice;
+    - a broken link, if any node is absent or the cluster is split.
+    """
     held = set()
     banned_everywhere = set()
     doubled = set()
@@ -126,14 +134,21 @@ def _with_possible_nodes(data: ClusterData, fact: Fact) -> Fact:
 
 
 def _final_state(data: ClusterData, incident: Incident, resource: str, outages: Collection[Fact]) -> Iterator[Fact]:
-    """Yield how the failed `resource` stands at the end: whether held, and where running or promoted.
+    """Yield the facts on how the failed `resource` stands at the end of the files.
 
-    `outages` are its outages in `incident` that have ended.  A start or promotion that ended one of them already has a
-    link as a response, and is left out.  Of a promotable clone, the promoted instances are told, or else the replicas.
+    `outages` are its outages in `incident` that have ended.  Any hold is yielded first, and then one of these:
+
+    - If it is promoted somewhere: the promotions since the incident began, or else all that last.
+    - If it has only unpromoted instances: their runs, provided that the incident lasts or is the last one.
+    - Otherwise: its runs.
+
+    Promotions and plain runs are left out if one of `outages` ended with a promotion or run, which already has a link
+    as a response.  What began after the incident had settled is left out, too, unless this is the last incident and
+    `outages` is empty.
     """
     arrivals = {fact.end for fact in outages}
     lasting = _ongoing_facts(data, resource)
-    if arrivals or incident.number != len(incidents_of(data)):  # later moves do not belong to this incident
+    if arrivals or incident.number != len(incidents_of(data)):
         lasting = [fact for fact in lasting if fact.span[0] <= incident.span[1] + SETTLED]
     yield from of_kind(lasting, FactKind.HELD)
     runs = of_kind(lasting, FactKind.RAN)
@@ -142,7 +157,7 @@ def _final_state(data: ClusterData, incident: Incident, resource: str, outages: 
         in_incident = [fact for fact in promoted if fact.span[0] >= incident.span[0]]
         newly_promoted = [fact for fact in in_incident if fact.was_started]
         if arrivals.isdisjoint(fact.begin for fact in promoted):
-            yield from newly_promoted or promoted  # not its untouched peers
+            yield from newly_promoted or promoted
         return
     replicas = {row.node for row in states_of(data, resource) if row.role in UNPROMOTED}
     if replicas:

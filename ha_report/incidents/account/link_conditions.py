@@ -31,22 +31,28 @@ from ha_report.results.finding import Finding
 
 
 def _absent_nodes(data: ClusterData, finding: Finding) -> set[str]:
-    """Return the nodes of `finding` that are not known to be up at the end of the files."""
-    sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
-    return {node for node in sides or affected_nodes(data, finding) if is_node_up(data, node) is not True}
+    """Return the nodes of `finding` that are not known to be up at the end of the files.
+
+    A finding on the network is about the nodes that its claim lists, if any.  Any other is about its affected nodes.
+    """
+    listed = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()
+    return {node for node in listed or affected_nodes(data, finding) if is_node_up(data, node) is not True}
 
 
 def _awaits_idle_node(data: ClusterData, _cause: Finding, effect: Finding) -> bool:
-    """Say whether resources are held back while the cluster misses a node that is up."""
+    """Say whether `effect` is an error without steps, while a node is unclean although up, outside the cluster."""
     is_missed = any(node.is_unclean and is_idle_outsider(data, node.name) for node in data.nodes)
     has_no_remedy = effect.severity == "error" and not effect.steps
     return is_missed and has_no_remedy
 
 
 def _is_error_on_absent_node(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the cause is an error on an absent node.
+    """Say whether `cause` is an error on one of the absent nodes of `effect`, at a time that fits.
 
-    It must precede an event, but a state can have a cause from any time.
+    - If `effect` is undated or describes a state, such as "node01 is offline", the error may be from any time, but must
+      not be over.
+    - If `effect` is a dated event, the error must have begun by then, give or take CLOCK_SKEW, and must not have ended
+      before.  The two must not belong to different incidents.
     """
     if cause.severity != "error" or cause.node not in _absent_nodes(data, effect):
         return False
@@ -83,13 +89,21 @@ def _is_right_after_on_its_node(data: ClusterData, cause: Finding, effect: Findi
 
 
 def _led_to_its_fencing(data: ClusterData, cause: Finding, effect: Finding) -> bool:
-    """Say whether the node's last fencing before the effect followed from the facts of the cause."""
+    """Say whether `cause` led to the last fencing of the node of `effect`.
+
+    Both must be about the same node, and `effect` must follow `cause`.  Then:
+
+    1. A `cause` that only says that the node was fenced, for no known reason, explains nothing.
+    2. If the logs give the reason for the fencing request, such as a failed stop, and `cause` has facts, the request
+       must follow from one of these facts.
+    3. Otherwise it is enough that `cause` involves the loss of a node.
+    """
     if cause.node != effect.node or effect.time is None:
         return False
     if not can_follow(cause, effect):
         return False
     is_about_fencing = any(fact_with_id(data, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts)
-    if cause.claim.is_cause_unknown and is_about_fencing:  # it only says that the node was fenced
+    if cause.claim.is_cause_unknown and is_about_fencing:
         return False
     request = _last_fencing_request(data, effect.node, microseconds(effect.time) + CLOCK_SKEW)
     has_recorded_reason = request is not None and bool(request.follows)  # such as a failed stop

@@ -77,7 +77,7 @@ def recovery_of(data: ClusterData, incident: Incident, account: IncidentAccount)
     if arrival is None or _is_restart_by_hand(data, arrival):
         return None
     follows_fault = bool(incident.troubles) and any(_is_due_to_fault(data, fact) for fact in outage.facts)
-    if follows_fault and not _was_stuck(incident, account):
+    if follows_fault and not _may_have_needed_help(incident, account):
         return Recovery(is_by_hand=False, text=account.response, facts=arrival.statement.facts)
     return None
 
@@ -88,7 +88,11 @@ def _is_due_to_fault(data: ClusterData, stop: Fact) -> bool:
 
 
 def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, service: str) -> bool:
-    """Say whether `link` is a repair of `service` that somebody must have made, tied by more than timing."""
+    """Say whether `link` is a repair that a person made, and that can have brought `service` back.
+
+    Three kinds of repairs do not count: one after which the resource failed again, one that only its time connects with
+    the incident, and the end of a ban, which may have expired without anybody's help.
+    """
     may_have_expired = link.kind is FactKind.BANNED and link.is_about_end
     if link.role is not LinkRole.REPAIR or link.was_in_vain:
         return False
@@ -101,11 +105,16 @@ def _is_repair_of(data: ClusterData, link: AccountLink, incident: Incident, serv
 def _effective_repair(
     incident: Incident, account: IncidentAccount, repairs: Sequence[AccountLink], back_us: int
 ) -> AccountLink | None:
-    """Return the one of `repairs` that released the service; else, if the service was stuck, the last by `back_us`."""
+    """Return the one of `repairs` that brought the service back at the time `back_us`, or None.
+
+    1. A repair that is known to have let the service start (`is_decisive`) wins.
+    2. Otherwise, if the cluster's own actions account for the whole recovery, no repair gets the credit.
+    3. Otherwise it is the last repair between the last failure and `back_us`.
+    """
     for repair in repairs:
         if repair.is_decisive:
             return repair
-    if not _was_stuck(incident, account):
+    if not _may_have_needed_help(incident, account):
         return None
     failed_us = 0
     for failure in of_kind(incident.troubles, FactKind.FAILED):
@@ -117,8 +126,12 @@ def _effective_repair(
     return None
 
 
-def _was_stuck(incident: Incident, account: IncidentAccount) -> bool:
-    """Say whether the record lacks an unbroken chain of the cluster's own actions from the fault to the recovery."""
+def _may_have_needed_help(incident: Incident, account: IncidentAccount) -> bool:
+    """Say whether the files fail to show that the cluster got from the fault to the recovery by itself.
+
+    That is so if the outage has no known phases, if for a time no node could run the service, if a fencing failed, if
+    maintenance mode held the recovery up, or if more than SETTLED of the outage may be unaccounted for.
+    """
     phases = dict(account.course.phases)
     if not phases or PhaseKind.NOWHERE_TO_RUN in phases:
         return True

@@ -32,7 +32,12 @@ def repairing_changes(
 ) -> list[tuple[Fact, Tie]]:
     """Return the changes between the last trouble of `incident` and `recovered_us` that may be repairs, with ties.
 
-    A change to one of the service's files that is not the faulty one is tied only by its time.
+    A change must be to a troubled node or service.  Then:
+
+    1. If it touches an object that one of `findings` proved faulty, the tie is OBJECT.
+    2. If it only touches what failed (see `_touches_subject`), the tie is OBJECT for an edit of the cluster's
+       configuration, and TIME for a change to the node, such as a file or a package.
+    3. Any other change is left out.
     """
     troubles = [fact for fact in incident.troubles if order_of(fact) < recovered_us]
     if not troubles:
@@ -47,7 +52,7 @@ def repairing_changes(
     repairs = []
     for fact in facts_during(data, (order_of(troubles[-1]), recovered_us), FactKind.CHANGED):
         change = change_of(data, fact)
-        near = [trouble for trouble in latest if _is_near(data, fact, incident, trouble)]
+        near = [trouble for trouble in latest if _is_to_troubled_node_or_service(data, fact, incident, trouble)]
         if near and any(touches(change, culprit) for culprit in culprits):
             repairs.append((fact, Tie.OBJECT))
         elif any(_touches_subject(data, change, trouble, messages) for trouble in near):
@@ -89,9 +94,11 @@ def _is_followed_by_failure(data: ClusterData, edit: Fact, findings: Sequence[Fi
 def with_commands_before(
     data: ClusterData, incident: Incident, ending: Fact | None, repairs: list[tuple[Fact, Tie]]
 ) -> list[tuple[Fact, Tie]]:
-    """Return `repairs`, plus the commands of the person behind `ending` if no repair has a known author.
+    """Return `repairs`, plus the last shell commands of the person who ended the outage with the change `ending`.
 
-    These commands are connected only by their time.  They replace the files that changed while they ran.
+    For example, mara runs a script and then clears a ban: the script was probably the repair.  Such commands are added
+    only if no repair has a known author, and get the tie TIME.  A repair with that tie is dropped if it is a file that
+    changed right after one of the commands, as the command already stands for it.
     """
     if ending is None or not incident.troubles:
         return repairs
@@ -126,7 +133,7 @@ def _changed_during(change: Fact, commands: Sequence[Fact]) -> bool:
     return False
 
 
-def _is_near(data: ClusterData, change: Fact, incident: Incident, trouble: Fact) -> bool:
+def _is_to_troubled_node_or_service(data: ClusterData, change: Fact, incident: Incident, trouble: Fact) -> bool:
     """Say whether `change` is to the node of `trouble`, or to the configuration of the troubled service."""
     if change.change_kind in NODE_KINDS:
         # What `crm resource ...` changed has links of its own.

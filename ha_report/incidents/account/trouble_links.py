@@ -123,7 +123,12 @@ def _findings_by_trouble(incident: Incident, findings: Sequence[Finding]) -> dic
 
 
 def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]:
-    """Yield the troubles after the onset, without the absences that a fencing implies."""
+    """Yield the troubles of `incident` that need a link here, besides the one for `onset`.
+
+    Fencings and past double runs are left out, as they get their links elsewhere.  So are the absences that
+    `_is_implied_absence` accepts, and the silence of a fenced node within SETTLED of a failed stop there, which is only
+    that node being reset.
+    """
     fenced = {fact.node for fact in of_kind(incident.troubles, FactKind.FENCED, FactKind.FENCING_NOTIFIED)}
     first = set(ids_of(*onset))
     failed_stops_us: dict[str | None, int] = {}
@@ -132,7 +137,6 @@ def _later_troubles(incident: Incident, onset: Sequence[Fact]) -> Iterator[Fact]
             failed_stops_us[fact.node] = order_of(fact)
         fenced_nodes = fenced.intersection(silent_nodes(fact))
         is_reset = any(order_of(fact) - failed_stops_us.get(node, 0) <= SETTLED for node in fenced_nodes)
-        # A node that is fenced after a failed stop falls silent or leaves, and a later status lists it as offline.
         is_implied = is_reset or _is_implied_absence(fact, fenced)
         has_other_link = fact.id in first or _has_link_as_consequence(fact)
         if not (is_implied or has_other_link):
@@ -191,9 +195,14 @@ def _with_similar_joined(groups: Sequence[list[Fact]]) -> list[list[Fact]]:
 def _fault_link(
     data: ClusterData, onset: Sequence[Fact], repeats: Sequence[Fact], finding: Finding | None
 ) -> AccountLink:
-    """Return the link for the first trouble.
+    """Return the one link for `onset`: the first trouble and the other signs of the same fault.
 
-    It also mentions the gravest other sign of the same fault, and a similar trouble if the finding is about that one.
+    `repeats` are later occurrences of the first trouble, and `finding` explains the fault.  The text begins with the
+    first trouble and its repeats.  For a fencing, it begins with the result instead, unless a program other than the
+    cluster asked for that fencing.  Up to two kinds of sentences follow:
+
+    - another failure or dead daemon in `onset`, if that is the one that `finding` is about;
+    - the gravest other sign, such as a lost node.  If the first trouble is a broken link, this sign replaces it.
     """
     results = of_kind(onset, *FENCING_RESULTS)
     shows_results = results and not _is_request_of_client(onset[0])
@@ -231,7 +240,10 @@ def _signs_named_by(finding: Finding | None, first: Fact, signs: Sequence[list[F
 
 
 def _gravest_sign(first: Fact, signs: Sequence[list[Fact]]) -> list[Fact] | None:
-    """Return the last group of signs that adds something to the first trouble."""
+    """Return the last group in `signs` that tells more than the trouble `first`, or None.
+
+    Broken links, troubles of the same kind as `first`, and the absences in `_IMPLIED_ABSENCES` tell nothing more.
+    """
     for facts in reversed(signs):
         sign = facts[0]
         if sign.kind not in (FactKind.LINK_DOWN, first.kind) and sign.onset not in _IMPLIED_ABSENCES:
@@ -283,7 +295,11 @@ def _trouble_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> A
 
 
 def _finding_link(incident: Incident, finding: Finding) -> AccountLink:
-    """Return the link for a finding that explains no single trouble, such as the scheduler's refusal of a start."""
+    """Return the link for a `finding` of `incident` that explains no single trouble, such as a refused start.
+
+    It is an obstacle if the finding keeps a resource down, or is about fencing or a resource that is held back;
+    otherwise it is aftermath.  It has a time only if it no longer holds, and did not precede the incident.
+    """
     claim = finding.claim
     # A finding without an end, such as a logged error, still holds only if the incident goes on or it keeps a service down.
     holds = claim.over_us is None and (incident.lasts or bool(claim.outages))

@@ -70,7 +70,11 @@ class TroubleRoles:
         return LinkRole.FAULT if trouble.operation is Operation.STOP and is_first else LinkRole.AFTERMATH
 
     def _is_reset(self, trouble: Fact) -> bool:
-        """Say whether `trouble` is a node falling silent when due to be fenced, which may be the reset's only trace."""
+        """Say whether `trouble` is only the cluster resetting a node, rather than a crash or a network fault.
+
+        That is assumed if the node fell silent within SETTLED of a failed stop there that calls for fencing.  The files
+        may lack the fencing itself, and then show only that the node or its link was lost.
+        """
         nodes = silent_nodes(trouble)
         if not nodes or trouble.time_us is None:
             return False
@@ -92,19 +96,26 @@ class TroubleRoles:
         return is_settled and trouble.resource in self._devices
 
     def _follows_calm(self, trouble: Fact) -> bool:
-        """Say whether the cluster had had the time to settle since the trouble before."""
+        """Say whether the incident has no other trouble in the SETTLED time before `trouble`."""
         return self._troubles.overlapping(order_of(trouble) - SETTLED, order_of(trouble)) == [trouble]
 
     def _is_amid_outage(self, trouble: Fact) -> bool:
-        """Say whether a service was already down.  One that is only unseen may have recovered."""
+        """Say whether a service was already known to be down when `trouble` began.
+
+        A failed monitor's own outage does not count.  That outage can begin before the failure, if systemd logged the
+        exit of the process which the monitor later found missing.
+        """
         down = self._down.overlapping(order_of(trouble), order_of(trouble))
-        if trouble.operation is Operation.MONITOR:  # systemd may have logged the exit that it found
+        if trouble.operation is Operation.MONITOR:
             down = [fact for fact in down if fact.follows != trouble.id]
         return any(order_of(fact) < trouble.span[0] for fact in down)
 
 
 def silent_nodes(trouble: Fact) -> tuple[str | None, ...]:
-    """Return the nodes whose reset would look like `trouble`, in files that lack the fencing request."""
+    """Return the nodes that may have stopped answering in `trouble`, and so may have been reset by a fencing.
+
+    These are all ends of a broken link, or the node that was lost without a shutdown.  Other troubles have none.
+    """
     if trouble.kind is FactKind.LINK_DOWN:
         return trouble.node, *trouble.others
     return (trouble.node,) if trouble.onset in (Onset.ABRUPT, Onset.LOST) else ()
@@ -127,12 +138,14 @@ def _calls_for_fencing(data: ClusterData, trouble: Fact) -> bool:
 
 
 def _was_awaited(data: ClusterData, failure: Fact) -> bool:
-    """Say whether a service was waiting for the start, promotion or demotion in `failure`.
+    """Say whether a service was waiting for the operation that failed in `failure`.
 
-    A start or promotion counts only if no other node is known to have had that role.
+    - A demotion was awaited, because the next promotion cannot begin before it ends.
+    - A start was awaited unless the resource was running on another node, and a promotion unless it was promoted there.
+    - No other operation counts.
     """
     if failure.operation not in (Operation.START, Operation.PROMOTE):
-        return failure.operation is Operation.DEMOTE  # the next promotion waits for it
+        return failure.operation is Operation.DEMOTE
     kind = FactKind.RAN if failure.operation is Operation.START else FactKind.PROMOTED
     runs = facts_during(data, (order_of(failure), order_of(failure)), kind)
     return not any(run.resource == failure.resource and run.node != failure.node for run in runs)

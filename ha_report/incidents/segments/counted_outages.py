@@ -72,7 +72,11 @@ def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
 def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
     """Return the `facts` of one interruption, each adjusted to begin when the resource stopped serving.
 
-    If the monitor that set the stops off belongs to a part without an outage, an outage for that part is put first.
+    An outage may be dated from the first failed start, from the resource's creation, or from the failed monitor before
+    the stop.  An UNSEEN time may be widened to the demotion before it and the promotion after it.
+
+    If the stops were set off by the failed monitor of a part that has no outage of its own, an outage is added in
+    front.  It runs from that part's last healthy moment to the first stop.
     """
     counted = [since_failed_check(data, _since_creation(data, _since_failed_start(data, fact))) for fact in facts]
     counted = [_across_lost_promotion(data, fact) for fact in counted]
@@ -87,7 +91,11 @@ def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
 
 
 def _across_lost_promotion(data: ClusterData, outage: Fact) -> Fact:
-    """Return `outage` widened to the next promotion, if the unseen instance may have been the only primary."""
+    """Return `outage`, an UNSEEN time, with bounds that reach from the last demotion to the next promotion.
+
+    This applies if the primary had been demoted by then, and an instance that the files do not show may have been
+    promoted instead.  The service may then have lacked a primary for all that time.  Other outages are unchanged.
+    """
     if outage.kind is not FactKind.UNSEEN or outage.end is None:
         return outage
     name = str(outage.resource)
@@ -235,7 +243,11 @@ def _created_us(data: ClusterData, outage: Fact) -> int | None:
 
 
 def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
-    """Return `outage` counted from the failed monitor that preceded the stop, as a stop may take minutes."""
+    """Return `outage` as certain from the failed monitor that preceded the stop, rather than from the stop.
+
+    If a monitor fails at 10:00 and the stop ends at 10:03, the resource was out of service by 10:00.  Only the upper
+    bound of the beginning moves.  It stays if the resource may have recovered unseen between the two times.
+    """
     if outage.follows is None or outage.begin.latest_us is None:
         return outage
     cause = fact_with_id(data, outage.follows)
@@ -249,9 +261,15 @@ def since_failed_check(data: ClusterData, outage: Fact) -> Fact:
 
 
 def _may_have_recovered(data: ClusterData, outage: Fact, node: str, span: tuple[int, int]) -> bool:
-    """Say whether the resource of a certain `outage` may have served unseen in the `span` after its failure on `node`.
+    """Say whether the resource of `outage` may have served again during `span`, after a failure on `node`.
 
-    No other node starts it before it has stopped there, but one may be promoted.
+    It cannot have if the files show its state throughout `span`.  If they do not, it may have in two cases:
+
+    - The logs of `node` have a gap, which may hide a restart.  Gaps on other nodes do not matter, because the cluster
+      starts the resource elsewhere only after it has stopped on `node`.
+    - The outage is a lasting lack of a primary.  An instance that already ran on another node may have been promoted.
+
+    For an UNSEEN time the answer is False, as that fact does not claim that the resource was down.
     """
     if outage.kind is FactKind.UNSEEN or is_observed(data, str(outage.resource), *span):
         return False

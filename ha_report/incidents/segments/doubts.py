@@ -40,7 +40,15 @@ def unlogged_gaps(data: ClusterData, first: Fact, until_us: int) -> tuple[list[S
 
 
 def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], until_us: int) -> Iterator[SpanUs]:
-    """Yield the gaps in which an outage had already begun, or may have, although no fact shows a part stopping then."""
+    """Yield the gaps in the logs in which the outage seen from `first` until `until_us` may really have begun.
+
+    There are two kinds:
+
+    - One of the service's `parts` was started during the outage, but no file has its stop.  It may have been down ever
+      since it was last seen running.
+    - The node's logs have a gap of more than SETTLED shortly before `first`, and that stop either has no logged reason
+      or follows a failed start.  The failure that began the recovery may then lie in the gap.
+    """
     stopped_us = order_of(first)
     for name in parts:
         yield from _starts_without_stop(data, name).overlapping(stopped_us, until_us + SERVICE_STARTUP)
@@ -48,10 +56,8 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
         return  # somebody stopped it by hand, so it was running
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
     follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
-    # The start may have been part of a recovery from an earlier failure.
     may_have_been_down = is_unexplained or follows_failed_start or _follows_start_before_logs(data, first)
     if first.node and may_have_been_down:
-        # The logs begin in the middle of a transition, or only a CIB records the stop.
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
         for begin_us, end_us in gaps:
             if end_us - begin_us > SETTLED:
@@ -129,13 +135,15 @@ def configured_after_us(data: ClusterData, name: str) -> int:
 
 
 def time_to_notice_relapse_us(data: ClusterData, before: Sequence[Fact], facts: Sequence[Fact], begin: Bounds) -> int:
-    """Return how long the service may still have hung after the restart that ends the outage in `facts`, or 0.
+    """Return for how long after the outage in `facts` the service may still have hung: a duration, usually 0.
 
-    If a service hung again right after the restart that ended the outage `before`, it is known to work only once
-    another monitor has had the time to run into its timeout.
+    `before` is the previous outage.  The result is 0 unless both began with a monitor's timeout, of one resource on one
+    node, both ended with a restart in place, and no later monitor passed after the one that followed the first restart.
+    As that restart did not help, the second may not have either, until another monitor has had the time to show it.
 
-    `begin` bounds the beginning of the outage in `facts`, from the last good check to the timeout.  Its width is the
-    result.
+    `begin` bounds the beginning of the second outage, from the last good monitor to the timeout.  If these were at
+    10:00:00 and 10:00:30, a hang takes 30 seconds to notice, and that is the result.
+    The caller lets the outage end up to that much later.
     """
     if not _hung_monitors(data):
         return 0
