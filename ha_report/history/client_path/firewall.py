@@ -109,12 +109,19 @@ class _Firewall:
 def check_firewall(
     data: ClusterData, tie: Tie, listening: Listening, node: str, address: str, peers: Sequence[str]
 ) -> Check:
-    """Check the firewall of `node` for the ports in `listening`, on which the services listen at present.
+    """Check whether the firewall of `node` lets clients of `address` reach the ports in `listening`.
 
-    An outage needs a service with all its ports dropped, one of which clients are known to use. If a peer admits that
-    port, the rules of `node` are taken for the mistake. If none does, every other way to serve clients must be ruled
-    out. Short of that, the ports are judged one by one: a closed port beside an open one may be a backend's or an
-    administrator's.
+    If the resources set firewall rules when they start, there is no verdict. An outage needs a service with all its
+    ports dropped, one of which clients are known to use. Then there are two ways to BROKEN:
+
+    - One of `peers` admits the port, so the rule on `node` is taken for a mistake. Either all services and likely
+      proxies are closed off, or a web port is closed and no front can be reached. If a balancer or NAT may bypass the
+      rule, the verdict is only DIFFERS.
+    - No peer admits the port. All services and likely proxies must be closed off, with a fixed TCP port among the
+      closed ones, and nothing else may serve clients: no front, balancer, NAT, other address or other interface.
+
+    In all other cases, `_check_of_single_ports` decides. It never finds an outage, since a closed port beside an open
+    one may be meant for a backend or an administrator.
     """
     if sets_rules_at_start(data, tie, node):
         return Check(Question.FIREWALL)

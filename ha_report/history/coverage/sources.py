@@ -164,8 +164,13 @@ class Coverage:
         return end_us if self._activity.allows(node, (log.last_us, end_us)) else log.last_us
 
     def _read_us(self, node: str, log: _NodeLog) -> int:
-        """Return when `log` was read; the time of the last line if nothing shows a later time."""
-        # The node's latest log is complete to the end if a status was collected with it.
+        """Return the time up to which `log` would have any line that `node` wrote, judging by when the file was read.
+
+        - It is the node's latest log, and a status was collected from that node: `END_OF_TIME`.
+        - A manifest, a recorded end of the collected period, or a status from about the time of the last line or later
+          shows that the file was read afterwards: `LONGEST_COLLECTION` after the last line.
+        - Otherwise the file may be an excerpt: the time of the last line.
+        """
         is_latest = self.logged_until(node, log.last_us) == self._logged[node][-1][1]
         if is_latest and node in self._nodes_with_status:
             return END_OF_TIME

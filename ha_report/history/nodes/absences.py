@@ -196,7 +196,11 @@ def _ends_us(data: ClusterData, node: str) -> list[int]:
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
-    """Return `absence` with the fencing `attempts` and request that belong there, ignoring any that ended earlier."""
+    """Return `absence` with its share of the fencing `requests` and `attempts`.
+
+    Dropped are those that ended more than `FENCING_PENDING` before the absence was noticed, and failed attempts after
+    which the node had rejoined by then.
+    """
     related = tuple(attempts)
     if absence.noticed_us is not None:
         since_us = absence.noticed_us - FENCING_PENDING
@@ -242,11 +246,16 @@ def _last_alive_us(absence: Absence) -> int | None:
 
 
 def _onset(data: ClusterData, absence: Absence, run: AwayPeriods) -> Onset:
-    """Return how `absence` began, judging by the state in the first period of `run`.
+    """Return how `absence`, made from `run`, began.
 
-    After two exceptions (an exit that was no clean shutdown, and a remote node disconnected for lack of quorum): a
-    fencing is the onset only if the node was up until then; an absence that only a restart reveals began as the
-    previous boot ended; and a reported loss is refined by the next boot, a saved panic, or the end of the node's log.
+    Two special cases come first. An exit on a late notice of fencing, or a stop of corosync under Pacemaker, is LEFT. A
+    remote node that was disconnected for lack of quorum is UNKNOWN. Otherwise the first period's state decides:
+
+    - Fenced: FENCED if the node is known to have been up until then. Else UNKNOWN, as it may have died earlier.
+    - Booted or starting, so that nobody noticed the absence: the way in which the previous boot ended.
+    - Lost, by another node's report: PANIC, WATCHDOG or REQUEST if the end of the boot or a saved panic shows that;
+      else ABRUPT if the node's own log ends before the loss; else LOST.
+    - Any other state: see `_ONSET_BY_STATE`.
     """
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
@@ -320,9 +329,14 @@ def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure
 def _begin_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds:
     """Return the earliest and the latest time at which `absence`, made from `run`, can have begun.
 
-    A fenced node went down between the request and the result. A remote node was lost after the last good monitor of
-    its connection. A node whose loss the others reported went away between the last proof of contact and their first
-    sign of silence. Otherwise a logged time is exact, or the absence began after the node was last seen online.
+    The first case that applies decides:
+
+    1. Fenced while up: after the request and the node's last line, and by the result or the restart.
+    2. Left at a logged time: exactly then.
+    3. A lost or fenced remote node: after its join or the last good monitor of its connection, and by the report.
+    4. Lost or cut off, by another node's report: between the last proof of contact and the first sign of silence.
+    5. Shut down, lost or cut off at a logged time: exactly then.
+    6. Otherwise: after the node was last seen online, if it was, and by the time that it was first seen away.
     """
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
@@ -388,7 +402,11 @@ def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None)
 
 
 def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
-    """Return when the node's resources stopped running in `absence`, which began at `begin`."""
+    """Return when the node's resources stopped running in `absence`, which began at `begin`.
+
+    If the node crashed, or ran until it was fenced, they stopped as the absence began. Otherwise they may have run on
+    until a successful fencing or the next boot. Without either, there is no upper bound.
+    """
     if absence.onset in (*_CRASH_ONSETS, Onset.FENCED):
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
@@ -425,9 +443,8 @@ def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds
     back_us = back_us or alone_until_us(data, absence.node, after.begin_us)
     if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
-    return Bounds(
-        first_of(back_us, after.begin_us), last_of(back_us, after.begin_us)
-    )  # it may become DC before it joins
+    # Either time can be the earlier one: a node may become DC before its join is logged.
+    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))
 
 
 @per_cluster

@@ -70,8 +70,12 @@ def departures(data: ClusterData) -> tuple[Departure, ...]:
 def leave_message(data: ClusterData, departure: Departure) -> Event | None:
     """Return the line that shows that corosync left in good order, although Pacemaker took `departure` for a loss.
 
-    Otherwise the next line would be "Failed to receive the leave message", in the versions that have it.
-    In any version, corosync may have announced its stop.
+    corosync lists a node as "left" after a crash, too, but from version 2.3.5 on it then adds "Failed to receive the
+    leave message". So the line with "left" is returned only if all of this holds:
+
+    - The only proof of the loss is a decision to fence, and no token was lost before it.
+    - The version would have logged that complaint, or the node announced that its corosync stops.
+    - The log goes on after the line, so that the complaint cannot have been cut off.
     """
     version = tuple(map(int, _NUMBER.findall(data.cluster.versions.get("corosync", "").rpartition(":")[2])))
     kinds = {event.kind for event in departure.proof}
@@ -127,9 +131,12 @@ def _classify_departure(
 
 
 def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int) -> int | None:
-    """Return the latest time at which `node` can have gone down, if the others noticed only after a restart.
+    """Return the latest time at which `node` can have gone down, if the others noticed only after its restart.
 
-    `since_us` is when the node last joined, and `time_us` when its loss was reported.
+    `since_us` is when the node last joined, and `time_us` when its loss was reported. Example: a node resets at
+    10:00:00, boots at 10:00:08, and is reported as lost at 10:00:15, when its new corosync is up. The caller then dates
+    the departure to 10:00:07, a second before the boot, or to an earlier lost link or answer of a fence device. The
+    result is None if no such restart explains the report.
     """
     begin_us = max(since_us, time_us - longest_detection_us(data))
     boot = next_boot(data, node, begin_us)
@@ -288,7 +295,17 @@ def _memberships_of_other_side(
 
 
 def _fenced_while_member_proof(data: ClusterData, departure: Departure) -> list[TimedEvent]:
-    """Return the lines that prove that the node of `departure` was still a member when fencing was decided or done."""
+    """Return the lines that prove that the node of `departure` left because it was fenced, and not the other way round.
+
+    The proof is the first of these that exists:
+
+    1. decisions to fence the node in the `LOSS_REPORTED` before the departure;
+    2. older requests that succeeded by about the time of the departure;
+    3. results of successful fencings that came clearly before the first report of the loss.
+
+    There is no proof if a remote node's connection was lost first, or if the files have results of fencing but no
+    success for this node.
+    """
     node, since_us = departure.node, max(departure.time_us - LOSS_REPORTED, departure.since_us)
     if logged_about(data, node, since_us, departure.time_us, "remote-node-lost"):
         return []

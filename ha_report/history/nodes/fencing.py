@@ -133,6 +133,7 @@ def _fencings_of(data: ClusterData, node: str, results: list[TimedEvent]) -> Ite
     for run in in_runs(results, partial(_continues_fencing, data, node)):
         request = _request_of(data, node, run[0].time_us)
         if any(map(fencing_succeeded, run)):
+            # Remember the request as fulfilled, and drop it from this run if an earlier run had fulfilled it.
             request, fulfilled = None if request == fulfilled else request, request
         yield _build_fencing(data, node, run, request)
 
@@ -250,7 +251,16 @@ def _events_by_target(events: Iterable[Event]) -> dict[str, list[TimedEvent]]:
 
 
 def _continues_fencing(data: ClusterData, node: str, run: list[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether the result `event` continues the attempts in `run`: `node` has not rejoined or been fenced anew."""
+    """Say whether the result `event` belongs to the same fencing of `node` as the results in `run`.
+
+    It always does within `ROUNDING` of the last result, and never after more than `RETRY_PAUSE`. In between:
+
+    - If `run` has only failed so far, `event` is a retry, unless the node has rejoined meanwhile.
+    - If `run` ended in a success, `event` is a late report of that success, unless the node has rejoined or there was a
+      new request. Where no request for the node is logged at all, a failure counts as a new request. Within
+      `ONE_MOMENT`, `event` belongs to `run` even then.
+    - After a success, an entry of a status that is more than `SETTLED` later is always a new fencing.
+    """
     last_us, time_us = run[-1].time_us, event.time_us
     if time_us - last_us <= ROUNDING:
         return True
@@ -320,9 +330,13 @@ def _build_fencing(data: ClusterData, node: str, run: list[TimedEvent], request:
 
 
 def _reset_us(data: ClusterData, node: str, devices: list[TimedEvent], since_us: int, result_us: int) -> int | None:
-    """Return when one of `devices` reset `node`, if the fencer's result at `result_us` came late; else None.
+    """Return when a device really reset `node`, if the fencer's result at `result_us` came late; else None.
 
-    A result is late if it came after the node's boot, or had to wait for a new membership.
+    `devices` are the devices' answers since `since_us`. The caller takes the returned time as the end of the fencing.
+
+    - The node booted between a successful answer and the result: the time of the first successful answer.
+    - The result had to wait for a new membership, and came over a second after the last successful answer: the time of
+      that answer.
     """
     resets = [answer.time_us for answer in devices if device_worked(answer) and answer.time_us < result_us]
     boot = next_boot(data, node, max(result_us - one_fencing_us(data), since_us))

@@ -104,7 +104,13 @@ class _NodeRecorder:
         )
 
     def _end_of_state(self, state: Membership, sighting: Sighting, *, is_exact: bool) -> int | None:
-        """Return until when a node was in `state`, which `sighting` ends."""
+        """Return until when a node was in `state`, which `sighting` ends; `is_exact` says whether the change is dated.
+
+        - The node boots without having been seen away: until its last sign of life, if the boot has a last line.
+        - The sighting has no time, or only shows that an online node has gone at some point: until the previous
+          sighting.
+        - Otherwise: until the time of the sighting.
+        """
         seen_us = self._last_seen[sighting.node]
         if sighting.boot and state not in AWAY_STATES:  # no other node reported the loss
             if not sighting.boot.last_us:
@@ -129,9 +135,11 @@ class _NodeRecorder:
 
 
 def _next_state(before: NodePeriod, sighting: Sighting) -> Membership:
-    """Return the state that follows the period `before`, given `sighting`.
+    """Return the state that follows the period `before`: the state of `sighting`, or else the old one.
 
-    A lost node is online again only if the sighting shows its return.
+    The weaker the `basis` of the sighting, the fewer states it can end; each branch below has the rule for one basis.
+    For example, a lost node that writes to its log (WRITES_LOG) stays lost, as it may be running cut off from the
+    others. A line on its return (REJOINED) makes it online.
     """
     if before.state is sighting.state:
         return sighting.state
@@ -176,7 +184,10 @@ def _is_same_log(before: NodePeriod, sighting: Sighting) -> bool:
 
 
 def _is_vaguer_state(old: Membership, new: Membership) -> bool:
-    """Say whether `new` is only a vaguer word for `old`."""
+    """Say whether `new` describes the same absence as `old` in less detail, so that `old` should be kept.
+
+    For example, a status shows a fenced node as "offline", which is no change of its state.
+    """
     if old == Membership.BOOTED:
         return new in AWAY_STATES - {Membership.FENCED, Membership.CUT_OFF}
     if new == Membership.OFFLINE:

@@ -349,7 +349,12 @@ def _is_connecting(status: ClusterStatus, node: str) -> bool:
 
 
 def _cut_off_among(data: ClusterData, members: set[str], time_us: int) -> set[str]:
-    """Return the `members` of a status that are cut off at `time_us`, if all are on one side of the partition."""
+    """Return which of `members`, the online nodes of a status taken at `time_us`, are in fact cut off.
+
+    A status from the losing side of a partition still shows that side as online. The losing nodes are the partition's
+    `cut_off`; failing that, the lost nodes that were fenced; failing that, all lost nodes. The result is empty if there
+    is no partition at that time, or unless `members` are on exactly one side.
+    """
     for partition in reversed(partitions(data)):
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1

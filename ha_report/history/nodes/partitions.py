@@ -83,7 +83,11 @@ def _partitions_of_reporters(data: ClusterData, departure: Departure) -> list[Pa
 
 
 def departures_from_cluster(data: ClusterData) -> list[Departure]:
-    """Return the departures; for a partition, only the departures from the smaller or the fenced side."""
+    """Return all departures, except those that the losing side of a partition reported of the other side.
+
+    The losing side is the one that was cut off or, failing that, fenced. If node3 is cut off from node1 and node2, all
+    three are reported as gone, and only the departure of node3 is kept. If no side lost, all are kept.
+    """
     stayed: set[int] = set()
     for partition in partitions(data):
         losing_side = partition.cut_off or _fenced_side(data, partition)
@@ -94,9 +98,11 @@ def departures_from_cluster(data: ClusterData) -> list[Departure]:
 
 @per_cluster
 def departures_of_absent(data: ClusterData) -> list[Departure]:
-    """Return the departures of the nodes that were really absent, and not just lost by a node that was cut off.
+    """Return the departures of the nodes that were really absent, in order of time.
 
-    If only the log of the isolated node is available, its departure is inferred from its loss of all others.
+    This is `departures_from_cluster` with two corrections. Departures of the kind "lost" that only cut-off nodes saw
+    are dropped (`_is_lost_by_cut_off`). And a cut-off node that nobody reported as gone, as when only its own log is
+    available, gets a departure, copied from the partition's first one.
     """
     absent = [departure for departure in departures_from_cluster(data) if not _is_lost_by_cut_off(data, departure)]
     for partition in partitions(data):
@@ -247,7 +253,8 @@ def is_blocked_by_lost_quorum(data: ClusterData) -> bool:
 def quorum_regained_us(data: ClusterData, status: ClusterStatus) -> int | None:
     """Return when a member of the inquorate `status` regained quorum; None if none is known to have.
 
-    That node must not have lost quorum again.  If other members have, its log must go on beyond their loss.
+    The member's last report must be that it has quorum. If another member's last report is a loss of quorum, the first
+    one's log must also go on beyond that loss. Otherwise its log may just end too early to show the same loss.
     """
     if status.time_us is None:
         return None
@@ -273,7 +280,14 @@ def is_quorum_known(data: ClusterData) -> bool:
 
 
 def _has_quorum(data: ClusterData) -> bool | None:
-    """Say whether the last status output shows quorum; without one, corosync's own status counts."""
+    """Say whether the cluster has quorum at the end of the files; None if that is unknown.
+
+    1. corosync's own status decides if nothing else tells, or if it was pasted below the last log line on quorum. One
+       quorate node is enough.
+    2. If no status output shows quorum either way: False if the node started without quorum and is still blocked, and
+       None if the node that last reported a lack of quorum has booted since.
+    3. Otherwise `data.cluster.quorum` holds.
+    """
     quorate_values = {file.facts.quorate for file in data.facts if isinstance(file.facts, StackFacts)} - {None}
     if quorate_values and (data.cluster.quorum is None or _is_pasted_below_logs(data)):
         return True in quorate_values

@@ -139,7 +139,11 @@ def boot_ends(data: ClusterData) -> dict[Boot, BootEnd]:
 
 
 def boot_after(data: ClusterData, departure: Departure) -> Boot | None:
-    """Return the first boot after `departure`, unless the node started the cluster in between."""
+    """Return the boot with which the node came up again after `departure`; None if the machine did not reboot.
+
+    The boot may precede the departure's time, as a quick machine is up before its loss is noticed. A boot is unrelated
+    if the node had rejoined, or had started the cluster again, before it.
+    """
     starts = written_by(data, departure.node, ("stack-started",))
     running = written_by(data, departure.node, ("stack-started", "controller-state"))  # a log can begin after the start
     joined = timed_between(running, departure.time_us - longest_detection_us(data), departure.time_us - NEW_MEMBERSHIP)
@@ -176,11 +180,11 @@ def _classify_boot_end(data: ClusterData, boot: Boot, departure: Departure | Non
         return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
     if "message" in sbd_reports:
         return end._replace(how=ShutdownKind.FENCING, sources=(sbd_reports["message"],))
-    if lacked := _sbd_reset_reasons(data, boot, sbd_reports):
+    if sbd_problems := _sbd_reset_reasons(data, boot, sbd_reports):
         return end._replace(
             how=ShutdownKind.WATCHDOG,
             sources=tuple(sbd_reports.values()),
-            sbd_problems=lacked,
+            sbd_problems=sbd_problems,
             is_cause_logged="reset" in sbd_reports,
         )
     request = _request_before(data, boot)
@@ -219,7 +223,17 @@ def panic_of(data: ClusterData, node: str, alive_us: int, down_us: int) -> Panic
 
 
 def _fencing_while_running(data: ClusterData, boot: Boot, departure: Departure | None) -> Fencing | None:
-    """Return the fencing that led to `boot`, if the node was still up when lost or chosen for fencing."""
+    """Return the successful fencing that took the running machine down before `boot`; None if there was none.
+
+    A node that crashed is fenced, too, but that fencing is not why it went down. So a fencing counts in two cases:
+
+    - No other node reported a `departure`, as the node had not joined: the fencing was requested before `boot`, and was
+      under way at about the time of the node's last line.
+    - The `departure` is of the kind "fenced" or "cut off", or the node went on logging after it. Its log must then end
+      no later than `SHUTDOWN_DELAY` after the fencing.
+
+    A confirmation by hand never counts, because it resets nothing.
+    """
     if departure is None:  # it had not joined, and was fenced as unseen
         if not boot.last_us:
             return None
@@ -252,7 +266,12 @@ def _sbd_events(data: ClusterData, node: str) -> list[Event]:
 
 
 def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
-    """Return sbd's first line about each problem in the last minute of the machine's uptime before `boot`."""
+    """Return sbd's first line about each problem in the last minute of the machine's uptime before `boot`.
+
+    The keys are those of `_SBD_MESSAGES`. With a disk problem, the `CAUSE_TO_EFFECT` before it is searched as well. A
+    loss of quorum in that time is added. If the disk is the only problem and had already failed in that time, the
+    result is empty: the node had survived without the disk, so that does not explain the reset.
+    """
     events = timed_between(_sbd_events(data, boot.node), boot.previous_us or START_OF_TIME, boot.time_us - 1)
     recent = timed_between(
         events, (boot.last_us or boot.time_us - longest_detection_us(data)) - SHUTDOWN_DELAY, boot.time_us
@@ -270,7 +289,13 @@ def _final_sbd_reports(data: ClusterData, boot: Boot) -> dict[str, TimedEvent]:
 
 
 def _sbd_reset_reasons(data: ClusterData, boot: Boot, sbd_reports: Mapping[str, Event]) -> tuple[str, ...]:
-    """Return why sbd stopped feeding the watchdog before `boot`; nothing if `sbd_reports` give no reason."""
+    """Return why sbd stopped feeding the watchdog before `boot`; empty if `sbd_reports` do not show that sbd did.
+
+    - sbd lost its disk: "disk", and the cluster's problem if there is one, as in ("disk", "quorum"). Empty if sbd
+      logged that it survives on Pacemaker and had no other problem, or if the machine shut down cleanly.
+    - sbd logged a reset: the cluster's problem, or ("",) if it named none.
+    - Neither: the cluster's problem, but only if sbd runs without disks and the machine did not shut down cleanly.
+    """
     cluster_reasons = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in sbd_reports)[:1]
     if "disk" in sbd_reports:
         survives = sbd_reports.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)

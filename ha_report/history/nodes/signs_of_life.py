@@ -49,7 +49,17 @@ def last_sign_of_life(data: ClusterData, node: str, until_us: int) -> Event | No
 
 
 def seen_as_member_us(data: ClusterData, departure: Departure) -> int | None:
-    """Return until when the last sign of life shows that the node of `departure` was still a member."""
+    """Return a time at which the node of `departure` was still a member, as a lower bound for its loss.
+
+    - It sent a leave message: `NEW_MEMBERSHIP` before the others noticed its silence, or its last sign of life if
+      later.
+    - Its own log is missing: the time of its last sign of life.
+    - Its own log is there: that log goes on after the node is cut off, so a line does not prove membership. But the
+      others notice a loss within `consensus_wait_us`. So the result is the last sign of life, or that long before they
+      noticed, whichever is earlier. It is None if no join is known, or if `in_ring_until` has a time.
+
+    In the last two cases, the result is None without a dated sign of life.
+    """
     silent_us = silent_since(data, departure)
     seen = last_sign_of_life(data, departure.node, silent_us)
     if leave_message(data, departure):  # the node was a member until it sent that message
@@ -89,9 +99,11 @@ def silent_since(data: ClusterData, departure: Departure) -> int:
 
 
 def in_ring_until(data: ClusterData, departure: Departure) -> int | None:
-    """Return a time at which the node of `departure` still passed the token on, if a peer logged the wait's length.
+    """Return a time at which the node of `departure` still passed the token on; None if no peer logged a wait.
 
-    A warning shows that much even if no timeout follows, as when another node was the first to give the token up.
+    Example: "Token has not been received in 4000 ms" at 10:00:10 gives 10:00:05, as the wait is multiplied by
+    `_TOKEN_HOLD_FACTOR`. Of several such times, the earliest counts. Waits that ended in a timeout are preferred.
+    Without any, a warning is used: no timeout follows it if another node was the first to give the token up.
     """
     warnings = [events[0] for events in _token_waits(data, departure)]
     times = [

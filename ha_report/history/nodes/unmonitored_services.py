@@ -88,7 +88,11 @@ class UnwatchedStop(NamedTuple):
         return self.stop.time_us or START_OF_TIME, end_us or END_OF_TIME
 
     def refutes(self, running: Observation) -> bool:
-        """Say whether this stop disproves `running`, an observation by a status or the scheduler."""
+        """Say whether this stop disproves the observation `running`, which shows the resource as running.
+
+        A status or the scheduler only repeats the cluster's record, and so is disproved if it falls into `span`. The
+        result of an operation is never disproved. An observation without a time is, if the stop has no end.
+        """
         time_us, (begin_us, end_us) = running.time_us, self.span
         if running.operation:
             return False
@@ -180,9 +184,16 @@ class _Instance:
     def _with_earlier_stop(
         self, stops: Sequence[UnwatchedStop], seen: UnwatchedStop, status_us: int | None
     ) -> list[UnwatchedStop]:
-        """Return `stops` with `seen`, a stop from an earlier bundle whose end no log has.
+        """Return `stops` with `seen`, a stop that lasted in an earlier bundle, and whose end no log has.
 
-        That stop lasts until the next operation result, or merges with a later stop that only a collection found.
+        What follows `seen` decides how it ends:
+
+        - Before the next operation result, another of `stops` without an exact time: the two are one, which begins with
+          `seen`.
+        - Before that result, another stop with an exact time: `seen` ends just before that stop.
+        - A monitor that finds the service stopped: `seen` lasted until that monitor.
+        - Otherwise the service may have been started by hand at any time. `seen` ends at the next result, or at the
+          last status (`status_us`) if that is earlier.
         """
         seen_us = seen.seen_us or START_OF_TIME
         result = self._result_after(max(seen.span[0], seen_us))  # a later monitor is also dated back to a unit's exit
@@ -219,7 +230,11 @@ class _Instance:
         return UnwatchedStop(self._resource, self._node, role, look) if look and not is_back else None
 
     def _logged_stops(self, period: Window) -> Iterator[UnwatchedStop]:
-        """Yield the stops that systemd or the server logged during `period`, while the instance counted as running."""
+        """Yield the stops that systemd or the server logged during `period`, while the instance counted as running.
+
+        A stop is yielded if the service was started again before the cluster's next operation, or if no operation
+        follows. It is also yielded if the next operation is a monitor that finds it, except for a systemd unit.
+        """
         sightings = self._unit_sightings(self._unit, period) if self._unit else self._server_sightings(period)
         changes = [next(alike) for _, alike in groupby(sightings, lambda sighting: sighting.runs)]
         for stop, start in zip(changes, [*changes[1:], None], strict=False):

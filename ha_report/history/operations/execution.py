@@ -128,7 +128,8 @@ class Execution:
         reporter = _reporter_key(record)
         if reporter is None or record.time_us is None or reporter not in self._spans:
             return True
-        first, last = self._spans[reporter]  # a reporter of two failures gives each its own time
+        # This reporter gives each failure one time. So a time that differs by more than rounding is another failure.
+        first, last = self._spans[reporter]
         is_later_result = record.moment == "end" and record.time_us > last
         if is_later_result and any_between(self._starts_us, last, record.time_us):
             return False  # it was restarted in between, however quickly
@@ -141,7 +142,9 @@ class Execution:
     def _tolerance_us(self, record: OperationRecord) -> int:
         """Return how far in time `record` may be from this execution's records.
 
-        Records of the same moment differ only by the delay of logging. A beginning and an end differ by the run time.
+        - All have the same `moment`, such as the end: `LOG_LAG`, as only the delay of logging separates them.
+        - Otherwise one may date the beginning and another the end: the run time plus `LARGE_CLOCK_SKEW`.
+        - If the run time is unknown: `LONG_TIMEOUT` for a timeout, and else `LARGE_CLOCK_SKEW` alone.
         """
         if self._moments == {record.moment}:
             return LOG_LAG
@@ -153,7 +156,10 @@ class Execution:
         return LARGE_CLOCK_SKEW
 
     def _differs_by_time_zone(self, record: OperationRecord, distance_us: int) -> bool:
-        """Say whether `distance_us` from `record` is just a difference of time zones between a snapshot and a log."""
+        """Say whether `distance_us` from `record` is just a difference of time zones between a snapshot and a log.
+
+        Both must have a call number, and the distance must be close to a multiple of `ZONE_STEP`, such as 2 h and 3 s.
+        """
         has_snapshot_and_log = len(self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}) > 1
         if not has_snapshot_and_log or record.call is None or self.call is None:
             return False
@@ -179,7 +185,11 @@ class RecoveryTimes(NamedTuple):
     recoveries: Mapping[_NodeAndResource, list[int]] = {}
 
     def failed_again(self, record: OperationRecord, failed_us: int | None) -> bool:
-        """Say whether a scheduler's `record` means a new failure, and not the known one at `failed_us`."""
+        """Say whether a scheduler's `record` means a new failure, and not the known one at `failed_us`.
+
+        That is so if the resource has started successfully since `failed_us`, and the scheduler plans another recovery
+        at the time of `record`.
+        """
         if record.time_us is None or failed_us is None:
             return False
         key = record.node, base_name(record.resource)

@@ -33,7 +33,15 @@ _TimedFailure = tuple[int, FailedOperation]
 
 
 def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation) -> bool:
-    """Say whether the result `second` only repeats the earlier, equal result `first`."""
+    """Say whether the result `second` only repeats the earlier, equal result `first`, so that both are one failure.
+
+    A result without a time is always a repeat. Otherwise `second` is a new failure if any of these lies between them:
+
+    - a repair, if they are starts (`_was_repaired`);
+    - a long gap in the logs of all nodes;
+    - a pause of more than `RECURRENCE_PAUSE`;
+    - a lasting start, at least `SETTLED` before `second`.
+    """
     if first.time is None or second.time is None:
         return True
     first_us, second_us = microseconds(first.time), microseconds(second.time)
@@ -46,9 +54,13 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
 
 
 def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure) -> bool:
-    """Say whether somebody repaired something between the failed starts `first` and `second`.
+    """Say whether somebody may have repaired something between the failed starts `first` and `second`.
 
-    The signs are that the resource may have run in between, or that a clean-up led to another error.
+    Any of these counts:
+
+    - A node's log is missing, so the resource may have run there unseen. This does not count if `second` timed out.
+    - The resource was cleaned up, and also started successfully.
+    - The resource was cleaned up, and the agent's first error differs in more than numbers.
     """
     (first_us, earlier), (second_us, later) = first, second
     resource = base_name(earlier.resource)

@@ -52,9 +52,12 @@ def key_of_count(count: FailCount) -> SettingKey:
 
 
 def records_of_failure(data: ClusterData, operation: FailedOperation) -> list[SettingRecord]:
-    """Return the records of the failed `operation`: one per status of a session that has the entry, else just one.
+    """Return the records that put the failed `operation` into the fold.
 
-    That one is placed at the operation's time or, without a time, at the status that lists the operation.
+    - If statuses in a pasted session list it, there is one record at each of them, so that a typed clean-up between two
+      statuses is ordered correctly.
+    - Otherwise there is one record, at the operation's time.
+    - Without a time, that record is at the last dated status that lists it, or else at `_position_of_undated`.
     """
     key, time = key_of_failure(operation), at(microseconds(operation.time) if operation.time else None)
     record = logged(key, time, next(iter(operation.sources), None), value=True)._replace(is_change=True)
@@ -122,7 +125,11 @@ def _logged_erasures(data: ClusterData) -> Iterator[SettingRecord]:
 
 @per_cluster
 def restart_records(data: ClusterData, node: str) -> list[SettingRecord]:
-    """Return when the cluster forgot all failures on `node`, as that node was stopped, rebooted or fenced."""
+    """Return a record that erases all failures on `node` for each absence in which the cluster forgot them.
+
+    A node that was only cut off or lost, or is away for an unknown reason, may return with its history. Such an absence
+    counts only if the node was fenced, booted or started the cluster again. Every other absence counts.
+    """
     records = []
     for absence in absences_of(data, node):
         has_restarted = absence.boots or any(period.state == Membership.STARTING for period in absence.periods)

@@ -74,7 +74,16 @@ class Fold:
             self._note_switch(before, after, record)
 
     def _note_switch(self, before: Setting, after: Setting, record: SettingRecord) -> None:
-        """Update the periods of a setting whose value `record` has changed from `before` to `after`."""
+        """Update the periods of a setting whose value `record` has changed from `before` to `after`.
+
+        Turning the setting on begins a period, and turning it off or making it unknown ends one. There are three
+        exceptions:
+
+        - An output shows that the last typed command had no effect: the period that the command began is deleted, or
+          the one that it ended is reopened.
+        - The setting was on, then unknown, and is on again: the last period is reopened.
+        - The very first record is a change to off: a period with an unknown beginning is added.
+        """
         periods = self.periods[record.key]
         sources: tuple[Source, ...] = (record.source,) if record.source else ()
         # An output shows that the last command did not have its effect.
@@ -105,7 +114,16 @@ def periods_in(records: Iterable[SettingRecord]) -> list[Period]:
 
 
 def setting_after(setting: Setting, record: SettingRecord) -> Setting:
-    """Return the state of `setting` after `record`."""
+    """Return the state of `setting` after `record`.
+
+    - A record that may only lag (`_is_stale`) changes nothing. Nor does a sign, unless the setting is on.
+    - A record without a value, or one that conflicts with a typed command in unknown order, makes the value unknown.
+      The former holders become suspects.
+    - Any other record turns the setting on or off, although a remaining holder can keep it on.
+
+    `since` and `record` change only with the value. A value that comes from a request is REQUESTED, until another kind
+    of record shows it.
+    """
     if _is_stale(record, setting) or (record.origin is Origin.SIGN and not setting.value):
         return setting
     if record.value is None or _is_unordered_conflict(record, setting):
@@ -165,11 +183,14 @@ def _without(holders: tuple[Holder, ...], others: tuple[Holder, ...]) -> tuple[H
 
 
 def _is_stale(record: SettingRecord, setting: Setting) -> bool:
-    """Say whether `record` contradicts `setting` so soon after a change that `record` may simply lag.
+    """Say whether `record` contradicts `setting` only because `record` has not caught up with the last change.
 
-    A sign lags while a transition from before the change may still be running, and for as long as an undated request is
-    unconfirmed. Any other record that gives only an upper bound lags if it is within the clocks' skew of a dated
-    change.
+    - A sign is stale for `LONG_TRANSITION` after the change. Example: web is disabled at 10:00:00 and starts at
+      10:00:05. That start was planned earlier, and does not show that web was enabled again. If either time is unknown,
+      the sign is stale if the change was only requested, or if both have the same position.
+    - A record with only a latest time, such as a status, is stale up to `CLOCK_SKEW` after the last record, if that one
+      is dated and is no request.
+    - A request is never stale.
     """
     if setting.last is None or setting.record is None or record.value == setting.value:
         return False
