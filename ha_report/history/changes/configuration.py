@@ -140,7 +140,17 @@ class _ConfigurationTracker:
         return changes
 
     def _with_time_and_author(self, changes: Iterator[Change], cib: SavedCib) -> Iterator[Change]:
-        """Yield `changes` with the time of `cib`, and with the author if only one epoch has passed."""
+        """Yield `changes`, which only the comparison with the saved `cib` revealed, with a time and perhaps an author.
+
+        The time is when `cib` was written, if that is plausible, and else when it was seen.
+
+        - If `cib` is just one epoch after the tracked configuration, and no diff was missed, one edit made all changes.
+          They get the author that `cib` names, and the time of writing is exact. If the author is a daemon, nothing is
+          yielded.
+        - Otherwise the author is unknown.
+
+        A change without an exact time gets `since_us`, the time at which the previous CIB was last seen.
+        """
         since_us, revision = min(self._last_cib_us, cib.seen_us), cib.revision
         has_write_time = cib.written_us is not None and since_us <= cib.written_us <= cib.seen_us
         time_us = cib.written_us if has_write_time and cib.written_us else cib.seen_us

@@ -140,9 +140,10 @@ class Tree:
             group[:] = sorted(group, key=lambda child: places.get(child.get("id", ""), -1))
 
     def _learn_restated(self, edit: Edit) -> None:
-        """Take the unknown attributes in `edit` as unchanged, if `edit` sets even the id.
+        """Take the values that `edit` sets on a partial element as the old values, too, if `edit` even sets the id.
 
-        A push of the whole CIB can restate all attributes.
+        An id never changes, so such an edit restates all attributes, as a push of the whole CIB can. Without this, each
+        attribute that was not known before would be reported as added.
         """
         if "id" in edit.old and edit.path and len(edit.path) <= _MAX_DEPTH:
             target = self._get_or_create(edit.path)
@@ -374,7 +375,12 @@ def _statement(element: Element, *, is_complete: bool = True) -> str:
 
 
 def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[tuple[Change, Element]]:
-    """Yield each change of an object from `old` to `new`, with the XML element concerned."""
+    """Yield each change of an object from the view `old` to the view `new`, with the XML element concerned.
+
+    A view is None if the object did not exist. An object that was added or deleted is one change, with its whole
+    statement. Otherwise, and always for a property set, each value that differs is a change: "params ip" from 10.0.0.1
+    to 10.0.0.2. The times are left at 0 for the caller to fill in.
+    """
     view = new or old
     if view is None:
         return

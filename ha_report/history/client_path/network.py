@@ -31,12 +31,15 @@ _DEFAULTS = ("default", "0.0.0.0/0", "::/0")
 
 
 def check_held(data: ClusterData, network: NodeNetwork, resource: ConfiguredResource, address: str) -> Check:
-    """Check whether the node of `network` has `address`.
+    """Check whether the node of `network` has `address`, which belongs to `resource`.
 
-    The kernel lists, but does not use, an address that failed IPv6's duplicate address detection.
-
-    A missing address is BROKEN only if the output lists all interfaces, which "lo" is the sign of. In an excerpt it
-    DIFFERS at most.
+    - The address is listed: HOLDS. But it is BROKEN if it failed IPv6's duplicate address detection, as the kernel then
+      does not use it.
+    - It is missing from an output that would show it, and that has all interfaces, as the presence of "lo" suggests:
+      BROKEN.
+    - It is missing from such an output without "lo", which may be an excerpt: DIFFERS, if there is a status other than
+      a CIB to compare with.
+    - Otherwise: UNKNOWN.
     """
     if assigned := network.find_address(address):
         is_refused = ":" in address and any(" dadfailed" in line.text for line in _lines_on(data, network, address))
@@ -84,7 +87,13 @@ def holders_of(data: ClusterData, address: str) -> list[tuple[NodeNetwork, Addre
 
 @per_cluster
 def check_alone(data: ClusterData, resource: str, address: str) -> Check:
-    """Check that no second node has `address`.  In a split cluster, the split is the fault instead."""
+    """Check that no second node has `address`, which belongs to `resource`.
+
+    Interfaces that are down do not count. The check HOLDS if at most one node has the address, and the networks of
+    several nodes are known. It is BROKEN if several nodes had it at the same moment. It is UNKNOWN if the address is
+    meant to be on several nodes, if it may have moved while the nodes were collected, or if the cluster was split, as
+    the split is then the fault to report.
+    """
     if resource in multi_node_resources(data) or tie_of(data, resource).is_balanced:
         return Check(Question.ALONE)
     holders = [(network, row) for network, row in holders_of(data, address) if not _is_cut_off(network, row)]
@@ -131,10 +140,11 @@ def interface_for(network: NodeNetwork, resource: ConfiguredResource, address: s
 def check_carrier(data: ClusterData, network: NodeNetwork, interface: Interface | None, address: str) -> Check:
     """Check whether `interface`, which carries `address`, has a link.
 
-    Linux answers for its addresses on all interfaces, so another one in the same network may stand in.
+    A missing link is BROKEN, but only DIFFERS if clients may arrive through another interface:
 
-    A /32 or /128 address outside the node's networks may be routed to it through another interface. In both cases a
-    missing link only DIFFERS.
+    - Another interface in the same network has a link. Linux answers for all its addresses on every interface.
+    - The address is a /32 or /128 outside the node's networks, and `interface` is up. It may then be routed to the
+      node.
     """
     if interface is None:
         return Check(Question.CARRIER)

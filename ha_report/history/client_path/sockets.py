@@ -212,7 +212,12 @@ def _verdict_on_astray(
     """Judge whether clients are locked out because the sockets in `used` do not take the cluster address.
 
     `used` are astray sockets whose ports clients are known to use. `taking` are the services' other sockets, which do
-    take the address.
+    take the address. The verdict is:
+
+    - NOTED if something else may serve the clients, as when a proxy on the cluster address stands before 127.0.0.1:80;
+    - DIFFERS if there is some other doubt, as when the server listens on all IPv4 addresses and the cluster address is
+      IPv6;
+    - BROKEN otherwise, as for a web server on 127.0.0.1:80 with nothing in front of it.
     """
     listening = listening_for(data, tie, node)
     exposed = [each for each in used if not is_local(each)]

@@ -40,7 +40,7 @@ def away_periods(data: ClusterData, node: str) -> Iterator[AwayPeriods]:
     indexes = range(len(periods))
     joined_us = START_OF_TIME
     for is_member, group in groupby(indexes, key=lambda index: _is_member(data, periods[index])):
-        run = list(group)
+        run = list(group)  # indexes into `periods`; below, gaps in the logs split a run into parts
         if is_member:
             if periods[run[0]].is_exact or _is_in_own_log(data, periods[run[0]]):
                 joined_us = periods[run[0]].begin_us or joined_us
@@ -109,15 +109,23 @@ def _absent_nodes(partition: Partition) -> tuple[str, ...]:
 
 
 def _begins_absence(data: ClusterData, periods: Sequence[NodePeriod], index: int) -> bool:
-    """Say whether `periods[index]` proves that the node was away.  A state such as "pending" does not by itself."""
+    """Say whether `periods[index]` proves that the node was away.
+
+    - Starting: only if the node was online just before, and corosync or Heartbeat starts. It then went down unnoticed.
+    - Unclean: only as the last period, and unless the status says "UNCLEAN (online)". A member is unclean, too, while
+      it waits to be fenced.
+    - Booted, as the first period: only if the node is never online afterwards. Otherwise the logs just begin with a
+      boot.
+    - Pending and unknown never do, and all other states always do.
+    """
     period = periods[index]
-    if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
+    if period.state == Membership.STARTING:
         return (
             index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _cluster_layer_starts(data)
         )
-    if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
+    if period.state == Membership.UNCLEAN:
         return index == len(periods) - 1 and not is_shown_online(data, period.node)
-    if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
+    if period.state == Membership.BOOTED and index == 0:
         return all(later.state != Membership.ONLINE for later in periods)
     return period.state not in _INCONCLUSIVE_STATES
 

@@ -69,7 +69,10 @@ def next_boot(data: ClusterData, node: str, time_us: int) -> Boot | None:
 
 @per_cluster
 def without_pacemaker_since(data: ClusterData, node: str) -> float:
-    """Return when `node` last booted, if only corosync has started there since; else infinity."""
+    """Return when `node` last booted, if only corosync has started there since; else infinity.
+
+    From that time on, the node does not count as back, although the other nodes call it a member.
+    """
     if not (boots := boots_by_node(data).get(node)):
         return inf
     boot_us = boots[-1].time_us - ROUNDING
@@ -126,7 +129,15 @@ def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
 
 
 def _boot_reports(data: ClusterData, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
-    """Yield a Boot for each line that shows a boot of `node`.  Several lines can show the same boot."""
+    """Yield a `Boot` for each line that shows a boot of `node`. Several lines can show the same boot.
+
+    These lines count:
+
+    - the kernel's first line, unless the clock was wrong then;
+    - a row of `journal_boots`, the list of boots, within the time of the logs. The first row counts only if the node
+      has a kernel log;
+    - without a kernel log, as in a container: the journal's first start after a shutdown, or just after a listed boot.
+    """
     kernel_starts, journal_starts = (written_by(data, node, (kind,)) for kind in ("booted", "journal-started"))
     boot_events = timed_between(kernel_starts, START_OF_TIME, END_OF_TIME)
     if not boot_events:
@@ -161,7 +172,12 @@ def _has_wrong_clock(data: ClusterData, boot_event: TimedEvent) -> bool:
 
 
 def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
-    """Say whether the report `start` shows the same boot as `reports`.  Times may differ more between two files."""
+    """Say whether the report `start` shows the same boot as the earlier `reports`.
+
+    If none of them is from the file of `start`, it may be up to `LARGE_CLOCK_SKEW` after the first, as the clock is not
+    yet synchronised early in a boot. Within one file, a kernel's first line may be repeated within `FASTEST_REBOOT`;
+    any other report must have the same time.
+    """
     in_file = [boot for boot in reports if boot.source.file == start.source.file]
     if not in_file:
         return start.time_us - reports[0].time_us <= LARGE_CLOCK_SKEW

@@ -83,9 +83,12 @@ def _group_reports(data: ClusterData, node: str, states: list[TimedEvent]) -> It
 
 
 def _has_rejoined(data: ClusterData, reports: list[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether `event` shows that the node rejoined after the loss in `reports`.
+    """Say whether `event`, which calls the node a member, shows that the node rejoined after the loss in `reports`.
 
-    A node that restarted before it was missed leaves and joins at once.
+    It does if it comes more than a second after the last report; a full second is enough for a daemon with a peer
+    cache. Any sooner, the order of the lines is uncertain. Then corosync must show the node leaving and joining in one
+    membership change, as a node does that restarted before it was missed, and no further node may report the loss in
+    the next second.
     """
     time_us = event.time_us
     has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
@@ -131,9 +134,14 @@ def _is_single_daemon_restart(data: ClusterData, report: TimedEvent, states: lis
 
 
 def _is_new_departure(data: ClusterData, node: str, reports: list[TimedEvent], event: TimedEvent) -> bool:
-    """Say whether `event` reports a later departure than `reports`.
+    """Say whether `event` reports a later departure of `node` than `reports`, although no return was logged.
 
-    That is so if it is much later, if the node has restarted, or if the node kept running in another partition.
+    It never does within `NEW_MEMBERSHIP` of the last report. After that, it does in any of these cases:
+
+    - The node has started again in between, and more than `LOSS_REPORTED` has passed.
+    - The writer of `event` had not reported the loss, and `node` itself had logged the loss of the earlier reporters.
+      So the node had kept running on the other side of a split.
+    - More time has passed since the first report than the longest shutdown takes.
     """
     time_us, last_us = event.time_us, reports[-1].time_us
     if time_us - last_us <= NEW_MEMBERSHIP:

@@ -47,10 +47,14 @@ class View(NamedTuple):
         return time_us is not None and is_after(self.snapshot, time_us)
 
     def contradicts(self, other: "View") -> bool:
-        """Say whether this view shows the node of `other` as offline, while `other` shows that node as a member.
+        """Say whether this view takes the node of `other` for absent, while `other` shows that node as a member.
 
-        A node that has never met the other one does not list it, and lacks quorum.  One that the other has been
-        ignoring may still list it as it last was.
+        This view takes the node for absent in three cases:
+
+        - It lists the node as offline.
+        - It does not list the node and lacks quorum, as when the two have never met.
+        - That node is in `overlooked_by`, and so takes this view's node for offline. The two are then out of contact,
+          even if this view still lists that node as it last was.
         """
         if other.node in self.overlooked_by:
             return other.shows_itself_as_member

@@ -64,9 +64,13 @@ def agent_lines_before_result(
 
 
 def is_of_other_operation(data: ClusterData, message: Source, operation: FailedOperation) -> bool:
-    """Say whether the log of an agent's `message` has another operation between that line and the result of `operation`.
+    """Say whether the agent's line `message` belongs to another operation than `operation`, judging by line order.
 
-    If that log lacks the result, the line is another operation's if it stands between that one's request and result.
+    - `message` is above the result of `operation`: it does if another result lies between the two.
+    - `message` is below that result: it does if a step of another operation lies between the two.
+    - The file lacks that result: it does if it stands between the request and the result of another operation.
+
+    In the first and the last case, a successful start before a failed monitor does not count as another operation.
     """
     steps = _local_steps(data, base_name(operation.resource)).get((operation.node, message.file), [])
     reports = (Source(*source) for source in operation.sources)

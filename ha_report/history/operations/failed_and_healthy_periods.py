@@ -52,9 +52,15 @@ _UNITS_MS = {"": 1000, "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_
 
 @per_cluster
 def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
-    """Return the period of the first run of `failure`.
+    """Return the period in which to look for the cause of the first run of `failure`; None if that has no time.
 
-    For a recurring monitor, the period begins at the previous run, start or promotion.
+    The period ends with the failure. For a start, a stop, a probe and the like, it begins with the logged request.
+    Without one, the operation is taken to have run for its timeout if it timed out, and else for `DEFAULT_TIMEOUT`.
+
+    A recurring monitor finds a fault that arose earlier, so its interval is added, up to `TROUBLE_ONSET`. With an
+    interval of 10 s, a failure at 10:00:30 has the period from 10:00:00. If monitors were paused, the period reaches
+    back to the logged end of the service. It never begins before the last successful start began, or before the last
+    promotion.
     """
     if (end_us := failure.time_us) is None:
         return None
@@ -64,7 +70,7 @@ def period_of(data: ClusterData, failure: Failure) -> TimeRange | None:
     begin_us = end_us - duration_us
     if failure.first.interval_ms:
         begin_us -= min(failure.first.interval_ms * 1000, TROUBLE_ONSET)
-    # If monitors were paused, the service may have ended long before.  Reach back to that end.
+    # If monitors were paused, the service may have ended long before.
     if unit_exit := unmonitored_exit(data, failure.resource, failure.node, end_us):
         begin_us = min(begin_us, unit_exit.time_us - ROUNDING)
     if stopped_us := _unwatched_stop_us(data, failure, end_us):
@@ -111,9 +117,11 @@ def _timeout_us(data: ClusterData, failure: Failure) -> int:
 
 
 def shorter_timeout_ms(failure: Failure, configured_ms: int | None) -> int | None:
-    """Return the timeout that `failure` ran into, if the run time shows that `configured_ms` was only set later.
+    """Return the timeout that `failure` ran into, if that was clearly shorter than `configured_ms`; else None.
 
-    The executor gives up on a systemd unit a few seconds early.  A result that the controller makes up has no run time.
+    If an operation timed out after 20 s and the configuration says 60 s, the timeout was raised later, and the result
+    is 20000. A difference of up to 5 s does not count, as the executor gives up on a systemd unit a few seconds early.
+    The result is also None without a run time, as when the controller made up the result.
     """
     ran_ms = (failure.first.exec_ms or 0) // 1000 * 1000
     if ran_ms and configured_ms and ran_ms + _EARLY_TIMEOUT_MS < configured_ms:

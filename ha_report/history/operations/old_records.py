@@ -1,10 +1,19 @@
-"""Recognises old failures that the cluster still repeats, as the scheduler does in each run.
+"""Recognises old failures that the cluster still repeats, so that they are not taken for present trouble.
 
-Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operations" of Pacemaker Explained: a resource whose
-monitor fails is restarted.
+The scheduler logs a failure again in each of its runs, until somebody cleans it up. A *repeat* is such a line. A
+*record* is any line that reports the failure: a repeat, or an entry in a status. A repeat is *undated* if it lacks the
+time of the failure, so that only the time of the repeat is known.
 
-A *repeat* is such a line of the scheduler. A *record* is any line that reports the failure: a repeat, or an entry in a
-status. A repeat is *undated* if it lacks the time of the failure, so that only the time of the repeat is known.
+Four similar questions are answered here:
+
+- `is_old_repeat`: is the failure known only from repeats, written when no reaction was due any more?
+- `is_only_remembered`: is it such a failure of a monitor, with neither a ban nor any earlier state in the files?
+- `may_be_recovered`: did a monitor find the resource stopped so long before its records, which may be statuses, that
+  the cluster may have restarted it?
+- `is_dated_by_repeat`: is the failure's time only that of an undated repeat?
+
+Sources: `unpack_rsc_op_failure()` of Pacemaker's scheduler; "Resource Operations" of Pacemaker Explained: a resource
+whose monitor fails is restarted.
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -34,10 +43,10 @@ def may_be_recovered(data: ClusterData, failed: FailedOperation) -> bool:
 
 
 def is_only_remembered(data: ClusterData, failed: FailedOperation) -> bool:
-    """Say whether `failed` is a monitor's failure that the scheduler only repeats, long after any reaction was due.
+    """Say whether `failed` is an old failure of a monitor, which shows nothing about the resource's state since.
 
-    Such a record proves a moment.  It says nothing about the time since, unless the failure led to a ban, or ended a
-    run that the files show.
+    That needs `is_old_repeat`. It does not hold if the scheduler keeps the resource stopped, or if the files show the
+    resource or a status before the failure.
     """
     is_old_monitor = failed.operation == "monitor" and is_old_repeat(data, failed)
     return is_old_monitor and not _is_kept_stopped(data, failed) and not _follows_known_state(data, failed)

@@ -55,7 +55,11 @@ def node_mode_records(data: ClusterData, kind: Kind) -> Iterator[SettingRecord]:
 
 
 def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield the statuses in `data` that say that the cluster is in maintenance, or that show a managed resource."""
+    """Yield whether each status in `data`, other than a CIB, shows the cluster in maintenance mode.
+
+    The mode is on if the status has the banner. Without a banner, it is off if the status is dated, lists nodes and is
+    of Pacemaker 2.0.5 or later, or if a managed resource runs and none is unmanaged. Any other status yields nothing.
+    """
     for status, position in placed_statuses(data):
         snapshot, time = status.snapshot, Bounds(None, status.time_us)
         banner = snapshot.marks.maintenance
@@ -69,7 +73,15 @@ def cluster_maintenance_records(data: ClusterData) -> Iterator[SettingRecord]:
 
 
 def disabled_records(data: ClusterData) -> Iterator[SettingRecord]:
-    """Yield what each status in `data` shows of target-role.  Successive scheduler inputs of a DC date a change."""
+    """Yield for each resource in each status in `data` whether the resource is disabled by target-role.
+
+    - It is flagged as disabled: on.
+    - It has no flag in an output that would print one: off.
+    - It runs, in an output that may not print the flag: only a sign that the setting is off.
+
+    A record normally has only a latest time. Successive scheduler inputs of one DC give an exact one, as each edit
+    makes the scheduler run.
+    """
     inputs = (status.snapshot for status, _ in placed_statuses(data) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
     for placed in placed_statuses(data):
@@ -91,7 +103,17 @@ def disabled_records(data: ClusterData) -> Iterator[SettingRecord]:
 def _with_disabling_holders(
     data: ClusterData, record: SettingRecord, snapshot: Snapshot, name: str, disabled: set[str]
 ) -> SettingRecord:
-    """Add to `record` which element has the target-role of the primitive `name`.  A parent's flag hides the member's."""
+    """Return `record` with the elements whose target-role disables the primitive `name`, or may do so.
+
+    `disabled` has all primitives that `snapshot` shows as disabled. The first case that applies decides:
+
+    1. The configuration names the holders.
+    2. The status only counts the resource as disabled, without showing it: nothing is added.
+    3. A parent is flagged: the outermost such parent is a holder. Its flag hides those of the levels inside it, which
+       become suspects.
+    4. Otherwise all levels are suspects. If the output does not flag parents, a parent whose primitives are all
+       disabled is the likeliest.
+    """
     lineage = lineage_of(data)
     levels = lineage.levels(name)
     if configured := configured_holders(data, Kind.DISABLED, name):
