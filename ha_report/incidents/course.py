@@ -109,7 +109,12 @@ def _course_of_outage(
 def _is_close_call(
     phases: Sequence[OutagePhase], weights_us: Mapping[PhaseKind, int], since_trigger_us: int | None
 ) -> bool:
-    """Say whether the longest of `phases` depends on when the service failed, which a monitor only bounds."""
+    """Say whether the files leave open which of `phases` was the longest, so that none should be named.
+
+    A monitor only bounds the time of a failure.  If the detection took 0 to 30 s and the start 12 s, either may have
+    been the longest.  `weights_us` has the lengths to compare.  `since_trigger_us`, if given, replaces the upper bound
+    of the detection.
+    """
     detection = next((phase.length for phase in phases if phase.kind is PhaseKind.DETECTION), None)
     others_us = [weight_us for kind, weight_us in weights_us.items() if kind is not PhaseKind.DETECTION]
     if detection is None or not others_us:

@@ -132,7 +132,11 @@ class SnapshotReader:
             self.excerpts[-1].lists_only_active = True
 
     def is_cut_off(self, status: Excerpt) -> bool:
-        """Say whether the text ends before the last `status` has listed as many resources as the header counts."""
+        """Say whether the text ends before the last `status` has listed as many resources as the header counts.
+
+        A shortfall proves that only if the status claims to list all resources, or has listed none yet.  If another
+        section follows the resources, the list was not cut.
+        """
         snapshot, instances = status.snapshot, status.header.instances
         ends_early = self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.RESOURCES)
         if not ends_early or status.listing == "part" or instances is None:
@@ -235,7 +239,11 @@ class SnapshotReader:
                 self.snapshot.unread_resources.append(self._source(line))
 
     def _may_list_failure(self, line: StatusLine) -> bool:
-        """Return whether an unknown line begins an entry of the failed actions, and is no remark on the one before."""
+        """Say whether the unknown `line` may begin an entry of the failed actions, rather than be a remark.
+
+        Only a line under that heading can, and "none" or a ruler does not.  Before any failure has been read, every
+        other line counts.  Later, a line must have a bullet or match `SUBJECT`, with no empty line above.
+        """
         if self._section is not StatusSection.FAILED or _NO_ENTRY.fullmatch(line.bare):
             return False
         is_first_entry = not (self.operations or self.snapshot.unread_failures)

@@ -101,11 +101,15 @@ def _consequence_links(
 
 
 def _covering_obstacles(consequences: Sequence[AccountLink], obstacles: Sequence[AccountLink]) -> Iterator[AccountLink]:
-    """Yield the `consequences` that make one of `obstacles` on the same facts redundant."""
+    """Yield the `consequences` that make one of `obstacles` on the same facts redundant.
+
+    These are losses of quorum, and states other than outages that still hold.  A ban counts only if an obstacle still
+    holds.  Otherwise the ban gets two links: one for having delayed the recovery, and one for being left in place.
+    """
     is_still_blocked = any(link.holds for link in obstacles)
     for link in consequences:
         if link.kind is FactKind.BANNED and not is_still_blocked:
-            continue  # a ban that once held the service up and is still in place gets both links
+            continue
         is_lasting_state = link.holds and link.kind not in OUTAGES
         if is_lasting_state or link.kind is FactKind.NO_QUORUM:
             yield link
@@ -173,8 +177,8 @@ def _with_new_facts(links: Iterable[AccountLink], listed: Iterable[AccountLink])
         facts.update(link.statement.facts)
     for link in links:
         # A known fact can still bring news: the end of a standby, or one more of the scheduler's reasons for an outage.
-        is_news = link.kind in OUTAGES or link.is_about_end or not facts.issuperset(link.statement.facts)
-        if is_news:
+        adds_something = link.kind in OUTAGES or link.is_about_end or not facts.issuperset(link.statement.facts)
+        if adds_something:
             facts.update(link.statement.facts)
             yield link
 
@@ -238,7 +242,14 @@ def _maintenance_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
 def _obstacle_links(
     data: ClusterData, incident: Incident, course: RecoveryCourse, troubles: Sequence[ExplainedLink]
 ) -> Iterator[AccountLink]:
-    """Yield why the main service had nowhere to run, unless a finding or a trouble of `incident` already says so."""
+    """Yield why the main service had nowhere to run, unless a finding or a trouble of `incident` already says so.
+
+    The reasons come from `course`.  `troubles` are the links made so far, beginning with the fault.
+
+    - While the service is still down, a link has no time, unless it is about a change made after the fault.
+    - For a past outage, a link is dated when the service became stranded, but not before the fault.  A constraint from
+      before that time is introduced with "An earlier change still applied".
+    """
     if any(map(_explains_outage, troubles)):
         return
     main = incident.main_outage
@@ -293,9 +304,11 @@ def _is_earlier_constraint(obstacle: Fact, link: AccountLink, margin_us: int) ->
 
 
 def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:
-    """Return `link` on a past `obstacle`, dated by the obstacle's beginning if that came late.
+    """Return `link` on a past `obstacle`, with a later time if the obstacle arose only during the outage.
 
-    The link on an absence also gets the command that made the node leave.
+    A ban after the fault at `fault_us` is dated by its beginning, or by the failure behind it if that is later.  Any
+    other obstacle is dated by its beginning if that came after the time of `link`.  The link on an absence also gets
+    the command that made the node leave.  A reason of the scheduler, whose fact is the outage itself, is unchanged.
     """
     if obstacle.kind in OUTAGES:
         return link

@@ -36,7 +36,7 @@ from ha_report.incidents.typed_requests import actions_of
 from ha_report.knowledge.actions import Verb
 from ha_report.wording.statements import statement_of
 
-# These only say where and whether a resource runs.  They uncover a fault, and cause none.
+# These settings cannot break a resource.  A change to one may lead to a start that fails, but is not why it fails.
 _REQUESTS = (
     *("target-role", "is-managed", "maintenance", "standby", "maintenance-mode"),
     *("priority", "resource-stickiness", "migration-threshold", "failure-timeout", "description"),
@@ -58,7 +58,14 @@ class _Object(NamedTuple):
 
 
 def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccount) -> FaultyChange | None:
-    """Return the change with which `incident` began, if `account` or a correction shows one."""
+    """Return the change with which `incident` began, or None.  `account` is the chain of events of the incident.
+
+    1. If nothing failed, it is the edit that stopped the service and was later undone.
+    2. If the first trouble is no failed operation, such as a lost node, there is none.
+    3. Otherwise it is the change whose correction ended the outage.
+    4. Failing that, it is the last trigger in `account` that altered an object of the fault.  Raising a timeout does
+       not count.
+    """
     if not incident.troubles:
         return _undone_request(data, account)
     if incident.troubles[0].kind is not FactKind.FAILED:
@@ -105,7 +112,17 @@ def can_alter(data: ClusterData, fact: Fact) -> bool:
 
 
 def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAccount) -> FaultyChange | None:
-    """Return the change of an object before the fault, if the service was back after the next change of that object."""
+    """Return the faulty change of `incident`, as shown by a correction that ended the outage; or None.
+
+    The main outage must be over, and not through the cluster's own recovery.  The changes between the last failure and
+    the end of the outage are tried as corrections, the latest first.  One is accepted if both of these hold:
+
+    - It concerns the fault.  A setting must belong to the failed resource or a parent.  For any other object, `account`
+      must list the change as a repair, or no other object was changed in that time.
+    - The same object was also changed before the fault (see `_untried_change`).  That earlier change is the result.
+
+    The result is confirmed only if the object is a setting, and nothing but that resource's settings was repaired.
+    """
     outage, fault = incident.main_outage, incident.troubles[0]
     is_by_cluster = account.recovery is not None and not account.recovery.is_by_hand
     if outage is None or not outage.has_logged_end or is_by_cluster or fault.time_us is None:
@@ -136,7 +153,11 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
 
 
 def _untried_change(data: ClusterData, changed: _Object, fault: Fact) -> Fact | None:
-    """Return the last change of `changed` before `fault`, unless the resource has started on that node since."""
+    """Return the last change of the object `changed` before `fault`, if that change can be to blame; else None.
+
+    The change must have reached the node of `fault`, as a setting or a file on a cluster file system always does.  It
+    is not to blame if it raised a timeout, or if the resource started successfully on that node between the two.
+    """
     earlier = [fact for fact in _changes_by_object(data)[changed] if order_of(fact) <= order_of(fault) + ROUNDING]
     is_on_all_nodes = changed.kind == SETTING or is_below(changed.name, *cluster_mounts(data))
     earlier = [fact for fact in earlier if is_on_all_nodes or fact.node in (None, fault.node)]
@@ -160,7 +181,15 @@ def _changes_by_object(data: ClusterData) -> dict[_Object, list[Fact]]:
 
 
 def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
-    """Return the settings, files or other objects that the change `fact` was made to."""
+    """Return the objects that the change `fact` was made to, so that a change can be matched with a later correction.
+
+    - A changed file, package or setting is its own object.
+    - `systemctl mask nginx` or `ifdown eth0` gives the unit or interface.
+    - Any other shell command gives the files that it writes.
+    - A cluster command, such as `pcs resource update web port=81`, gives each setting for each resource that it names.
+
+    The files in `_FOR_PEOPLE` and the settings in `_REQUESTS` are left out.
+    """
     change = change_of(data, fact)
     if change.kind in (FILE, PACKAGE):
         return [] if is_below(change.subject, *_FOR_PEOPLE) else [_Object(change.kind, change.subject)]
@@ -182,7 +211,11 @@ def _objects_of(data: ClusterData, fact: Fact) -> list[_Object]:
 
 
 def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) -> FaultyChange:
-    """Describe the change `fact` to the object `changed`.  A run of an editor becomes "X edited PATH"."""
+    """Return the change `fact` as a `FaultyChange`.  `changed` is the object to blame, if the caller knows which.
+
+    A run of an editor is described as a change to the file.  If the same person made that edit on several nodes, the
+    description covers them all, and `unrepaired_nodes` lists the nodes on which the file has not changed since.
+    """
     change, made = change_of(data, fact), dated(fact)
     clause, unrepaired = made.statement.text, []
     is_edit = change.subject in _EDITING_PROGRAMS if change.kind == COMMAND else change.kind == FILE
@@ -200,7 +233,8 @@ def _described(data: ClusterData, fact: Fact, changed: _Object | None = None) ->
             unrepaired = [str(edit.node) for edit in edits if last[edit.node] == edit]
     is_one_off = change.kind == COMMAND and _ONE_OFF.match(change.command_text) is not None
     subject = changed.name if changed else change.subject
-    if change.name_text.startswith("params "):  # every title has the resource, so that does not tell the change
+    # For a parameter, `change.subject` is the resource.  The parameter's name identifies the change better.
+    if change.name_text.startswith("params "):
         subject = change.name_text.removeprefix("params ")
     return FaultyChange(made, clause, subject, change.user, is_one_off=is_one_off, unrepaired_nodes=tuple(unrepaired))
 

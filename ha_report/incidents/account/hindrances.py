@@ -94,7 +94,8 @@ def _earlier_states(
 ) -> list[Fact]:
     """Return the bans, standbys and absences that had already taken away the spares when `outage` began.
 
-    If the service later came up on one of these nodes, only the states of that node are returned.
+    If the service later came up on one of these nodes, only the states of that node are returned.  If it did not, all
+    are, unless `incident` began with a failed start: that start might have failed on the spares, too.
     """
     begin_us = outage.begin.time_us or END_OF_TIME
     spares = []
@@ -107,7 +108,7 @@ def _earlier_states(
     arrival = run_after(data, outage.facts[-1])
     released = [fact for fact in spares if arrival and fact.node == arrival.node]
     if _began_with_start(incident):
-        return released  # nothing else shows that the service could have started there
+        return released
     return released or spares
 
 
@@ -173,7 +174,12 @@ def _typed_hindrances(release: TypedRelease, outage: ServiceOutage) -> Iterator[
 
 
 def _typed_standbys(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[Hindrance]:
-    """Return the standbys in sudo's log, if they cover all spares and these ran nothing throughout a long `outage`."""
+    """Return a hindrance for each spare's standby in sudo's log, if these explain why `outage` found no node.
+
+    That needs a standby command for every other node from before the outage, and no sign that a resource ran or failed
+    on such a node afterwards.  Nothing is returned for an outage shorter than SETTLED, or if `incident` began with a
+    failed start.
+    """
     node, begin_us = outage.facts[0].node, outage.begin.latest_us
     if node is None or begin_us is None or (outage.elapsed.earliest_us or 0) < SETTLED or _began_with_start(incident):
         return []

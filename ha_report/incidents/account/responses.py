@@ -145,7 +145,11 @@ def _arrival_link(
 ) -> AccountLink | None:
     """Return the link for the end of `outage`: the promotion, or the start of the part that came up last.
 
-    `first` is the service's first outage in the incident.
+    `transfers_by_outage` maps the id of a resource's outage to the move or restart that ended it.  `first` is the
+    service's first outage in the incident, which tells whether the service ended up on another node.
+
+    The result is None if no start is known, or if the instance that a status lists may have run all along.  If a gap in
+    the logs hides the real end, the link has no `brief`, and is tied only by its time.
     """
     last = max(of_kind(outage.facts, FactKind.NOT_PROMOTED) or outage.facts, key=_end_us)
     arrival = transfers_by_outage.get(last.id) or run_after(data, last)
@@ -201,7 +205,13 @@ def _without_early_parts(arrival: Fact, moves: Sequence[Fact]) -> list[Fact] | N
 
 
 def _arrived_together(data: ClusterData, outage: ServiceOutage, arrival: Fact, moves: Sequence[Fact]) -> list[Fact]:
-    """Return the parts that made the same move.  If all did, return one fact that names the whole service."""
+    """Return the facts that the sentence on `arrival`, which ended `outage`, should name.
+
+    - For a promotion, that is `arrival` alone.
+    - If every part of a group came up on that node, it is one fact that names the group: "web-group (ip, apache)", or
+      just "web-group" for more than `_MAX_NAMED_PARTS` members.
+    - Otherwise it is the `moves` between the same nodes as `arrival`, or `arrival` alone if there are none.
+    """
     if arrival.kind is FactKind.PROMOTED:
         return [arrival]
     parts = _moves_like(arrival, moves) or [arrival]
@@ -249,7 +259,13 @@ def _runs_by_begin(data: ClusterData, kind: FactKind) -> dict[tuple[str | None, 
 
 
 def _return_links(data: ClusterData, incident: Incident) -> Iterator[AccountLink]:
-    """Yield the last return of each node, then the end of a split or of broken links that no such return implies."""
+    """Yield the links for the ends of the separations in `incident`: absences, splits, broken links and lost pings.
+
+    The kinds are taken in that order.  A separation that may have begun before the end of one of an earlier kind is
+    left out: if a node has rejoined, the end of the split goes without saying.  Each node's last return gets a link,
+    and each other kind at most one.  A return does not count if the node then learnt of its own fencing, and so left
+    again.
+    """
     separations = of_kind(incident.facts, *_SEPARATIONS)
     if not separations:
         return

@@ -198,7 +198,8 @@ def _fallback_candidates(data: ClusterData, name: str) -> Iterator[Segment]:
 def _may_have_started_unlogged(data: ClusterData, run: Fact, span: SpanUs) -> bool:
     """Say whether `run` may have begun during `span`, although the logs cover that period and show no start.
 
-    Its node was away, or the resource was in another state there, or the first sign of it is a probe.
+    It may have in three cases: its node was absent or cut off for some of that time; the resource was seen not running
+    there; or a monitor, such as a probe, was the first to find it there.
     """
     node = run.node or ANY_NODE
     if absence_spans(data, node).touches(*span) or cut_off_without_log(data, node).touches(*span):
@@ -263,7 +264,12 @@ def _lapse_candidates(data: ClusterData, lapse: Lapse) -> Iterator[Segment]:
 
 
 def _rest_candidates(data: ClusterData, stop: Fact) -> Iterator[Segment]:
-    """Yield the candidate segments for a time in which a resource was stopped without interrupting a service."""
+    """Yield the candidate segments for `stop`, a time in which a resource was stopped without interrupting a service.
+
+    An UNSEEN time gives one unknown segment.  Any other gives a segment of Served.NO for the part that is certain, and
+    an unknown one for its widest bounds.  The reason is MISSING for a deleted resource, RESTING if no service is
+    waiting for the resource, and NOT_STARTED otherwise.
+    """
     name, span = str(stop.resource), certain_span(stop)
     if stop.kind is FactKind.UNSEEN:
         yield Segment(*stop.span, Served.UNKNOWN, Why.UNLOGGED, name, fact=stop)
