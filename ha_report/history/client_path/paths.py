@@ -111,8 +111,11 @@ def _time_of(data: ClusterData, network: NodeNetwork) -> int | None:
 def _is_changing(data: ClusterData, tie: Tie, resource: str, network: NodeNetwork) -> bool:
     """Say whether the cluster was at work on the address `resource`, so that `network` may not match the status.
 
-    It was if an operation in `tie` is pending, or the address started after either was taken. It is about to be if the
-    address is managed, and is disabled or on a node in standby.
+    That is so in any of these cases:
+
+    - An operation on a member of `tie` is pending.
+    - The address started after `network` or the status was taken.
+    - The cluster is about to stop the address: it is managed, and is disabled or on a node in standby.
     """
     if has_pending_operation(data, tie.members) or was_started_after(data, resource, network.node, network):
         return True

@@ -53,7 +53,12 @@ def daemon_deaths(data: ClusterData) -> list[Event]:
 
 
 def corosync_deaths(data: ClusterData) -> Iterator[TimedEvent]:
-    """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
+    """Yield a "daemon-died" event for each time that Pacemaker lost corosync on a node that was not being stopped.
+
+    The event is made from the first line about the lost connection. That line counts only if, since corosync last
+    started and within `STACK_START_OR_STOP`, the node logged neither a stop nor another such loss. The event's `reason`
+    is the number of the signal that ended corosync, if systemd logged one.
+    """
     last_loss_times: dict[str | None, int] = {}
     stops = events_of(data, "stack-stopping", "stack-stopped", "daemon-stopping")
     for event in timed_events_of(data, "connection-lost"):
@@ -87,7 +92,11 @@ def _fatal_signal(end: Event) -> str | None:
 
 @per_cluster
 def corosync_stops_under_pacemaker(data: ClusterData) -> dict[Event, list[Event]]:
-    """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
+    """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection.
+
+    Unlike in `corosync_deaths`, corosync logged that it was stopping. Unlike in a clean shutdown, no other daemon on
+    that node had begun to stop before it.
+    """
     stops = events_of(data, "stack-stopping", "daemon-stopping")
     losses = [event for event in events_of(data, "connection-lost") if _CLUSTER_LAYER.search(event.value_text)]
     reports_by_stop: dict[Event, list[Event]] = {}

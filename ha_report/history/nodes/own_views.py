@@ -83,7 +83,12 @@ def _last_quorate(snapshots: Sequence[Snapshot]) -> Snapshot | None:
 
 
 def _is_outside(snapshot: Snapshot, quorate: Snapshot) -> bool:
-    """Say whether `snapshot` is from a node outside the `quorate` partition: not joined yet, or without quorum."""
+    """Say whether `snapshot` is from a node outside the partition that the status `quorate` shows.
+
+    - `snapshot` is from a node that has not joined: yes. The exception is a snapshot that is later than `quorate` and
+      may be from the same node. That node has then restarted, and `quorate` is out of date.
+    - Otherwise: only if `snapshot` lacks quorum and has members, none of which is a member in `quorate`.
+    """
     is_in_same_folder = snapshot.file.rpartition("/")[0] == quorate.file.rpartition("/")[0]
     is_of_other_host = bool(snapshot.host and quorate.host) and snapshot.host != quorate.host
     may_be_from_same_node = is_in_same_folder and not is_of_other_host

@@ -90,7 +90,12 @@ def _successful_starts(data: ClusterData, resource: str, node: str) -> list[Even
 def _first_time_and_output(
     data: ClusterData, resource: str, node: str, unit: str, starts: list[Event]
 ) -> tuple[int | None, tuple[Evidence, ...]]:
-    """Return since when `starts` (latest first) have logged the latest start's error, and that start's output."""
+    """Return since when the starts of `unit` have been failing, and what the unit logged in the latest start.
+
+    `starts` are those that the cluster took for successful, the latest first. If the latest logged an error, each start
+    before it that logged the same messages has failed, too, and the time is that of the earliest in this unbroken
+    series. Otherwise it is the time of the latest start.
+    """
     if not starts:
         return None, ()
     # The latest start may be in several logs.  Use the log that has most of the unit's output.

@@ -94,9 +94,11 @@ def _is_unnamed(error: Event) -> bool:
 def _only_operations(
     lines: Sequence[TimedEvent], running: RunningOperations, agents: Mapping[str, str]
 ) -> Iterator[tuple[Event, TimedEvent]]:
-    """Yield the lines of one agent that only one operation could have written, each with that operation.
+    """Yield the `lines` of one agent that only one running operation could have written, each with that operation.
 
-    An agent that also logs while no operation is known to run has a recurring monitor, which may have written any of them.
+    Recurring monitors mostly run without being logged. So if the agent also wrote a line while no operation was known
+    to run, it probably has such a monitor, which could have written its other lines, too. No line within `LONG_TIMEOUT`
+    of such a stray line is yielded.
     """
     candidates = {line: _possible_writers(line, running.at(line), agents) for line in lines}
     strays_us = sorted(line.time_us for line, runs in candidates.items() if not runs)

@@ -88,7 +88,9 @@ def resource_name(request: Event) -> str:
 def _result(data: ClusterData, node: str, request: Event, following: Event | None) -> Observation:
     """Return the resource's state after the start or stop `request` on `node`, judging by the `following` step.
 
-    If the log ends too early to show a failure, the resource is only possibly running.
+    - No step follows, and nothing shows that the script ended: possibly running.
+    - `following` reports that this script failed: possibly running, with a failure as the cause.
+    - Otherwise the script succeeded: stopped after a stop, and running after a start.
     """
     unanswered = Observation(
         time_us=request.time_us,
@@ -137,9 +139,11 @@ def _ends_start(step: Event, request: Event) -> bool:
 
 
 def _cause_of_handover(data: ClusterData, node: str, stop: Event) -> PeriodCause | None:
-    """Return why `node` handed resources over with `stop`; None without a handover, or if the log begins too late.
+    """Return why `node` handed resources over with `stop`: PLACEMENT if Heartbeat decided, REQUEST if a person did.
 
-    Heartbeat by itself hands over "foreign" or "local" ones, to fail back or after a failed start.  ipfail hands over all.
+    Heartbeat itself hands over only the "foreign" or "local" resources, to fail back or after a failed start. A
+    handover of "all" is by ipfail if the nodes' counts of ping nodes had just differed, and else by a person. The
+    result is None without a handover, or if the log begins too late to rule out ipfail.
     """
     if stop.time_us is None:
         return None

@@ -136,8 +136,12 @@ def _running_names(data: ClusterData, snapshot: Snapshot) -> set[str]:
 def _is_plain_ban(ban: ListedBan, running: set[str]) -> bool:
     """Say whether `ban` really keeps the resource off the node; `running` has the resources that run somewhere.
 
-    crm_mon lists any negative score, even a mere preference.  It also lists the outcome of a rule, such as one on
-    connectivity, without the condition that would explain it.
+    crm_mon lists every negative score as a ban, even a mere preference. So the first of these cases decides:
+
+    1. The id is that of a ban by crm_resource or DRBD, which is always -INFINITY: yes.
+    2. The ban is the outcome of a rule, such as one on connectivity, whose condition is not shown: no.
+    3. The score is shown: only if it is -INFINITY.
+    4. Otherwise: only if the resource runs nowhere.
     """
     if ban.id.startswith(_INFINITE_BAN_PREFIXES):
         return True
@@ -145,7 +149,7 @@ def _is_plain_ban(ban: ListedBan, running: set[str]) -> bool:
         return False
     if ban.score:
         return ban.score in MINUS_INFINITY
-    return ban.resource not in running  # without a score, a ban is assumed only for a resource that runs nowhere
+    return ban.resource not in running
 
 
 def _constraint(ban: ListedBan) -> Constraint:

@@ -31,8 +31,13 @@ def with_modes(data: ClusterData, nodes: Sequence[NodeState]) -> list[NodeState]
 def _state_of(data: ClusterData, node: NodeState) -> str | None:
     """Return the state of `node` with the final standby or maintenance mode, in crm_mon's words.
 
-    A node that is being started has only its mode, or None. The state stays as it is for an on-fail standby, if nothing
-    reports a mode, or if the node is neither active nor offline in a mode.
+    The first case that applies decides:
+
+    1. The node is being started: only the mode, such as "standby", or None without one.
+    2. It is in an on-fail standby, or nothing reports on its modes: the state is unchanged.
+    3. It is active: the mode, or else "online".
+    4. It is shown as offline in a mode: "offline (standby)" for example, or "offline" if the mode has ended.
+    5. Otherwise the state is unchanged.
     """
     kinds = Kind.STANDBY, Kind.MAINTENANCE
     settings = {kind.value: settings_of(data).setting(SettingKey(kind, node=node.name)) for kind in kinds}

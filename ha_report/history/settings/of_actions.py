@@ -108,7 +108,16 @@ def _meta_requests(action: Action, resource: str, lineage: Lineage) -> Iterator[
 
 
 def _released_levels(action: Action, resource: str, levels: list[str], lineage: Lineage) -> list[str]:
-    """Return the `levels` of a primitive whose attribute no longer counts after `action` on `resource`."""
+    """Return the `levels` of a primitive that no longer hold a setting after `action` turns it off on `resource`.
+
+    For the primitive web in the group g, `levels` is ["web", "g"]. The first case that applies decides:
+
+    1. is-managed: all levels.
+    2. The action is also applied to the members: `resource` and the levels inside it, so both for g.
+    3. maintenance: only `resource`.
+    4. target-role: `resource`, and also its parents if a value is set, which overrides theirs. Setting Started on web
+       releases both levels, while deleting web's attribute releases only web.
+    """
     if action.name == "is-managed":  # all tools apply it to the members, and a value overrides the parents'
         return levels
     if action.verb is Verb.SET_META_OF_MEMBERS:
@@ -132,7 +141,8 @@ def _clean_up_requests(action: Action, lineage: Lineage) -> Iterator[SettingReco
 def _constraint_requests(action: Action) -> Iterator[SettingRecord]:
     """Yield the bans and preferences that `action` adds or removes. Deleting a resource ends other settings, too."""
     resource, node, by_move = action.resource, action.node, Holder("", LEFT_BY_MOVE)
-    lasts = {None: True, "removed": False}.get(action.value)  # one with a lifetime may have expired
+    # Whether the new constraint still exists. With any other value it has a lifetime and may have expired: None.
+    lasts = {None: True, "removed": False}.get(action.value)
     match action.verb:
         case Verb.BAN:
             name = f"cli-ban-{resource}-on-{node}" if node else ""
