@@ -17,7 +17,12 @@ from ha_report.answer.headline import finding_on_fault, headline_of, headline_on
 from ha_report.answer.healthy_headline import no_failure_headline
 from ha_report.answer.lost_writes import lost_writes_headline
 from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles, obstacles_of_services
-from ha_report.answer.present_obstacle import has_passed, is_fault_over, is_the_news, present_obstacle
+from ha_report.answer.present_obstacle import (
+    does_fault_outrank,
+    is_fault_over,
+    is_unrelated_past_failure,
+    present_obstacle,
+)
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
@@ -178,10 +183,10 @@ def _lead(
         if is_fault_over(data, incident, obstacle):
             passed = []
             for trouble in related:
-                if has_passed(data, trouble.finding, obstacle):
+                if is_unrelated_past_failure(data, trouble.finding, obstacle):
                     passed.append(trouble.finding)
             return _Lead(headline_on(obstacle), Phrase("Earlier"), passed=tuple(passed))
-        fault_outranks_obstacle = is_the_news(fault.finding, obstacle, related)
+        fault_outranks_obstacle = does_fault_outrank(fault.finding, obstacle, related)
         if not fault_outranks_obstacle:
             return _Lead(headline_on(obstacle), Phrase("How it began"))
     elif disabling := _later_disabling(data, choice, incident, others):

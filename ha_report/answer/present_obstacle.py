@@ -259,7 +259,7 @@ def _had_recovered(incident: Incident) -> bool:
     return all(first_end_us < order_of(fact) for fact in facts if fact.lasts)
 
 
-def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
+def is_unrelated_past_failure(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     """Say whether the answer can omit `finding`, as an unrelated failed monitor that ended before `obstacle`.
 
     For example, the monitor of vip fails at 10:00, vip runs again at 10:01, and web fails to start at 10:05 because a
@@ -288,7 +288,7 @@ def has_passed(data: ClusterData, finding: Finding, obstacle: Finding) -> bool:
     return False
 
 
-def is_the_news(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
+def does_fault_outrank(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
     """Say whether `fault` stays the headline although `obstacle` keeps the service down.
 
     It does if the obstacle tells the reader less than the fault, and is shown anyway. All of this must hold:
