@@ -190,14 +190,22 @@ class _Division:
         return any(finding is related.finding for related in self._causes.related_troubles)
 
     def _draft_of_incident(self, service: _DownService) -> _Draft | None:
-        """Return the block for `service`, whose outage no finding explains; None if the service gets no block."""
+        """Return the block for `service`, whose outage no finding explains; None if the service gets no block.
+
+        The first case that applies decides:
+        1. The outage is part of the answer's incident: the leading block.
+        2. The service only may be down: no block.
+        3. No finding explains any outage, and the answer's subject has none: the leading block, as its headline was
+           chosen as the possible cause of this outage.
+        4. Otherwise: a block for the other incident that has the outage, if there is one and there is room.
+        """
         subject = self._subject_with_outage_of(service)
         if subject is self._choice.subject:
             return self._leading
         if not service.is_surely_down:
             return None
         if not self._outage_findings and not self._choice.subject.down_resources:
-            return self._leading  # its headline was chosen as the possible cause of that outage
+            return self._leading
         headline = headline_of(self._data, subject)
         if headline is None or subject.incident is None:
             return None

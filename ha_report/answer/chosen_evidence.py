@@ -172,14 +172,18 @@ def _minor_clues_on_resource(
 ) -> list[Clue]:
     """Return the `minor` clues of `section` that are worth showing for a `finding` on a resource.
 
-    These are what people did and, if the cause is unknown, the messages that are not errors.
+    The first case that applies decides:
+    1. Of what was "done": only what a person did.
+    2. Of what "differs", or of any section if the finding names a cause: none.
+    3. Of what was "said", if the finding has no quotation and no open question either: all.
+    4. Otherwise: all, unless `evidence` has a major message from a program other than systemd, which says more.
     """
     if section == "done":
         return [clue for clue in minor if clue.is_by_person]
     if section == "differs" or finding.basis.names_cause:
         return []
     is_unexplained = finding.basis is Basis.NONE and not finding.wording.open_question
-    if section == "said" and is_unexplained:  # the service's complaints, if any, have led nowhere
+    if section == "said" and is_unexplained:
         return minor
     has_complaint = any(not clue.is_minor and clue.program != "systemd" for clue in evidence.said)
     return [] if has_complaint else minor
@@ -242,13 +246,17 @@ def _is_in_explanation(section: str, clue: Clue, parts: Sequence[Part]) -> bool:
 
 
 def _covers(part: Part, section: str, clue: Clue) -> bool:
-    """Say whether `part` cites a line that `clue` cites, and tells as much about that line."""
+    """Say whether the `part` of the explanation makes `clue`, a sentence of ours in `section`, needless.
+
+    The two must cite a common line. If the clue quotes its first line, such as a setting, the part must quote it too.
+    Otherwise the common line is enough, with one exception: a part that only says that a file changed does not cover a
+    clue that compares the versions.
+    """
     if set(part.proof).isdisjoint(clue.proof):
         return False
     setting = clue.proof[0].text.strip()
     if setting in clue.text:
         return setting in _taken_from_files(part)
-    # A part that says only that a file changed does not cover a clue that shows how.
     is_comparison = section == "differs" and len(clue.proof) > 1
     return not (is_comparison and part.aspect is Aspect.CHANGED)
 

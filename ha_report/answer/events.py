@@ -107,7 +107,9 @@ def events_of_answer(
 def _is_told_by_transcript(data: ClusterData, choice: Choice, own: Sequence[AccountLink]) -> bool:
     """Say whether the steps of a pasted transcript replace `own`, the subject's links, as the event table.
 
-    They do if the answer is about the whole transcript, and no log shows a fault that the transcript lacks.
+    1. They never do if the user has asked for one incident or period, or if there are no steps.
+    2. They do if there is no alternative: the subject has no links, or the files have no dated log messages.
+    3. Otherwise, they do if at least two steps are dated, and the steps mention every fault and failure in `own`.
     """
     steps = session_links(data)
     is_about_part = choice.is_chosen or data.asked != ALL_TIMES
@@ -305,7 +307,11 @@ class _Table:
             self._insert(link, need)
 
     def final_return_us(self, own: ServiceObstacles) -> int | None:
-        """Return when the service of `own` came back; None unless that return is the last row on the service."""
+        """Return the time of the last row in which the service of `own` came back.
+
+        The result is None if there is no such row, or if a later row shows a fault that may have stopped the service
+        again: any fault but a failed operation of another service.
+        """
         for link, _ in reversed(self.rows):
             if link.time.time_us is None:
                 continue

@@ -45,9 +45,13 @@ def no_failure_headline(
 ) -> Headline:
     """Return the headline of an answer that has no incident or finding to report.
 
-    `findings` are the part of `all_findings` that was considered for the headline. The cluster is called healthy only
-    if a status shows that. Otherwise the headline says what the files allow: that they miss the period, were not fully
-    read, show no failed operation, or have no cluster data.
+    `findings` are the part of `all_findings` that was considered for the headline. The first case that applies decides:
+    1. The files miss the period, or a failed action cannot be read: a warning that says so.
+    2. A status shows that all is well: the cluster is healthy.
+    3. The input is a pasted session in which nothing is wrong: a notice on that session.
+    4. The files were read in part or not at all: it is not known whether anything failed.
+    5. The files have cluster data or a cluster's log: no failed operation was found.
+    6. Otherwise: what the files show instead, such as a configuration, or that they have no cluster data.
     """
     files_read = [entry for entry in data.inputs if not entry.skipped]
     problems = signs_of_trouble(data, all_findings)

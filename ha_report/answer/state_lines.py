@@ -256,7 +256,14 @@ def degraded_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine
 
 
 def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
-    """Return a line that lists each name in `facts` with the time the trouble began; a common time is given once."""
+    """Return a line that lists each name in `facts`, with the time at which the trouble began.
+
+    The form depends on the times that are known:
+    - none: "web, db";
+    - all, within `APPROXIMATE_TIME` of each other: "web, db, since 10:00";
+    - otherwise, for up to `MAX_NAMES_WITH_TIMES` names: "web since 10:00, db since 11:30";
+    - for more names, only the earliest: "web, db, vip, fs, some since 10:00".
+    """
     begins: dict[str, Bounds] = {}
     all_facts: list[Fact] = []
     for name, own_facts in facts.items():
@@ -294,7 +301,11 @@ def _line_with_start_times(data: ClusterData, kind: str, label: str, facts: Mapp
 
 
 def _begin_of(data: ClusterData, facts: Sequence[Fact]) -> Bounds | None:
-    """Return when the first of `facts` began; None if the time is unknown, or is only that of the last status."""
+    """Return the bounds for "down since" or the like, from the earliest of `facts`; None to give no time.
+
+    No time is given if it is unknown, or if the trouble is first seen in a status at the end of the files. That status
+    only shows when somebody looked, and "since" that time would suggest that the trouble has just begun.
+    """
     outages = [since_failed_check(data, fact) for fact in facts if not _is_mere_gap(fact)]
     first = min(outages, key=order_of, default=None)
     if first is None or first.time_us is None:

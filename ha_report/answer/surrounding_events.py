@@ -33,9 +33,12 @@ _RESPONSES_ON_NODES = (FactKind.FENCED, FactKind.ABSENT)
 
 
 def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle) -> AccountLink | None:
-    """Return the link on how `obstacle` arose: the node left, or somebody set a standby or ban; None if unknown.
+    """Return the link on how `obstacle` arose; None if that is not known, or not worth a row.
 
-    Beside a running service, only the recent loss of a node is worth a row.
+    - An absent node gets a link on its departure. If the service of `own` still runs, the departure must be recent, and
+      not requested.
+    - A standby or a manual ban gets a link on the change that set it, but only if the service is down.
+    - A ban after failures gets none, as the failures have their own rows. Nor does a configured ban.
     """
     fact = obstacle.fact
     if fact.time_us is None or obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.CONFIGURED_BAN):
@@ -72,11 +75,13 @@ def links_around(
 
 
 def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident) -> list[AccountLink]:
-    """Return the links on the last start or move of the service of `own`.
+    """Return the links on how the service of `own` came back from the last outage.
 
-    If that came after the incident `subject`, the request for it is included.
-
-    If nothing explains a long pause before that start, the link says how long the service was down instead.
+    - If that outage began before the incident `subject`, there are none.
+    - If it is part of `subject`, the link is the last start, promotion or move, provided that the outage has ended.
+    - If it is part of a later incident or of planned work, the last request that set this off comes first. If there is
+      neither a request nor a trouble, and the outage took at least `QUICK_RECOVERY`, the link on the start also says
+      how long the service was down.
     """
     outage = _last_outages(data).get(own.service.name)
     if outage is None or order_of(outage.facts[0]) < subject.span[0]:

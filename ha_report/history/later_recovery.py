@@ -31,7 +31,10 @@ def cluster_recovered_after(
 ) -> bool:
     """Say whether the cluster kept working after the line `source`, logged at `time_us`.
 
-    It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
+    Any of these is enough:
+    - It started or promoted `resource` (None: any resource) later in the same file, or at a later time.
+    - It ended a transition more than `LONG_TRANSITION` later.
+    - A later snapshot lists resources, and nothing is down at the end of the files.
     """
     last, name = _last_recoveries(data), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
@@ -53,7 +56,11 @@ def cluster_recovered_after_finding(data: ClusterData, finding: Finding) -> bool
 
 
 def is_node_accounted_for(data: ClusterData, event: Event) -> bool:
-    """Say whether the peer that `event` is about came back afterwards, or was shut down on request."""
+    """Say whether the error `event` about a peer is obsolete, as the peer came back or was shut down on request.
+
+    If the event reports the loss of the DC without naming it, any node counts whose final shutdown lies within
+    `SHUTDOWN_DELAY` of the event.
+    """
     nodes = history_of(data).nodes
     if event.time_us is None:
         return False

@@ -68,7 +68,11 @@ def has_result_since(data: ClusterData, pending: PendingOperation, time_us: int)
 
 @per_cluster
 def operations_under_way(data: ClusterData) -> list[tuple[Event, int]]:
-    """Return (line of the request, microseconds since) for each operation pending in the last status."""
+    """Return each operation that is pending in the last status, as the request's line and the time since then.
+
+    That time is a duration in microseconds, from the request to the status. An operation is omitted if no log has its
+    dated request, if a result follows that request, or if it failed after the status.
+    """
     status = last_status(data)
     if status is None or status.time_us is None:
         return []
@@ -125,9 +129,11 @@ def _unfinished_recoveries(data: ClusterData, time_us: int) -> Iterator[tuple[st
 
 
 def with_ends_of_timeouts(failed: Sequence[FailedOperation], snapshots: Sequence[Snapshot]) -> list[FailedOperation]:
-    """Return `failed`, redating to the end of the run each timeout that one of `snapshots` shows as pending.
+    """Return `failed` in order of time, with some timeouts moved from the beginning of the operation to the end.
 
-    A timeout that only a CIB records has the time at which the operation began.
+    A timeout that only a CIB records has the time at which the operation began. Say that a start began at 10:00:00 and
+    timed out after 60 s. If one of `snapshots` shows it as pending at 10:00:30, the failure would seem to precede that
+    status. It is therefore redated to 10:01:00. Timeouts that no snapshot shows as pending keep their time.
     """
     pending_us: dict[tuple[str, str | None, str], int] = {
         (base_name(row.id), row.node, OPERATIONS_BY_ROLE[row.role]): snapshot.time_us

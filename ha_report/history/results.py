@@ -121,7 +121,12 @@ def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -
 
 
 def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_LoggedResults") -> bool:
-    """Say whether the DC's line `event` shows a result that the executing node's own log lacks."""
+    """Say whether the DC's line `event` shows a result that the executing node's own log lacks.
+
+    - A request whose node was lost counts unless that node logged an answer.
+    - A report does not count if the node's log covers that time, since that log is the better source.
+    - Any other report of a finished operation counts, unless the node's log has the same result.
+    """
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
     if event.node is None:
@@ -269,10 +274,11 @@ class _LoggedResults:
 
 
 def _adds_information(data: ClusterData, failed: FailedOperation, logged: _LoggedResults) -> bool:
-    """Say whether the record `failed` is missing from the `logged` results of the node.
+    """Say whether the record `failed` shows a failure that the `logged` results of the node lack.
 
-    A record without a call and a time may be old.  Such a record counts only if the node logged no result for the
-    resource, or if the log begins with the recovery.
+    It does not if it stems from one of those lines, or if the node logged that failure in the same second. Otherwise, a
+    record with both a time and a call number counts. One that lacks either may be old. It counts only if the node
+    logged no result for the resource, or if the first such result is the stop that followed this failed start.
     """
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
         return False
@@ -321,9 +327,12 @@ def _results_from_dc_log(data: ClusterData) -> Iterator[Event]:
 
 
 def _leaves_state_open(data: ClusterData, request: Event) -> bool:
-    """Say whether the unanswered `request` leaves the resource's state in doubt.
+    """Say whether the resource's state is unknown after `request`, which has no answer at the end of the files.
 
-    A start does, and so does a stop that may be over by now.
+    - After a start, a promotion or a migration to the node, it is: the operation may have succeeded.
+    - After a stop, it is only if the files go on for more than `ROUND_TRIP`, so that the stop may be over, and the
+      resource is no clone.
+    - After a demotion or a migration from the node, the earlier state is kept.
     """
     if request.operation not in _STOPPING_OPERATIONS:
         return True
@@ -346,6 +355,11 @@ def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> 
 
 
 def _as_success(request: Event, proof: Event) -> Event:
-    """Return `request` as a successful result.  A stop keeps the request's time, and a start takes that of `proof`."""
+    """Return `request` as a successful result, given the later line `proof` that implies the success.
+
+    The operation ended at some time between the two lines. It is dated so as not to overstate how long the resource
+    served: a stop, a demotion or a migration from the node gets the time of `request`, and any other operation the time
+    of `proof`.
+    """
     time_us = request.time_us if request.operation in _STOPPING_OPERATIONS else proof.time_us
     return request._replace(rc=OcfRc.OK.value, time_us=time_us)

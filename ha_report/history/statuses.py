@@ -72,9 +72,11 @@ class ClusterStatus(NamedTuple):
         return self.snapshot.format == "cib"
 
     def was_read_before(self, node: str, result_us: int) -> bool:
-        """Say whether this CIB may predate a result on `node` at `result_us`.
+        """Say whether this CIB may have been read before the result on `node` at `result_us`, despite a later date.
 
-        A CIB without a time of its own is dated by its collection, and so may be a little older.
+        A CIB without a time of its own is dated by its collection, but may have been read up to `ONE_COLLECTION`
+        earlier. So it may predate a result from that time, if it records no operation that late, and shows `node` as a
+        member.
         """
         is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
         lacks_result = not is_later(self.snapshot.last_operation_us, result_us - ROUNDING)
@@ -174,9 +176,13 @@ def _events_by_input_name(data: ClusterData) -> dict[str, list[TimedEvent]]:
 def _time_of(
     snapshot: Snapshot, input_events: Mapping[str, list[TimedEvent]], collected: Mapping[str, int | None]
 ) -> int | None:
-    """Return when `snapshot` was taken; `collected` has the time of collection of each file.
+    """Return when `snapshot` was taken; None if nothing dates the snapshot.
 
-    A scheduler input is dated by the DC's line that names it, from `input_events`, as old inputs contain no time.
+    - An output or a CIB with a time of its own has that time.
+    - A CIB without one has its time of collection, from `collected`, or else that of its last operation.
+    - A scheduler input has the time of the DC's line that names it, from `input_events`. Names are reused, so if the
+      input has a time of its own, only a line from that moment counts; without one, the latest line does. If there is
+      no such line, the input's own time is used, or else that of its last operation.
     """
     taken_us, name = snapshot.time_us, snapshot.input_name
     if name is None:
@@ -233,7 +239,10 @@ def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
 
 
 def _overrules(self_view: View, other: View) -> bool:
-    """Say whether a node's `self_view` overrules `other`: the two conflict, or `other` is not newer."""
+    """Say whether to believe `self_view`, in which a node is a member, although `other` shows that node as absent.
+
+    The node is believed if its view contradicts `other`, or if `other` is not known to be newer.
+    """
     self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
     if not self_view.shows_itself_as_member or self_view is other:
         return False
@@ -331,7 +340,11 @@ def recorded_operation_times(data: ClusterData) -> dict[Source | None, Bounds]:
 
 
 def _time_of_effect(action: LastAction) -> Bounds:
-    """Return when `action` took effect, allowing for the CIB's time being that of either the start or the end."""
+    """Return the earliest and latest time at which `action` took effect.
+
+    The CIB has one time and a duration. For 10:00:00 and 5 s, the bounds are 09:59:55 to 10:00:00 if that time is known
+    to be the end. Otherwise it may be the beginning or the end, so they are 09:59:55 to 10:00:05.
+    """
     duration_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
     duration_us = round(duration_us / SECOND) * SECOND  # the CIB's times have whole seconds
     if action.is_dated_by_end:
@@ -350,7 +363,7 @@ def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
         if action and node in status.unobserved_nodes:
             state, role = STATE_AFTER_SUCCESS[action.operation]
             time_us = action.time_us
-            if action.operation == "start":  # it follows a stop in the same second
+            if action.operation == "start":  # date it at the end of its second, after any stop in that second
                 time_us += ROUNDING - 1
             yield Observation(
                 time_us=time_us,

@@ -122,7 +122,9 @@ def requested_actions(change: Change) -> Sequence[Action]:
 def requested_bans(data: ClusterData, resources: Sequence[str]) -> list[Closing]:
     """Return the bans of `resources` that only a logged command shows, and that nothing shows to have ended.
 
-    A system log has sudo's line, but not the constraint, and a plain status lists no bans.
+    A system log has sudo's line, but not the constraint, and a plain status lists no bans. So the commands are replayed
+    in order, unless a configuration or a status lists the real bans. A ban ends when its constraint is removed, the
+    bans are cleared, the resource is moved to that node, or it later starts there.
     """
     if has_configuration(data) or any(snapshot.marks.bans is not None for snapshot in data.snapshots):
         return []
@@ -160,9 +162,12 @@ def _requests(data: ClusterData) -> list[_Request]:
 
 
 def _nodes_left_at(data: ClusterData, resources: Sequence[str], runs: Sequence[Fact], time_us: int) -> list[str]:
-    """Return where a ban without a node applies: where the `runs` were at `time_us`, or else where no start followed.
+    """Return the nodes that a ban of `resources` at `time_us` may apply to, if the command names no node.
 
-    crm_resource refuses such a ban while the resource is active on several nodes.
+    Such a command bans the resource from the node where it is active.
+    - If `runs` show it on one node at that time, that is the node.
+    - If they show it on several, there is none, as crm_resource refuses the command.
+    - If they show it on none, it may be any node on which no run began and no start failed afterwards.
     """
     current = {run.node for run in runs if run.span[0] <= time_us <= run.span[1]}
     if current:

@@ -274,9 +274,12 @@ class _Planner:
         return is_left and is_known_fault and finding.resource in self._ways.restored
 
     def _is_out_of_the_way(self, finding: Finding) -> bool:
-        """Say whether earlier steps already deal with the node, the outage or the failures of `finding`.
+        """Say whether earlier steps already deal with `finding`, so that only the follow-up remains to be done.
 
-        A finding without a cause is also dealt with if a repaired finding names the cause of all the same failures.
+        They do if they repair the finding, or its node as a spare. Otherwise it depends on what the finding is about:
+        - A lost node: if the restoring steps fence or start that node.
+        - A resource that the cluster holds back: if they restore one of its resources.
+        - Failures of unknown cause: if a repaired finding names the cause of all those failures.
         """
         claim, ways = finding.claim, self._ways
         if finding.number in self._repaired or finding.number in self._reopened:

@@ -53,8 +53,12 @@ def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:
     """Yield `steps` without repeats, but keep a repeated stop that later work needs.
 
-    Two repairs may each stop and start the same thing.  The second stop is a repeat, so it is held back, together with
-    the repeats after it.  They are all kept if new work comes before the next start, and dropped otherwise.
+    Two repairs may each stop and start the same resource: "disable web, fix A, enable web, disable web, fix B, enable
+    web". The second "disable web" is a repeat, but fixing B needs it. So a repeated stop is held back, together with
+    the repeats after it. If new work (fix B) comes before the next start, they are all kept. Otherwise they are
+    dropped.
+
+    A repeated start is kept whenever its stop was kept, so that nothing stays stopped.
     """
     seen: set[Hashable] = set()
     stopped: set[Action] = set()
@@ -127,7 +131,11 @@ def _one_clean_up(data: ClusterData, steps: Sequence[Step]) -> Step:
 def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Command]:
     """Return the fewest clean-up commands that do the work of `commands`.
 
-    A resource is cleared on all nodes at once if all are meant: between two commands, it could start on the wrong one.
+    - Members of a group that failed on different nodes are cleaned up as a group.
+    - A resource is cleaned up on all nodes at once if `commands` name several nodes, including all where it has failed.
+      With one command for each node, the cluster could start it on the first before the second is open.
+    - More than `_MAX_CLEAN_UPS` commands become a single one for the whole cluster, if they cover every recorded
+      failure and this version of Pacemaker can clean up only what has failed.
     """
     state = starting_state(data)
     asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]

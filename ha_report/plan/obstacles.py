@@ -161,7 +161,10 @@ class Removals:
         return Removal(Procedure(resuming=steps), doubt) if steps else None
 
     def _heeds_agent(self, reason: Reason) -> bool:
-        """Say whether the constraint in `reason` tests an attribute set by an agent such as ping, and so is right."""
+        """Say whether the constraint in `reason` tests a node attribute that an agent such as ping sets.
+
+        Such a constraint keeps the resource off a node that the agent has found unfit, so it must not be removed.
+        """
         setters = attribute_setters(self._data)
         return any(cause.kind == "node-attribute" and cause.name in setters for cause in reason.because)
 
@@ -187,7 +190,9 @@ class Removals:
     def of_faults(self, resource: str, node: str, repaired: Sequence[Finding]) -> Iterator[Removal]:
         """Yield the repairs without which `resource` would fail to start on `node`, beyond the `repaired` findings.
 
-        The cluster does not know of these faults yet.
+        The scheduler does not know of such faults, as with a missing file. They come from the lasting findings that
+        list `node` as faulty. If none of these calls for a repair, the probes examine the node instead, unless the
+        resource has replicated data.
         """
         known = []
         for finding in self.findings:
@@ -214,10 +219,11 @@ class Removals:
             yield Removal(Procedure(steps), Doubt.COMMANDS if is_runnable else Doubt.UNKNOWN_CAUSE)
 
     def _is_outdated(self, finding: Finding, node: str) -> bool:
-        """Say whether `finding` is outdated on `node`.
+        """Say whether `finding` no longer shows that a start on `node` would fail.
 
-        It is if the resource has since run there or where it failed, or if an unexplained failure was followed by
-        another.
+        That is so in two cases:
+        - The finding names no cause, and another finding stands for the resource's latest failure on `node`.
+        - Since the finding's last failure, the resource has begun a run on `node`, or on a node where it had failed.
         """
         latest = self._by_failure.get((finding.resource, node), finding)
         if latest is not finding and not finding.basis.names_cause:
@@ -234,7 +240,15 @@ class Removals:
         return tuple(step for step in steps if step.purpose is not Purpose.PROTECT)
 
     def _of_failures(self, state: SettledCluster, reason: Reason) -> Removal:
-        """Return the removal that repairs and clears the failures behind `reason`, and all with the same cause."""
+        """Return the removal for `reason`, an obstacle that recorded failures have caused, such as a fail count.
+
+        The removal first repairs the findings that explain those failures, the findings with the same cause, and the
+        other faults that must be repaired before a clean-up. It then cleans up every recorded failure of these
+        findings.
+
+        Its doubt is UNKNOWN_CAUSE if no finding explains the failures, if one names no cause, or if the repair may only
+        put the failure off. Otherwise the doubt depends on the repair's steps (see `_doubt_of`).
+        """
         recorded = state.failures
         resource = reason.resource and reason.resource.partition(":")[0]
         # `own` are the failures that `reason` is about; `cleared` adds the other failures of the same findings.
@@ -283,14 +297,20 @@ class Removals:
         return self._undoing if any(each.claim.reasoning.triggers for each in findings) else ()
 
     def _of_absence(self, reason: Reason) -> Removal:
-        """Return the removal that brings back the offline node of `reason`, using any finding on that node."""
+        """Return the removal that brings back the offline node of `reason`.
+
+        It always has the general steps for an offline node. These are joined with the steps of a lasting finding on
+        that node, if there is one: preferably a finding that starts the node, or else an error on its loss.
+        """
         lasting = [each for each in self.findings if each.claim.over_us is None and each.node == reason.node]
         starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
         unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]
         if not (starting or unfenced):
             return Removal(divided(self._remedies(reason)), Doubt.BY_HAND)
         finding = (starting or unfenced)[0]
-        can_skip_searches = finding.claim.failures or not starting  # what they look for does not keep the node out
+        # A search for the cause is kept only if that cause may keep the node out.  That is not so for the cause of a
+        # failed operation, or of a loss whose finding does not start the node.
+        can_skip_searches = finding.claim.failures or not starting
         needed = without_searches(finding) if can_skip_searches else finding
         procedure = joined([procedure_for([needed], self.findings), divided(self._remedies(reason))])
         return Removal(procedure, Doubt.BY_HAND if finding.basis.names_cause else Doubt.UNKNOWN_CAUSE, (finding,))

@@ -38,10 +38,18 @@ _DELETING_VERBS = (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT)
 
 
 def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
-    """Yield the `steps` that change something, each with what the cluster then does or may do.
+    """Yield the `steps`, each with what the cluster then does or may do.
 
-    While the cluster is in motion, nothing is promised: the steps only warn of what they may interrupt.  Without a
-    current CIB, and from a step on that cannot be rehearsed, any command that changes the placement may interrupt.
+    The steps are rehearsed in order, each from the state that the one before has left. A step is treated as follows:
+    - It is dropped if it only deletes failures, bans or constraints that are already gone, and the rehearsal is
+      trusted.
+    - It gets a promise if the rehearsal is trusted, and the result of the step is certain.
+    - Otherwise, it only gets a warning about what the rehearsal shows that it may interrupt.
+
+    The rehearsal is not trusted if the cluster was still in motion, or once a step could not be applied to the CIB.
+
+    Where the rehearsal may miss an interruption, `with_unpredicted_risks` also warns on the step: without a usable CIB,
+    after `_MAX_REHEARSED_STEPS`, from a step on that could not be applied, and if services compete for nodes.
     """
     if not any(affects_placement(command.action) for command in commands_in(steps)):
         yield from steps
@@ -76,7 +84,10 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
 
 
 def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
-    """Say whether services compete for nodes, by capacity or anti-colocation.  Versions settle that differently."""
+    """Say whether services compete for nodes in `state`, by capacity limits or a negative colocation.
+
+    Versions of Pacemaker differ in which service wins, so the rehearsal may then be wrong.
+    """
     if is_capacity_limited(data):
         return True
     apart = (each for top in state.resources for part in top.walk() for each in part.this_with if each.score < 0)
@@ -177,7 +188,13 @@ def _operations_by_resource(
 
 
 def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> Step:
-    """Return `step` with the promise of what the cluster does from `before` to `after`, and what that interrupts."""
+    """Return `step` with the promise of what the cluster does from `before` to `after`.
+
+    If no service changes, there is no promise. Otherwise the step also gets the first of these that applies:
+    1. "This may interrupt ...", if the cluster might stop more resources than the rehearsal does;
+    2. "This interrupts ...", if the rehearsal stops or demotes a resource that serves clients;
+    3. "No running service is interrupted.", if that can be promised.
+    """
     transitions = [*_transitions(data, before, after)]
     if not transitions:
         return _with_possible_interruptions(data, step, before)

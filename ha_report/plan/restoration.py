@@ -54,11 +54,19 @@ class Restoration:
         self.own_bans: list[tuple[str, str]] = []  # each resource and node that a way back bans until the repair
 
     def restore(self, services: Sequence[ClientService]) -> None:
-        """Add the steps that restore `services`: by ways that a rehearsal proves, or else by the best unproven ways."""
+        """Add the steps that restore `services`.
+
+        Each stage handles the services that the stages before have left:
+        1. Take the ways that a rehearsal proves.
+        2. Take an unproven way for each group of services that share a cause.
+        3. If there is no rehearsal and no step yet, open another node to the services that went down with a lost node.
+        4. If there is no rehearsal, end a standby or a ban for each service that still has no way.
+        """
         self._state = certain_state(self._data) if services else None
         self._take_proven_ways(services)
         waiting = [each for each in services if not self.restored.issuperset(each.resources)]
-        # The files do not show which service waits for an obstacle such as a broken fence device, so the first way removes it.
+        # An obstacle such as a broken fence device may block any service, but the files do not show which.  Unless a
+        # proven way has worked in spite of it, the first unproven way removes it.
         general_obstacles = [] if self.restored else self._obstacles_apart_from(waiting)
         groups = self._by_shared_causes(waiting)
         if not groups:
@@ -79,7 +87,10 @@ class Restoration:
                 self._take(way, [service])
 
     def _take_way_around_losses(self, services: Sequence[ClientService]) -> None:
-        """Open another node, such as one in standby, to the `services` that went down with an unfenced node."""
+        """Open another node, such as one in standby, to the `services` that went down with a node that is given up.
+
+        A node is "given up" if the cluster carries on without it. The way is taken only if it needs no repair.
+        """
         losses = [each for each in self._findings if is_given_up(self._data, each)]
         outages: set[str] = set()
         for loss in losses:
