@@ -10,7 +10,7 @@ from ha_report.diagnosis.causes.probed_causes import probed_causes
 from ha_report.diagnosis.causes.row_causes import as_quotation, row_cause, without_textbook
 from ha_report.diagnosis.messages.deciding_line import stated_wait
 from ha_report.diagnosis.messages.quotations import Testimony, is_service_reason, testimony_of
-from ha_report.diagnosis.messages.service_endings import is_beside_kill, signal_cause
+from ha_report.diagnosis.messages.service_endings import is_beside_kill, missing_process_cause, signal_cause
 from ha_report.diagnosis.messages.symptom_search import symptom_for
 from ha_report.diagnosis.symptom_match import FoundSymptom, fits_any_program
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
@@ -118,6 +118,7 @@ def _offers(
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
     signal = None if result.basis.names_cause else signal_cause(data, trouble)
+    missing_process = missing_process_cause(trouble, said.headline or said.reason)
     offers = [
         result,
         row,
@@ -126,8 +127,9 @@ def _offers(
         *probed,
         *of_instance,
         signal,
+        missing_process,
         None
-        if is_beside_kill(signal, said.headline)
+        if missing_process or is_beside_kill(signal, said.headline)
         else _quotation(ending, said.headline or _wait_to_quote(data, trouble, row)),
         _earlier_cause(data, trouble, result),
     ]

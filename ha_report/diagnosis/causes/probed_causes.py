@@ -245,9 +245,11 @@ def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
         yield from storage_faults(inquiry, storage_events)
     if inquiry.node == inquiry.trouble.node and inquiry.reports(Error.DENIED):
+        from ha_report.diagnosis.probes.restored_access import restored_access_faults
         from ha_report.diagnosis.probes.selinux_and_apparmor import denial_faults
 
         yield from denial_faults(inquiry)
+        yield from restored_access_faults(inquiry)
     if unit_name(inquiry.trouble.agent):
         from ha_report.diagnosis.probes.units.unit_faults import unit_faults
 

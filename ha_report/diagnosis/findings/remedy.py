@@ -21,6 +21,7 @@ from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.causes.shared_fixes import for_nodes, merged_steps
 from ha_report.diagnosis.findings.first_checks import first_checks
+from ha_report.diagnosis.findings.output_files import output_file_step
 from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
 from ha_report.diagnosis.probes.inquiry import Inquiry
 from ha_report.diagnosis.symptom_match import classify_message, subjects_of
@@ -128,6 +129,8 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
         steps = tuple(
             step for step in steps if step != own_log_step(data, trouble.resource, trouble.node, trouble.time_us)
         )
+    elif not cause.basis.names_cause and (output := output_file_step(data, trouble)):
+        steps = _with_output_file(data, trouble, output, steps)
     elif trouble.failure and _gave_no_reason(decision):
         steps = _with_trace(data, trouble, trouble.failure, steps)
     reason = cause.quotation or decision.reason
@@ -140,6 +143,12 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
     if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
         return *frame.before, *frame.after
     return steps
+
+
+def _with_output_file(data: ClusterData, trouble: Trouble, output: Step, steps: Steps) -> Steps:
+    """Put `output`, the step that reads what the program printed, in place of the vaguer searches among `steps`."""
+    own_log = own_log_step(data, trouble.resource, trouble.node, trouble.time_us)
+    return output, *(step for step in steps if step != own_log and not _only_searches_log(step, trouble.resource))
 
 
 def _gave_no_reason(decision: Decision) -> bool:

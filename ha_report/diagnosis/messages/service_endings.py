@@ -24,7 +24,7 @@ from ha_report.diagnosis.cause import (
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.knowledge.confidence import LIKELY
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.logs.lines.message_form import is_shutdown_request
 from ha_report.results.claim import Basis
 
@@ -36,6 +36,8 @@ _FATAL_SIGNAL = lazy_compile(
     r"(?i)\b(?:(?:terminated|killed|died|exited|crashed) (?:by|with|on|from|due to)|got) signal:? (?P<number>[46789]|11)\b"
 )
 _SIGKILL = "9"
+# What the kill of dash, bash or procps prints when an agent checks the process in its PID file.
+_NO_SUCH_PROCESS = lazy_compile(r"\bkill: (?:\(\d+\)(?: -|:) )?No such process\W*$")
 
 
 class EndedBy(Enum):
@@ -105,6 +107,14 @@ def signal_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
                 open_question=WHO_SENT_THE_SIGNAL if signal["number"] == _SIGKILL else WHY_IT_CRASHED,
             )
     return None
+
+
+def missing_process_cause(trouble: Trouble, said: ProgramMessage | None) -> Cause | None:
+    """Return the ending of a service, if the best message `said` on `trouble` is only the monitor missing its process."""
+    if trouble.operation != "monitor" or said is None or not _NO_SUCH_PROCESS.search(said.words):
+        return None
+    clause = Phrase("its process had ended")
+    return Cause(CauseKind.ENDING, Basis.NONE, CAUSE_UNKNOWN, clause, sources=tuple(filter(None, [said.source])))
 
 
 def is_beside_kill(signal: Cause | None, error: ProgramMessage | None) -> bool:

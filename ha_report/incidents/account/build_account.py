@@ -21,7 +21,7 @@ from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.delays import recorded_delays
-from ha_report.incidents.account.faulty_changes import faulty_change
+from ha_report.incidents.account.faulty_changes import broke_only_restart, faulty_change
 from ha_report.incidents.account.hindrances import hindrances_of, planned_stop_of
 from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
 from ha_report.incidents.account.later_troubles import with_setback_marked
@@ -85,6 +85,8 @@ def _circumstances(data: ClusterData, incident: Incident, account: IncidentAccou
     lacked_spare = any(each.is_of_spare for each in hindrances)
     if lacked_spare and (stop := planned_stop_of(data, incident, account)):
         return Circumstances(None, hindrances, stop)
+    if change and broke_only_restart(account, change, hindrances):
+        change = change._replace(broke_restart=True)
     return Circumstances(change, hindrances)
 
 

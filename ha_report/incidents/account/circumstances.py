@@ -76,6 +76,7 @@ class FaultyChange(NamedTuple):
     successor: DatedStatement | None = None  # the next change of the same object, if that was no `correction`
     is_one_off: bool = False  # a command that leaves nothing to undo, such as `systemctl stop`
     unrepaired_nodes: tuple[str, ...] = ()  # of several with the same edit, those on which no later one followed
+    broke_restart: bool = False  # it is behind the failed start that followed the fault, and not behind the fault
 
     @property
     def is_file_left_as_edited(self) -> bool:
@@ -97,6 +98,9 @@ class Circumstances(NamedTuple):
 
     def around(self, fault: str) -> str:
         """Return the title or headline `fault` with the change before it and the hindrances after it."""
+        if self.change and self.change.broke_restart:
+            after = as_clause(self.change.clause)
+            return Phrase("{what} after {change}", what=self._with_hindrances(fault), change=after)
         if self.change and not self.change.is_named_in(fault):
             fault = Phrase("{what}, and {effect}", what=self.change.clause, effect=as_clause(fault))
         return self._with_hindrances(fault)
@@ -109,7 +113,7 @@ class Circumstances(NamedTuple):
 
     def replaces(self, fault: str) -> bool:
         """Say whether the change stands for the headline `fault`: it is confirmed, or was made during a maintenance."""
-        if self.change is None or self.change.is_named_in(fault):
+        if self.change is None or self.change.broke_restart or self.change.is_named_in(fault):
             return False
         return self.change.is_confirmed or any(each.kind is HindranceKind.MAINTENANCE for each in self.hindrances)
 
@@ -134,10 +138,12 @@ class Circumstances(NamedTuple):
     @property
     def without_second_failures(self) -> "Circumstances":
         """The same, for an output that tells the later troubles by themselves."""
-        return self._replace(hindrances=tuple(each for each in self.hindrances if not each.followed_fault))
+        change = None if self.change and self.change.broke_restart else self.change
+        hindrances = tuple(each for each in self.hindrances if not each.followed_fault)
+        return self._replace(change=change, hindrances=hindrances)
 
     @property
     def for_screen(self) -> "Circumstances":
         """The same without what a screen has in its rows: a second failure, and a change that nothing confirms."""
-        change = self.change if self.change and self.change.correction else None
-        return self.without_second_failures._replace(change=change)
+        rest = self.without_second_failures
+        return rest if rest.change and rest.change.correction else rest._replace(change=None)

@@ -5,6 +5,7 @@ edit is the faulty change, and the second is its *correction*. The *object* of a
 unit or interface that it was made to.
 """
 
+from collections.abc import Sequence
 from itertools import product
 from typing import NamedTuple
 
@@ -27,7 +28,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.incidents.account.circumstances import FaultyChange, dated
+from ha_report.incidents.account.circumstances import FaultyChange, Hindrance, HindranceKind, dated
 from ha_report.incidents.account.commands import is_cluster_command, starts_cluster
 from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
 from ha_report.incidents.action_targets import targets_of
@@ -81,6 +82,17 @@ def faulty_change(data: ClusterData, incident: Incident, account: IncidentAccoun
             is_setting = fact.change_kind == SETTING
             return _described(data, fact)._replace(is_setting=is_setting, successor=successor and dated(successor))
     return None
+
+
+def broke_only_restart(account: IncidentAccount, change: FaultyChange, hindrances: Sequence[Hindrance]) -> bool:
+    """Say whether the object of `change` is proved to be at fault in a failed restart among `hindrances` alone.
+
+    A program can lose its execute bit and keep running.  The fault of `account`, a crash, then has another cause.
+    """
+    fault, restart = account.fault.finding, account.setback
+    if fault is None or restart is None or not any(each.kind is HindranceKind.BROKEN_SPARE for each in hindrances):
+        return False
+    return restart.claim.reasoning.faulty_object == change.subject and not change.is_named_in(fault.title)
 
 
 def _successor_of(data: ClusterData, change: Fact) -> Fact | None:

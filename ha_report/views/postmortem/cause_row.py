@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase
-from ha_report.incidents.account.circumstances import HindranceKind
+from ha_report.incidents.account.circumstances import FaultyChange, HindranceKind
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
@@ -25,16 +25,28 @@ def cause_row(review: Review) -> FormRow:
         texts += _fault_texts(review)
     texts += _later_trouble_texts(review)
     change = circumstances.change
+    if change and change.broke_restart:  # the cluster would have got over the first fault
+        return FormRow(_with_confidence(Phrase("Cause"), next(iter(review.setbacks), None)), paragraph(texts))
     if circumstances.planned_stop or (change and change.is_confirmed):
         return FormRow(_with_word(Phrase("Cause"), Phrase("certain")), paragraph(texts))
     is_explained = fault is not None and fault.is_explained
-    if change and change.correction and not is_explained:
+    if change and not is_explained and (change.correction or _is_undone_after_error(review, change)):
         return FormRow(_with_word(Phrase("Cause"), Phrase("likely")), paragraph(texts))
     label = _with_confidence(Phrase("Cause"), fault)
     if not is_explained and (change or circumstances.hindrances):
         label = _with_word(Phrase("Cause"), Phrase("partly known"))
     is_open = not is_explained or (fault and fault.wording.open_question)
     return FormRow(label, paragraph(texts), _question(review) if is_open else "")
+
+
+def _is_undone_after_error(review: Review, change: FaultyChange) -> bool:
+    """Say whether the program gave its reason after `change`, and the repairs of `review` include undoing that change.
+
+    The undo need not be what ended the outage: people first bring the service back on another node.
+    """
+    if change.successor is None or review.fault is None or review.fault.basis is not Basis.QUOTED:
+        return False
+    return any(link.statement.facts == change.successor.statement.facts for link in review.repairs)
 
 
 def _question(review: Review) -> str:
@@ -58,7 +70,7 @@ def _fault_texts(review: Review) -> Iterator[str]:
         yield labelled(Phrase("Effect"), effect)
     elif fault:
         yield from _explained_fault_texts(fault)
-    if change and change.correction:
+    if change and change.correction and not change.broke_restart:
         when = when_phrase(change.correction.time, review.clock)
         if change.is_confirmed:
             yield Phrase("Correcting that change {when|} ended the outage", when=when)
