@@ -1,0 +1,34 @@
+"""The step that reads the file to which, by an agent's own message, the output of its program goes."""
+
+from shlex import quote
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice.logs_and_checks import has_service_log
+from ha_report.diagnosis.cause import MessageOrigin
+from ha_report.diagnosis.messages.program_messages import messages_of
+from ha_report.evidence.troubles.model import Trouble
+from ha_report.results.command import Command
+from ha_report.results.step import Step
+
+_REDIRECTION = lazy_compile(r"(?<= )(?P<stream>[12&]?)>>? ?(?P<path>/(?!dev/)[\w./+@-]*\w)(?![^\s\"';&)])")
+
+
+def output_file_step(data: ClusterData, trouble: Trouble) -> Step | None:
+    """Return the step that shows what the program of `trouble` printed; None if no file is named, or we have that file."""
+    if trouble.failure is None or has_service_log(data, trouble.resource, trouble.node, trouble.time_us):
+        return None
+    of_agent = (line.words for line in messages_of(data, trouble) if line.origin is MessageOrigin.AGENT)
+    redirections = [match for words in of_agent for match in _REDIRECTION.finditer(words)]
+    if not redirections:
+        return None
+    of_errors = [match for match in redirections if match["stream"] == "2"]
+    path = (of_errors or redirections)[-1]["path"]
+    sentence = Phrase(
+        "Read what {resource} printed on {node|the node}. Its agent sends that to {path}:",
+        resource=trouble.resource,
+        node=trouble.node,
+        path=path,
+    )
+    return Step.search(sentence, Command(f"tail -n 30 {quote(path)}", "system").on(trouble.node))
