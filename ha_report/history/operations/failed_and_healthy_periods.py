@@ -35,7 +35,13 @@ from ha_report.history.changes.earlier_settings import resource_at
 from ha_report.history.model import PeriodCause
 from ha_report.history.nodes.ended_units import unmonitored_exit
 from ha_report.history.operations.agent_log import begin_of_run
-from ha_report.history.operations.folded_failures import failures, failures_of_resource, lines_of_agent, result_lines
+from ha_report.history.operations.folded_failures import (
+    failures,
+    failures_of_resource,
+    is_real_error,
+    lines_of_agent,
+    result_lines,
+)
 from ha_report.history.operations.model import Failure
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
@@ -180,7 +186,7 @@ def new_lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]
         return lines
     usual = texts_of_good_starts(data, failure.resource)
     new = tuple(event for event in lines if agent_message(event) not in usual)
-    return new if any(event.kind == "agent-error" for event in new) else lines
+    return new if any(map(is_real_error, new)) else lines
 
 
 @per_cluster

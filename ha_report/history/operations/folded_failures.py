@@ -35,6 +35,7 @@ from ha_report.history.operations.agent_log import begin_of_run, is_of_other_ope
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.history.operations.reported_failures import inferred_failed_operations, is_proven_failure
+from ha_report.knowledge.base import is_harmless
 from ha_report.logs.lines.agent_lines import agent_message
 from ha_report.logs.reader.positions import lines_from
 
@@ -160,7 +161,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
 
     1. Take the agent's lines from `ONE_MOMENT` before the result to `PROCESS_REACTION` after it. For a timeout, begin
        at the start of the run or, if that is unknown, `SIGN_TO_FAILURE` before the result.
-    2. If any error among them names its operation, drop the lines that name none, which may be of another run.
+    2. If any real error among them names its operation, drop the lines that name none, which may be of another run.
     3. If no line is left, use pasted lines of the agent, which may be of another attempt.
 
     For a failure without a time, the lines above the result in the same file replace steps 1 and 2.
@@ -183,7 +184,7 @@ def lines_of_agent(data: ClusterData, failure: Failure) -> tuple[Event, ...]:
     if failure.timed_out and is_result_logged(data, failure):
         events = [event for event in events if not _is_logged_by_agent_after(event, failure.time_us)]
     events += _lines_on_same_path(near, events, failure)
-    has_attributed_error = any(event.operation is not None and event.kind == "agent-error" for event in events)
+    has_attributed_error = any(event.operation is not None and is_real_error(event) for event in events)
     attributed = [event for event in events if event.operation is not None] if has_attributed_error else []
     ordered = sorted(attributed or events, key=lambda event: (file_rank(event.file), event.file, event.line))
     by_message: dict[str, Event] = {}
@@ -319,6 +320,11 @@ def _may_belong_to(data: ClusterData, event: Event, failure: Failure) -> bool:
         return False
     intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
     return len(intervals) <= 1 or failure.operation != "monitor"
+
+
+def is_real_error(event: Event) -> bool:
+    """Say whether `event` is an error of an agent, other than those that healthy clusters log too."""
+    return event.kind == "agent-error" and not is_harmless(agent_message(event))
 
 
 def is_noise(event: Event) -> bool:
