@@ -91,6 +91,7 @@ class Reasoning(NamedTuple):
     earlier: EarlierDecision | None = None
     paths: tuple[str, ...] = ()  # those that the explanation is about
     defect: Error | None = None  # what kind of thing is wrong
+    rules_out_slowness: bool = False  # a known message shows that a longer timeout would not have helped
 
 
 class StateAtEnd(NamedTuple):

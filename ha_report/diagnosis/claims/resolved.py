@@ -129,6 +129,8 @@ def _may_be_slow_again(finding: Finding) -> bool:
     """Say whether a timeout can recur after a good run.  It cannot if the agent waited for a service that had given up."""
     if not (finding.claim.over_us and finding.basis.names_cause):
         return True
+    if finding.is_cause_certain and finding.claim.reasoning.rules_out_slowness:
+        return False
     return finding.symptom is None or any(row.id == finding.symptom and row.waits for row in symptoms())
 
 

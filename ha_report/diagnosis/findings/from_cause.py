@@ -142,6 +142,7 @@ def completed(
         basis=cause.basis,
         paths=_paths_of(cause, parts),
         defect=cause.defect,
+        rules_out_slowness=cause.kind is CauseKind.ROW and not cause.longer_timeout_may_help,
         tested=tuple(tested),
         quoted_messages=_messages_in_cause(decision, parts),
     )

@@ -27,7 +27,7 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.same_cause import group_by_cause
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts
-from ha_report.diagnosis.impact.untested_repairs import untested_repair_steps
+from ha_report.diagnosis.impact.untested_repairs import steps_after_shared_repair, untested_repair_steps
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.of_failures import failure_ids
@@ -319,6 +319,8 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
     limits = () if is_obsolete else failover_limit_parts(data, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     remedy = _steps_still_needed(data, failures, finding.steps)
+    if not finding.basis.names_cause:  # a cause of its own may have outlasted the repair
+        remedy = steps_after_shared_repair(data, failures) or remedy
     if last.operation == "stop" and last.node and last_time:
         remedy += tuple(rejoin_after_fencing(data, last.node, microseconds(last_time)))
     repair = finding.claim.repair._replace(faulty_nodes=_faulty_nodes(data, failures, also_on))

@@ -1,6 +1,6 @@
 """Advises on the nodes where a resource has not started again since it was repaired on another."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import Change
@@ -9,12 +9,16 @@ from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.validity.changes import can_repair
+from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.model import Failure
-from ha_report.history.remaining_effects import was_reconfigured
+from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.results.step import Step, Steps
+from ha_report.incidents.present_state import present_state
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, Steps
 
 UNTESTED_REPAIR = "untested repair"  # the name of the step
+_TEST_ONLY = "test only"  # in the name of a step for nodes that have got the repair
 
 
 def untested_repair_steps(
@@ -26,20 +30,67 @@ def untested_repair_steps(
     """
     if was_reconfigured(data, failure):
         return ()
-    words = {"resource": failure.resource, "nodes": listed(sorted(restarted)), "others": listed(sorted(untried))}
-    repairs = _changes_before_restart(data, failure, restarted)
-    if repairs and all(_were_repeated(data, failure, repairs, node) for node in untried):
-        sentence = Phrase(
-            "{resource} has since started on {nodes}. Plan a test on {others}, which got the same repair ({change}).",
-            change=repairs[-1].what,
-            **words,
-        )
-    else:
-        sentence = Phrase(
-            "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",
-            **words,
-        )
+    if test := _test_step(data, failure, restarted, untried):
+        return (test,)
+    sentence = Phrase(
+        "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",
+        resource=failure.resource,
+        nodes=listed(sorted(restarted)),
+        others=listed(sorted(untried)),
+    )
     return (Step(sentence).named(UNTESTED_REPAIR, failure.resource, *sorted(untried)),)
+
+
+def steps_after_shared_repair(data: ClusterData, failures: Sequence[Failure]) -> Steps:
+    """Return the test for the nodes of `failures`, if each got the repair that cured a failed start on another node."""
+    first = failures[0]
+    untried = {failure.node for failure in failures if failure.node}
+    if first.operation != "start" or not all(is_cleaned_up(data, failure) for failure in failures):
+        return ()
+    running = present_state(data).location(first.resource).running
+    restarted = {
+        other.node
+        for other in failures_of_resource(data, first.resource)
+        if other.operation == "start" and other.node and other.node in running and _is_same_outage(data, other, first)
+    }
+    if not (untried and restarted) or untried & restarted:
+        return ()
+    test = _test_step(data, first, restarted, untried)
+    return (test,) if test else ()
+
+
+def nodes_awaiting_test(finding: Finding) -> tuple[str, ...]:
+    """Return the nodes of `finding` that have been repaired, if a test there is all that is left to do."""
+    names = [step.name for step in finding.steps if step.purpose is not Purpose.PREVENT]
+    if len(names) != 1 or names[0][:2] != (UNTESTED_REPAIR, _TEST_ONLY):
+        return ()
+    _kind, _state, _resource, *nodes = names[0]
+    return tuple(map(str, nodes))
+
+
+def _is_same_outage(data: ClusterData, one: Failure, other: Failure) -> bool:
+    """Say whether the resource did not start anywhere between the failures `one` and `other`."""
+    if one.time_us is None or other.time_us is None:
+        return False
+    first_us, last_us = sorted((one.time_us, other.time_us))
+    return not any(first_us < run.begin_us < last_us for run in run_intervals_of(data, one.resource))
+
+
+def _test_step(
+    data: ClusterData, failure: Failure, restarted: Collection[str], untried: Collection[str]
+) -> Step | None:
+    """Return the step that tests the `untried` nodes, if the logs show the repair of the `restarted` ones there."""
+    repairs = _changes_before_restart(data, failure, restarted)
+    if not (repairs and all(_were_repeated(data, failure, repairs, node) for node in untried)):
+        return None
+    sentence = Phrase(
+        "{resource} has since started on {nodes}. Plan a test on {others}, which got the same repair ({change}).",
+        resource=failure.resource,
+        nodes=listed(sorted(restarted)),
+        others=listed(sorted(untried)),
+        change=repairs[-1].what,
+    )
+    return Step(sentence).named(UNTESTED_REPAIR, _TEST_ONLY, failure.resource, *sorted(untried))
 
 
 def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:

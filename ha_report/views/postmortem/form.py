@@ -6,13 +6,16 @@ from ha_report.answer.healthy_headline import has_logs
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.impact.untested_repairs import nodes_awaiting_test
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.history.periods import history_of
 from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.service_downtime import with_planned_stop
+from ha_report.incidents.unseen_interruptions import has_unseen_interruption
 from ha_report.results.claim import Topic
+from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
 from ha_report.views.postmortem.cause_row import cause_row, explanation
@@ -95,6 +98,8 @@ def _other_outage_texts(review: Review) -> Iterator[str]:
 def _texts_without_downtime(review: Review) -> list[str]:
     if review.entry is None and review.report.state.outages:
         return _state_texts(review)
+    if review.incident and has_unseen_interruption(review.data, review.incident):
+        return [Phrase("The records do not show for how long the service was down"), *_state_texts(review)]
     if has_logs(review.data) and history_of(review.data).periods:
         return [Phrase("The cluster recorded no outage"), *_state_texts(review)]
     return [Phrase("The records do not show whether a service was interrupted")]
@@ -220,7 +225,7 @@ def _still_open(review: Review) -> FormRow:
     rejoined = {link.node for link in review.links(LinkRole.RESPONSE) if link.kind is FactKind.ABSENT}
     over = {link.claim for link in review.account if link.kind is FactKind.FENCING_NOTIFIED and link.node in rejoined}
     texts += (
-        full_headline(each) for each in review.lasting_troubles if not (each.claim.outages or each.number in over)
+        _open_trouble(each) for each in review.lasting_troubles if not (each.claim.outages or each.number in over)
     )
     news = review.report.answer.news if review.is_about_present else ()
     told = {fact for line in news for fact in line.facts}
@@ -236,6 +241,13 @@ def _still_open(review: Review) -> FormRow:
     label = Phrase("Open at {time|the end of the records}", time=review.end_time)
     texts = texts or [Phrase("The records show nothing left over from this incident")]
     return FormRow(label, paragraph(texts), _question_on_absent_nodes(review))
+
+
+def _open_trouble(finding: Finding) -> str:
+    """Return what is left of the trouble in `finding`."""
+    if nodes := nodes_awaiting_test(finding):
+        return Phrase("The repair of {resource} on {nodes} is untested", resource=finding.resource, nodes=listed(nodes))
+    return full_headline(finding)
 
 
 def _question_on_absent_nodes(review: Review) -> str:
