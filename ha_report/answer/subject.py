@@ -34,6 +34,7 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
+from ha_report.incidents.unseen_interruptions import has_unseen_interruption
 from ha_report.results.claim import Depth, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import LOCK_NOTICE, Purpose
@@ -185,7 +186,7 @@ def likely_subjects(data: ClusterData, question: Question) -> list[Incident]:
     lasting = [incident for incident in incidents_of(data) if incident.lasts]
     if lasting:
         return lasting
-    disruptive = [incident for incident in incidents_of(data) if _was_disruptive(incident)]
+    disruptive = [incident for incident in incidents_of(data) if _was_disruptive(data, incident)]
     return sorted(disruptive, key=_time_order)[-1:]
 
 
@@ -264,7 +265,7 @@ class _Candidates:
         """The incidents that interrupted a service or lost a node."""
         for incident in self._past_incidents():
             subject = self._incidents[incident.number]
-            if _was_disruptive(incident) and not _may_be_harmless(subject):
+            if _was_disruptive(self._data, incident) and not _may_be_harmless(subject):
                 yield subject
 
     def other_present_troubles(self) -> Iterator[Subject]:
@@ -501,17 +502,17 @@ def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
     return False
 
 
-def _was_disruptive(incident: Incident) -> bool:
+def _was_disruptive(data: ClusterData, incident: Incident) -> bool:
     """Say whether `incident` interrupted a service or lost a node.
 
-    An incident with a trouble, such as a failure, did so if it has any outage or a lost node. One without may be just a
-    move that somebody asked for. It counts only if an outage surely took `QUICK_RECOVERY` or longer, and nothing
-    suggests that the stop was planned.
+    An incident with a trouble, such as a failure, did so if it has any outage, a lost node or a failed takeover. One
+    without may be just a move that somebody asked for. It counts only if an outage surely took `QUICK_RECOVERY` or
+    longer, and nothing suggests that the stop was planned.
     """
     if not incident.troubles:
         was_long = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         return was_long and not incident.may_be_planned
-    return bool(incident.outages) or any(map(_is_loss, incident.troubles))
+    return bool(incident.outages) or any(map(_is_loss, incident.troubles)) or has_unseen_interruption(data, incident)
 
 
 def _harms_service(finding: Finding) -> bool:

@@ -11,7 +11,7 @@ from tests.support.timed_logs import line
 PGSQL = [text.replace("Dummy", "pgsql") for text in shop_cluster.CONFIGURATION]
 REFUSED = 'psql: error: connection to server on socket "/tmp/.s.PGSQL.5432" failed: '
 STARTING = "FATAL: the database system is starting up"
-NO_PASSWORD = "fe_sendauth: no password supplied"
+LOGIN_FAILS = "fe_sendauth: no password supplied"
 NO_QUERY = "Connection error (connection to the server went bad) occurred while executing the psql command."
 
 
@@ -27,7 +27,7 @@ def cleared(second, node):
     return said(second, f"Setting fail-count-shop#start_0[{node}]: INFINITY -> (unset)", "attrd", node="node02")
 
 
-@pytest.mark.parametrize(("answers", "is_login"), [((STARTING, NO_PASSWORD), True), ((STARTING,), False)])
+@pytest.mark.parametrize(("answers", "is_login"), [((STARTING, LOGIN_FAILS), True), ((STARTING,), False)])
 def test_a_stale_process_id_does_not_hide_the_answers_to_a_waiting_agent(tmp_path, answers, is_login):
     stale = "pgsql(shop)[5]: ERROR: command failed: runuser postgres -c cd /srv/pg; kill -s 0 250 >/dev/null 2>&1"
     ended = "shop start (call 8, PID 5) could not be executed: Timed Out (execution time 20.015s)"
@@ -40,7 +40,7 @@ def test_a_stale_process_id_does_not_hide_the_answers_to_a_waiting_agent(tmp_pat
 
 @pytest.mark.parametrize("has_started", [True, False])
 def test_a_login_that_has_since_worked_needs_no_repair(tmp_path, has_started):
-    log = [*operation(990, "stop", "node01"), *start_in_vain(1000, "node01", NO_PASSWORD), cleared(1198, "node01")]
+    log = [*operation(990, "stop", "node01"), *start_in_vain(1000, "node01", LOGIN_FAILS), cleared(1198, "node01")]
     log += operation(1200, "start", "node01") * has_started
     text = unwrapped(printed("show", "--all", shop_cluster.bundle(tmp_path, *log, configuration=PGSQL)))
     assert "asks for a password" in text
