@@ -1,12 +1,13 @@
 """The step that reads the file to which, by an agent's own message, the output of its program goes."""
 
+from collections.abc import Iterable
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.logs_and_checks import has_service_log
-from ha_report.diagnosis.cause import MessageOrigin
+from ha_report.diagnosis.cause import Decision, MessageOrigin
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.results.command import Command
@@ -15,7 +16,12 @@ from ha_report.results.step import Step
 _REDIRECTION = lazy_compile(r"(?<= )(?P<stream>[12&]?)>>? ?(?P<path>/(?!dev/)[\w./+@-]*\w)(?![^\s\"';&)])")
 
 
-def output_file_step(data: ClusterData, trouble: Trouble) -> Step | None:
+def output_file_step(data: ClusterData, decisions: Iterable[Decision]) -> Step | None:
+    """Return the step for the first of `decisions`, on one failure of several nodes, whose agent names such a file."""
+    return next(filter(None, (_step_for(data, decision.trouble) for decision in decisions)), None)
+
+
+def _step_for(data: ClusterData, trouble: Trouble) -> Step | None:
     """Return the step that shows what the program of `trouble` printed; None if no file is named, or we have that file."""
     if trouble.failure is None or has_service_log(data, trouble.resource, trouble.node, trouble.time_us):
         return None

@@ -66,7 +66,7 @@ def remedy_for(
         if advice and len(fix) == 1 and fix[0].kind is StepKind.TASK:
             return *frame.before, advice[0].or_else(*fix), *frame.after
         return *frame.before, *advice, *fix, *frame.after
-    steps = _with_first_checks(data, decision, _usual_steps(data, decision, frame, draft))
+    steps = _with_first_checks(data, decision, _usual_steps(data, decision, frame, draft, peers))
     first_steps = advice
     if decision.fact:
         first_steps += _justified(decision.fact.fix, Basis.NONE) or _fact_steps(decision.fact)
@@ -110,7 +110,9 @@ def _with_unprobed_nodes(data: ClusterData, decision: Decision, peers: Sequence[
     return tuple(for_nodes(step, probed, [*probed, *unprobed]) for step in fix)
 
 
-def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, draft: Finding) -> Steps:
+def _usual_steps(
+    data: ClusterData, decision: Decision, frame: FindingFrame, draft: Finding, peers: Sequence[Decision]
+) -> Steps:
     """Return the steps of the row or the rule, without the search for a reason that the files already have."""
     trouble, cause = decision.trouble, decision.cause
     row = None if cause.kind in (CauseKind.RULE, CauseKind.MACHINE) else decision.row
@@ -129,7 +131,7 @@ def _usual_steps(data: ClusterData, decision: Decision, frame: FindingFrame, dra
         steps = tuple(
             step for step in steps if step != own_log_step(data, trouble.resource, trouble.node, trouble.time_us)
         )
-    elif not cause.basis.names_cause and (output := output_file_step(data, trouble)):
+    elif not cause.basis.names_cause and (output := output_file_step(data, (decision, *peers))):
         steps = _with_output_file(data, trouble, output, steps)
     elif trouble.failure and _gave_no_reason(decision):
         steps = _with_trace(data, trouble, trouble.failure, steps)

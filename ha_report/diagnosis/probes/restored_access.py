@@ -7,11 +7,13 @@ mode or the owner of that very path had been changed.
 from collections.abc import Iterator
 
 from ha_report.cluster.model.changes import Change
+from ha_report.cluster.time_tolerances import CLUSTER_REACTION
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.evidence.validity.changes import changes_to
 from ha_report.history.failure_onset import failure_times_us
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.run_intervals import next_start
@@ -40,13 +42,17 @@ def restored_access_faults(inquiry: Inquiry) -> Iterator[Fault]:
 def _successful_grant(inquiry: Inquiry, path: str) -> Change | None:
     """Return the chmod or chown of `path` between the last failure on a node and the next start there, if that lasted."""
     data, resource, failed_us = inquiry.data, inquiry.resource, inquiry.failed_us
-    start = next_start(data, resource, None, failed_us) if failed_us else None
-    if failed_us is None or start is None or start.node is None:
+    if failed_us is None:
+        return None
+    starts = (next_start(data, resource, node, failed_us) for node in cluster_nodes(data))
+    start = min(filter(None, starts), key=lambda each: each.begin_us, default=None)
+    if start is None or start.node is None:
         return None
     run = last_good_run(data, resource, start.node, start.begin_us + 1)
     failures = (each for each in failures_of_resource(data, resource) if each.node == start.node)
     times_us = [time_us for each in failures for time_us in failure_times_us(each) if time_us < start.begin_us]
-    if run is None or run.begin_us < failed_us or max(times_us, default=0) < failed_us:
+    has_failed_there = max(times_us, default=0) >= failed_us - CLUSTER_REACTION
+    if run is None or run.begin_us < failed_us or not has_failed_there:
         return None
     changes = changes_to(data, start.node, path, max(times_us), start.begin_us)
     return next((change for change in changes if _GRANT.match(change.command_text)), None)

@@ -1,0 +1,86 @@
+"""A cause stays known after its repair, and a change is blamed only for the failure that it explains."""
+
+import pytest
+
+from tests.reports.postmortem.shop_cluster import FAILED_ON_SPARE, bundle, failed_restart, operation, postmortem, sudo
+from tests.support.outputs import form_row, printed, unwrapped
+from tests.support.timed_logs import line
+
+PROGRAM, SETTINGS = "/opt/shop/shopd", "/etc/shop/shop.conf"
+
+
+def agent(second, words, node="node01"):
+    return line(second, f"Dummy(shop)[70]: ERROR: {words}", node)
+
+
+def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: kill: No such process"):
+    log = [
+        sudo(900, f"install -m 644 shopd.new {PROGRAM}", "node01"),
+        sudo(900, f"install -m 644 shopd.new {PROGRAM}", "node02"),
+        agent(998.5, monitor_says),
+        *operation(998, "monitor", "node01", "error")[1:],
+        *operation(1000, "stop", "node01"),
+        *FAILED_ON_SPARE,
+        agent(1006.5, f"nohup: failed to run command '{PROGRAM}': Permission denied", "node02"),
+        sudo(1190, repair, "node01"),
+        sudo(1190, repair, "node02"),
+        sudo(1198, "pcs resource cleanup shop"),
+        *operation(1200, "start", "node02"),
+    ]
+    return postmortem(bundle(folder, *log))
+
+
+@pytest.mark.parametrize(
+    ("repair", "cause"),
+    [
+        (f"chmod a+x {PROGRAM}", f"{PROGRAM} was not executable"),
+        (f"chown shop {PROGRAM}", f"the permissions of {PROGRAM} denied it access"),
+    ],
+)
+def test_the_repair_of_a_denied_path_confirms_the_cause_of_the_failed_restart(tmp_path, repair, cause):
+    text = crash_after_deployment(tmp_path, repair)
+    crash, _, restart = text.splitlines()[0].partition("; then ")
+    assert crash.endswith("its process had ended")
+    assert "administrator" not in crash
+    assert f"{cause} after an administrator" in restart
+    assert "It started once the permissions" in form_row(text, "Cause (certain)")
+
+
+@pytest.mark.parametrize("repair", ["chmod a+x /opt/shop/backup", f"cp /root/shopd {PROGRAM}"])
+def test_another_repair_does_not_confirm_the_permissions(tmp_path, repair):
+    row = form_row(crash_after_deployment(tmp_path, repair), "Cause")
+    assert "certain" not in row
+    assert "not executable" not in row
+
+
+def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
+    text = crash_after_deployment(tmp_path, f"chmod a+x {PROGRAM}", "the queue is stuck")
+    assert "had ended" not in text
+
+
+@pytest.mark.parametrize(("later", "label"), [(SETTINGS, "Cause (likely)"), ("/etc/motd", "Cause (partly known)")])
+def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, later, label):
+    log = [
+        sudo(900, f"vi {SETTINGS}", "node01"),
+        *failed_restart(1000),
+        agent(1002.5, f"{SETTINGS}: the plug-in tills is incompatible"),
+        sudo(1198, "pcs node unstandby node02"),
+        *operation(1200, "start", "node02"),
+        sudo(1205, f"vi {later}", "node01"),
+    ]
+    row = form_row(postmortem(bundle(tmp_path, *log)), label)
+    assert ("underlying cause" in row) == (later != SETTINGS)
+
+
+@pytest.mark.parametrize(
+    ("redirection", "file"),
+    [
+        (">> /var/log/shop.out 2>> /var/log/shop.err", "/var/log/shop.err"),
+        (">> /var/log/shop.out 2>&1", "/var/log/shop.out"),
+        (">> /dev/null 2>&1", None),
+    ],
+)
+def test_the_search_reads_the_file_that_the_agent_names(tmp_path, redirection, file):
+    words = f'su - root -c "nohup {PROGRAM} {redirection} & " could not be started'
+    screen = unwrapped(printed("show", bundle(tmp_path, *failed_restart(1000), agent(1002.5, words))))
+    assert f"$ tail -n 30 {file}" in screen if file else "tail -n" not in screen
