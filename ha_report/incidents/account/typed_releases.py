@@ -9,12 +9,14 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES
+from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.incidents.account.circumstances import HindranceKind
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.action_targets import can_have_repaired
+from ha_report.incidents.client_services import known_names, may_be_parent
 from ha_report.incidents.model import Incident
 from ha_report.incidents.typed_requests import (
     BANNING_VERBS,
@@ -73,11 +75,18 @@ def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str)
         return None
     for action in actions_of(data, command):
         if action.verb is Verb.CLEAR_BANS and action.node in (None, node):
-            return TypedRelease(command, HindranceKind.BAN, node, _banning_command(data, command, action))
+            origin = _banning_command(data, command, action)
+            if _is_known(data, action.resource) or (origin and may_be_parent(data, action.resource)):
+                return TypedRelease(command, HindranceKind.BAN, node, origin)
         if action.verb is Verb.REMOVE_CONSTRAINT:
             kind = HindranceKind.BAN if str(action.name).startswith(MANUAL_BAN_PREFIXES) else HindranceKind.CONSTRAINT
             return TypedRelease(command, kind, node, _banning_command(data, command, action), action.name)
     return None
+
+
+def _is_known(data: ClusterData, resource: str | None) -> bool:
+    """Say whether a configuration, a status or a result has `resource`."""
+    return resource is not None and (resource in known_names(data) or resource_of(data, resource) is not None)
 
 
 def _banning_command(data: ClusterData, command: Fact, release: Action) -> Fact | None:
