@@ -66,14 +66,16 @@ def test_if_nothing_shows_the_role_of_a_failed_copy_the_lock_file_is_checked_bef
     assert text.index("ls -l /var/lib/pgsql/tmp/PGSQL.lock") < text.index("--cleanup")
 
 
-@pytest.mark.parametrize("answer", [TABLE, EXPANDED])
-def test_a_standby_that_streams_under_another_name_gets_the_name_of_its_node(screen, answer):
-    text = screen(DISCONNECTED + "\n" + answer.format("walreceiver"))
-    assert "streams as walreceiver" in text
+@pytest.mark.parametrize(
+    ("answer", "name"), [(TABLE, "walreceiver"), (EXPANDED, "walreceiver"), (TABLE, "15/main"), (TABLE, "elm.example")]
+)
+def test_a_standby_that_streams_under_another_name_gets_the_name_of_its_node(screen, answer, name):
+    text = screen(DISCONNECTED + "\n" + answer.format(name))
+    assert f"streams as {name}" in text
     assert "If 192.0.2.8 is elm, set application_name=elm" in text
 
 
-@pytest.mark.parametrize("answer", ["", TABLE.format("pg_basebackup"), TABLE.format("elm")])
+@pytest.mark.parametrize("answer", ["", *map(TABLE.format, ["pg_basebackup", "elm", "debezium", "helmet"])])
 def test_otherwise_the_step_asks_for_the_name(screen, answer):
     text = screen(DISCONNECTED + "\n" + answer)
     assert "streams as" not in text

@@ -4,10 +4,13 @@ Sources: control_slave_status() of heartbeat/pgsql; _check_locations() of PAF's 
 """
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import corosync_node_list
+from ha_report.cluster.nodes.node_network import ip_of, last_networks
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL, TABLES
 from ha_report.copies.model import ReplicationGap
-from ha_report.copies.pasted_standbys import listed_standbys
+from ha_report.copies.pasted_standbys import ListedStandby, listed_standbys
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.advice.database_clients import client_values
 from ha_report.diagnosis.advice.fixed_commands import databases
@@ -18,6 +21,7 @@ from ha_report.results.claim import Basis
 from ha_report.results.step import Step
 
 _BACKUP_TOOLS = ("pg_basebackup", "pg_receive", "barman")  # these stream, too, and are no standbys
+_DEFAULT_NAME = lazy_compile(r"walreceiver|[\d.]+/\w+")  # PostgreSQL's, and the cluster_name that Debian sets
 
 
 def is_postgresql(data: ClusterData, resource: str) -> bool:
@@ -30,7 +34,7 @@ def misnaming_cause(data: ClusterData, gap: ReplicationGap) -> Cause | None:
     standbys = listed_standbys(data) if is_postgresql(data, gap.resource) else []
     nodes, node = {name.lower() for name in cluster_nodes(data)}, gap.copy.node
     streaming = (each for each in standbys if each.state == "streaming" and not each.name.startswith(_BACKUP_TOOLS))
-    strangers = [each for each in streaming if each.name.lower() not in nodes]
+    strangers = [each for each in streaming if each.name.lower() not in nodes and _may_be_node(data, each, node)]
     if len(strangers) != 1 or any(each.name.lower() == node.lower() for each in standbys):
         return None
     [standby] = strangers
@@ -45,3 +49,19 @@ def misnaming_cause(data: ClusterData, gap: ReplicationGap) -> Cause | None:
     return Cause(
         CauseKind.RULE, Basis.STATED, LIKELY, clause, evidence=(standby.line,), fix=(Step.run(sentence, settings),)
     )
+
+
+def _may_be_node(data: ClusterData, client: ListedStandby, node: str) -> bool:
+    """Say whether `client` has an address of `node` or, if those are not known, a default name or one like `node`."""
+    address = ip_of(client.address or "")
+    of_interfaces = [row.address for each in last_networks(data) if each.node == node for row in each.addresses]
+    of_corosync = [each for member in corosync_node_list(data) if member.name == node for each in member.addresses]
+    if address and address in map(ip_of, (*of_interfaces, *of_corosync)):
+        return True
+    if address and of_interfaces:
+        return False
+    return _DEFAULT_NAME.fullmatch(client.name) is not None or node.lower().partition(".")[0] in _words_of(client.name)
+
+
+def _words_of(name: str) -> list[str]:
+    return name.lower().replace("_", ".").split(".")
