@@ -57,7 +57,13 @@ def repairing_changes(
             repairs.append((fact, Tie.OBJECT))
         elif any(_touches_subject(data, change, trouble, messages) for trouble in near):
             repairs.append((fact, Tie.TIME if change.kind in NODE_KINDS else Tie.OBJECT))
+    if any(tie is Tie.OBJECT for _, tie in repairs):  # a service touches its own files as it starts
+        return [(fact, tie) for fact, tie in repairs if tie is Tie.OBJECT or not _is_anonymous_write(data, fact)]
     return repairs
+
+
+def _is_anonymous_write(data: ClusterData, change: Fact) -> bool:
+    return change.change_kind == FILE and change_of(data, change).user is None
 
 
 def edits_after_recovery(data: ClusterData, findings: Sequence[Finding], recovered_us: int) -> list[Fact]:

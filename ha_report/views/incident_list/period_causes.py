@@ -10,13 +10,14 @@ from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.circumstances import FaultyChange, Hindrance
 from ha_report.incidents.account.commands import starts_cluster
 from ha_report.incidents.account.faulty_changes import can_alter
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.incidents.model import of_kind
 from ha_report.logs.lines.message_form import without_varying_numbers
 from ha_report.results.claim import Basis, Topic
@@ -57,7 +58,7 @@ def period_causes(
 def _occurrences(
     data: ClusterData, entry: IncidentEntry, findings: Mapping[int | None, Finding]
 ) -> Iterator[_Occurrence]:
-    """Yield the fault of `entry`, unless that was only a planned stop, and whatever prevented a failover."""
+    """Yield the fault of `entry`, unless that was only a planned or unexplained stop, and whatever prevented a failover."""
     circumstances, numbers = entry.circumstances, (entry.number or 0,)
     faults = [link for link in entry.account if link.role is LinkRole.FAULT][:1]
     if circumstances.planned_stop:
@@ -67,6 +68,8 @@ def _occurrences(
     for link in (*faults, *later):
         finding = None if link.claim is None else findings.get(link.claim)
         change = circumstances.change if link in faults else None
+        if link.kind in OUTAGES and finding is None and change is None:
+            continue
         text = _fault_text(finding) if finding else link.statement.text
         text = circumstances._replace(change=change, hindrances=()).around(text)
         state = _state_of_change(data, change) or _state_of_fault(data, entry, link, finding)
@@ -162,7 +165,7 @@ def _later_start(data: ClusterData, failures: Sequence[Fact]) -> str | None:
 
 def _is_correction(data: ClusterData, link: AccountLink) -> bool:
     """Say whether `link` is a repair that alters a resource or a node, unlike a clean-up or the end of a standby."""
-    if (link.role, link.kind) != (LinkRole.REPAIR, FactKind.CHANGED) or link.was_in_vain:
+    if (link.role, link.kind) != (LinkRole.REPAIR, FactKind.CHANGED) or link.was_in_vain or link.tie is Tie.TIME:
         return False
     fact = fact_with_id(data, link.statement.facts[0])
     return can_alter(data, fact) and not starts_cluster(data, fact)
