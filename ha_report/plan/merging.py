@@ -30,7 +30,7 @@ _Failure = tuple[str | None, str | None]  # a resource and a node; None stands f
 def each_once(data: ClusterData, steps: Iterable[Step]) -> Steps:
     """Return `steps` without repeats and without steps that have lost their commands; adjacent clean-ups are merged."""
     merged: list[Step] = []
-    for (are_clean_ups, _), neighbours in groupby(_distinct(without_void(steps)), _clean_up_key):
+    for (are_clean_ups, _), neighbours in groupby(_distinct(_with_all_choices(without_void(steps))), _clean_up_key):
         if are_clean_ups:
             merged.append(_one_clean_up(data, list(neighbours)))
         else:
@@ -48,6 +48,13 @@ def _clean_up_key(step: Step) -> tuple[bool, Hashable]:
     """Return whether `step` is a plain clean-up, and the goal that neighbours must share to be merged."""
     is_plain = step.is_clean_up and not step.alternatives and all(each.effect == "changes" for each in step.commands)
     return is_plain, (step.purpose, step.restores, step.spares)
+
+
+def _with_all_choices(steps: Steps) -> Iterator[Step]:
+    """Yield `steps`.  One without alternatives gets those of a step with the same commands, which may go as a repeat."""
+    choices = {step.commands: step.alternatives for step in steps if step.commands and step.alternatives}
+    for step in steps:
+        yield step if step.alternatives else step.or_else(*choices.get(step.commands, ()))
 
 
 def _distinct(steps: Iterable[Step]) -> Iterator[Step]:

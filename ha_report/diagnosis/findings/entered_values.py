@@ -38,8 +38,10 @@ def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> 
     """Begin with the correction of the suspected values.  The repair of the nodes is only for values that are right."""
     suspects = suspected_changes(data, decision)
     corrections = without_void(_corrections(data, decision, suspects))
-    if not corrections or _is_settled_by(steps, corrections):
+    if not corrections:
         return steps
+    if _is_settled_by(steps, corrections):
+        return _with_undo_as_choice(steps, corrections[0]) if suspects else steps
     if suspects and suspects.is_tied:  # other changes, such as a shorter timeout, are then beside the point
         steps = tuple(step for step in steps if not _edits_operation(step))
     if decision.trouble.operation == "stop":  # what blocks it has to go first
@@ -66,6 +68,20 @@ def _is_settled_by(steps: Steps, corrections: Steps) -> bool:
     if any(wanted <= {*choice.actions} for step in steps for choice in step.alternatives if _is_runnable(choice)):
         return True
     return bool(_parameters_set_by(corrections) & _parameters_set_by(filter(_is_runnable, steps)))
+
+
+def _with_undo_as_choice(steps: Steps, undo: Step) -> Steps:
+    """Add `undo` as a choice to the step that gives its parameter another value, unless a choice already does the same."""
+    choices = (choice for step in steps for choice in (step, *step.alternatives))
+    if undo.purpose is Purpose.PREVENT or any(_values_set_by(undo) <= _values_set_by(choice) for choice in choices):
+        return steps
+    rival = next((step for step in steps if _parameters_set_by([step]) & _parameters_set_by([undo])), None)
+    return tuple(step.or_else(undo) if step is rival else step for step in steps)
+
+
+def _values_set_by(step: Step) -> set[tuple[str | None, str | None, str | None]]:
+    actions = (command.action for command in step.commands if command.action)
+    return {(action.resource, action.name, action.value) for action in actions if action.verb is Verb.SET_PARAMETER}
 
 
 def _edits_operation(step: Step) -> bool:

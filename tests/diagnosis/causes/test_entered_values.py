@@ -8,7 +8,7 @@ from ha_report.history.remaining_effects import end_of_failures
 from ha_report.knowledge.actions import Action, Verb
 from tests.diagnosis.causes.two_nodes import paths
 from tests.history.changes.logged_changes import inputs, saved
-from tests.support.cluster_data import data_of
+from tests.support.cluster_data import data_of, planned
 from tests.support.excerpts import agent, at, line, result, start, stop
 
 BOOKS = '<primitive id="books" class="ocf" provider="shop" type="tally"/>'
@@ -62,6 +62,15 @@ def test_the_first_step_undoes_the_change(failed_after, before, after, undone):
 @pytest.mark.parametrize("course", [{"failed_at": 3000}, {"later": start(110, node="blue")}])
 def test_a_value_that_is_older_or_works_on_another_node_is_no_suspect(failed_after, course):
     assert "color" not in settings(failed_after({"color": "teal"}, {"color": "tael"}, **course))
+
+
+@pytest.mark.parametrize(("earlier", "values"), [({"nic": "eth0"}, [None, "eth0"]), ({}, [None])])
+def test_the_plan_offers_the_earlier_value_beside_another_cure(tmp_path, failed_after, earlier, values):
+    address = {"ip": "192.0.2.60"}
+    said = 'Invalid interface name [eth2]: Device "eth2" does not exist.'
+    failed_after(address | earlier, address | {"nic": "eth2"}, said, kind="IPaddr2")
+    choices = (choice for step in planned(tmp_path) for choice in (step, *step.alternatives))
+    assert [action.value for choice in choices for action in choice.actions if action.name == "nic"] == values
 
 
 NEW_ADDRESS = None, {"ip": "192.0.3.60", "cidr_netmask": "24"}, "Unable to find nic or netmask."
