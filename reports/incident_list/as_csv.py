@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from ha_report.common.times import SECOND, instant
 from ha_report.history.time_bounds import Bounds
+from ha_report.wording.times import is_vague
 from reports.exports.events_csv import csv_text, safe_value
 from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share, UnnoticedEntry
 
@@ -29,6 +30,11 @@ class _Row(NamedTuple):
     observed_availability_least: str | None = None
     observed_availability_most: str | None = None
     unnoticed: str | None = None
+    begin_earliest_utc: str | None = None
+    begin_latest_utc: str | None = None
+
+    def with_begin_bounds(self, begin: Bounds) -> "_Row":
+        return self._replace(begin_earliest_utc=_time(begin.earliest_us), begin_latest_utc=_time(begin.latest_us))
 
     def with_downtime(self, length: Bounds) -> "_Row":
         least, most = (None if bound_us is None else _number(bound_us / SECOND) for bound_us in length)
@@ -52,14 +58,15 @@ def _rows(listing: IncidentList) -> Iterator[_Row]:
 
 def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
     """Yield a row for each service that was down, or one without a service.  The recovery is that of the first."""
+    is_planned = entry.number is None
     row = _Row(
-        kind="planned" if entry.number is None else "incident",
+        kind="planned" if is_planned else "incident",
         incident=entry.number,
-        begin_utc=_time(entry.begin.time_us),
+        begin_utc=None if is_planned and is_vague(entry.begin) else _time(entry.begin.time_us),
         end_utc=_time(entry.end_us),
         ongoing="yes" if entry.lasts else "no",
         description=entry.title,
-    )
+    ).with_begin_bounds(entry.begin)
     downtimes = entry.downtimes or (ServiceDowntime("", Bounds()),)
     main, *others = (row._replace(service=service).with_downtime(length) for service, length in downtimes)
     if entry.recovery:
@@ -69,15 +76,19 @@ def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
 
 def _unnoticed_row(entry: UnnoticedEntry) -> _Row:
     """Return a note with a downtime.  Programs rely on the list of kinds, so it has no kind of its own."""
-    return _Row(
-        "note",
-        begin_utc=_time(entry.begin.time_us),
-        end_utc=_time(entry.end.time_us if entry.end else None),
-        ongoing="no" if entry.end else "yes",
-        service=entry.service,
-        description=entry.sentence,
-        unnoticed="certain" if entry.is_certain else "possible",
-    ).with_downtime(entry.length)
+    return (
+        _Row(
+            "note",
+            begin_utc=_time(entry.begin.time_us),
+            end_utc=_time(entry.end.time_us if entry.end else None),
+            ongoing="no" if entry.end else "yes",
+            service=entry.service,
+            description=entry.sentence,
+            unnoticed="certain" if entry.is_certain else "possible",
+        )
+        .with_downtime(entry.length)
+        .with_begin_bounds(entry.begin)
+    )
 
 
 def _total_rows(overview: Overview) -> Iterator[_Row]:

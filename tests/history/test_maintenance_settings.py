@@ -1,5 +1,7 @@
 """When a maintenance can have begun, and what ends is-managed-default=false.  All lines are made up."""
 
+import csv
+
 import pytest
 
 from ha_report.diagnosis.advice.unmanaged import holds_on
@@ -12,6 +14,7 @@ from ha_report.history.settings.present import Outcome, settings_of
 from ha_report.history.unwatched_periods import unwatched_periods
 from ha_report.incidents.planned_work import planned_periods
 from ha_report.knowledge.actions import Action, Verb
+from tests.reports.postmortem import shop_cluster
 from tests.support.outputs import printed
 from tests.support.timed_logs import CONTROLLER, at, line, logs, started, write
 
@@ -114,3 +117,18 @@ def test_the_list_gives_both_bounds_of_a_maintenance_that_began_between_two_stat
     write(tmp_path, {"first.txt": [*earlier, *running], "second.txt": OF_CLUSTER})
     words = " ".join(printed("list", tmp_path).split())
     assert "between 2026-11-23 00:10:00 and 2026-11-23 01:00:00" in words
+    [row] = (row for row in csv_of_list(tmp_path) if row["kind"] == "planned")
+    assert row["begin_utc"] == ""
+    assert (row["begin_earliest_utc"], row["begin_latest_utc"]) == ("2026-11-23 00:10:00", "2026-11-23 01:00:00")
+
+
+def test_the_csv_gives_the_beginning_of_planned_work_that_was_logged(tmp_path):
+    command = shop_cluster.sudo(999, "pcs resource move shop node02")
+    plan = shop_cluster.planned(1000, "Move       shop     ( node01 -> node02 )")
+    move = *shop_cluster.operation(1000, "stop", "node01"), *shop_cluster.operation(1002, "start", "node02")
+    rows = csv_of_list(shop_cluster.bundle(tmp_path, command, *plan, *move))
+    assert [row["begin_utc"] for row in rows if row["kind"] == "planned"] == ["2026-11-23 00:16:41"]
+
+
+def csv_of_list(folder):
+    return csv.DictReader(printed("list", folder, "--format", "csv").splitlines())
