@@ -9,6 +9,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import configurations, is_user_service, states_of
+from ha_report.cluster.config.operation_timeouts import most_frequent_monitor
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, ONE_COLLECTION, ROUNDING
@@ -154,8 +155,7 @@ def _configured_timeout_ms(data: ClusterData, pending: PendingOperation) -> int 
     if resource is None or own != configured_operation(data, pending, None):
         return None
     if (pending.operation, pending.interval_ms) == ("monitor", 0):
-        monitors = [each for each in resource.operations if each.name == "monitor" and each.interval_ms]
-        most_frequent = min(monitors, key=lambda monitor: monitor.interval_ms or 0, default=None)
+        most_frequent = most_frequent_monitor(resource.operations)
         if most_frequent and most_frequent.timeout_ms:
             return most_frequent.timeout_ms
     return _default_timeout_ms(data, pending)

@@ -9,6 +9,7 @@ from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.config.operation_timeouts import most_frequent_monitor
 from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
@@ -174,8 +175,7 @@ def _operation(data: ClusterData, resource: str, name: str, interval_s: int | No
         return matching[0] if len(matching) == 1 else None
     exact = next((operation for operation in matching if (operation.interval_ms or 0) // 1000 == interval_s), None)
     if exact is None and name == "monitor" and interval_s == 0:
-        # The most frequent monitor: most_frequent_monitor() in lib/pengine/pe_actions.c of Pacemaker.
-        return min(matching, key=lambda operation: operation.interval_ms or 0, default=None)
+        return most_frequent_monitor(matching)
     return exact
 
 
