@@ -4,13 +4,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.node_paths import has_fixed_content, status_of
 from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.impact.untested_repairs import UNTESTED_REPAIR
 from ha_report.evidence.validity.node_facts import has_changed_since
 from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.decided_troubles import trouble_of_finding
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
+from ha_report.results.untested_repair import UNTESTED_REPAIR
 
 
 def with_check_of_edited_file(data: ClusterData, finding: Finding) -> Finding:

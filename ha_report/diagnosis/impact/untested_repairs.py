@@ -14,11 +14,8 @@ from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
-from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Step, Steps
-
-UNTESTED_REPAIR = "untested repair"  # the name of the step
-_TEST_ONLY = "test only"  # in the name of a step for nodes that have got the repair
+from ha_report.results.step import Step, Steps
+from ha_report.results.untested_repair import TEST_ONLY, UNTESTED_REPAIR
 
 
 def untested_repair_steps(
@@ -59,15 +56,6 @@ def steps_after_shared_repair(data: ClusterData, failures: Sequence[Failure]) ->
     return (test,) if test else ()
 
 
-def nodes_awaiting_test(finding: Finding) -> tuple[str, ...]:
-    """Return the nodes of `finding` that have been repaired, if a test there is all that is left to do."""
-    names = [step.name for step in finding.steps if step.purpose is not Purpose.PREVENT]
-    if len(names) != 1 or names[0][:2] != (UNTESTED_REPAIR, _TEST_ONLY):
-        return ()
-    _kind, _state, _resource, *nodes = names[0]
-    return tuple(map(str, nodes))
-
-
 def _is_same_outage(data: ClusterData, one: Failure, other: Failure) -> bool:
     """Say whether the resource did not start anywhere between the failures `one` and `other`."""
     if one.time_us is None or other.time_us is None:
@@ -90,7 +78,7 @@ def _test_step(
         others=listed(sorted(untried)),
         change=repairs[-1].what,
     )
-    return Step(sentence).named(UNTESTED_REPAIR, _TEST_ONLY, failure.resource, *sorted(untried))
+    return Step(sentence).named(UNTESTED_REPAIR, TEST_ONLY, failure.resource, *sorted(untried))
 
 
 def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Collection[str]) -> list[Change]:

@@ -6,7 +6,6 @@ from ha_report.answer.healthy_headline import has_logs
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.impact.untested_repairs import nodes_awaiting_test
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.history.periods import history_of
@@ -18,6 +17,7 @@ from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
+from ha_report.results.untested_repair import nodes_awaiting_test
 from ha_report.views.postmortem.cause_row import cause_row, explanation
 from ha_report.views.postmortem.downtimes import shared_length
 from ha_report.views.postmortem.paragraphs import labelled, paragraph
