@@ -65,9 +65,10 @@ def _occurrences(
         faults = []
     second_failures = {each.claim for each in circumstances.hindrances if each.followed_fault}
     later = [link for link in entry.account if link.claim is not None and link.claim in second_failures]
+    blamed_on_change = later if circumstances.change and circumstances.change.broke_restart else faults
     for link in (*faults, *later):
         finding = None if link.claim is None else findings.get(link.claim)
-        change = circumstances.change if link in faults else None
+        change = circumstances.change if link in blamed_on_change else None
         if link.kind in OUTAGES and finding is None and change is None:
             continue
         text = _fault_text(finding) if finding else link.statement.text
