@@ -4,12 +4,14 @@ import pytest
 
 from tests.reports.postmortem.shop_cluster import (
     BACK,
+    CONFIGURATION,
     FAILED_ON_SPARE,
     bundle,
     failed_restart,
     logged,
     operation,
     parameter_edit,
+    postmortem,
     review,
     sudo,
 )
@@ -27,6 +29,24 @@ def test_only_a_change_to_what_failed_is_cited(tmp_path, is_repaired):
     [row] = review(bundle(tmp_path, *STUCK, *repair, other, *BACK))
     assert "Gone" in row
     assert "logrotate" not in row
+    assert ("/run/shop" in row) is is_repaired
+
+
+@pytest.mark.parametrize("is_repaired", [False, True])
+def test_files_that_changed_with_the_start_do_not_displace_the_repair(tmp_path, is_repaired):
+    midnight = 1795392000
+    rows = [
+        f"-rw-------\tuid=0(root)\tgid=0(root)\t{midnight - 99}\t{midnight + 1199}\t0\t-\t/etc/shop/{name}"
+        for name in "abc"
+    ]
+    (tmp_path / "node01").mkdir()
+    files = {"node01/paths.txt": ["# ha-report: paths", *rows]}
+    configuration = [each.replace("Dummy", "Dummy params fake=/etc/shop") for each in CONFIGURATION]
+    repair = parameter_edit(1185, 7, "/run/shop") if is_repaired else []
+    folder = bundle(tmp_path, *STUCK, *repair, *BACK, configuration=configuration, **files)
+    assert ("/etc/shop/c" in postmortem(folder)) is not is_repaired
+    [row] = review(folder)
+    assert "/etc/shop" not in row
     assert ("/run/shop" in row) is is_repaired
 
 
