@@ -13,6 +13,7 @@ from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Evidence, OcfRc
 from ha_report.cluster.nodes.node_network import canonical_form
 from ha_report.cluster.service_names import names_in_command
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.command_effects import Effect
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
@@ -27,6 +28,7 @@ from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
 from ha_report.diagnosis.messages.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.on_trouble import evidence_on, evidence_on_failure
 from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble
@@ -61,6 +63,7 @@ _NETWORK = lazy_compile(
 _NETWORK_STOPPED = lazy_compile(r"Stopp(?:ing|ed) network(?:ing)?\.service")
 
 _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
+_SHORTENED_CONTROL_COMMAND = lazy_compile(r"\S*(?:ctl|ctlcluster|admin) (?:.* )?\.\.\.(?!\S)")
 _ADDRESS_REMOVAL = lazy_compile(r"ip (?:-\w+ )*a\w* d\w* (?:dev \S+ )?(?:local )?(?P<address>[^\s/]+)")
 _ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
@@ -263,7 +266,10 @@ def _service_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     else:
         steps = _find_cause_steps(data, failures)
     title = Phrase("it was no longer running")
-    if termination:
+    if was_stopped and command and command.user and command in _commands_before_shutdown(data, trouble):
+        title += Phrase(", as {user} had stopped it with {program}", user=command.user, program=command.subject)
+        lines = [*lines, *quotes(data, command.sources[:1])]
+    elif termination:
         title += Phrase(", {how}", how=termination)
     conclusion = Cause(
         kind=CauseKind.RULE,
@@ -322,8 +328,21 @@ def _stop_commands(data: ClusterData, trouble: Trouble) -> list[Change]:
 
 def _stop_command(data: ClusterData, trouble: Trouble) -> Change | None:
     """Return the first stop command that names the service."""
-    commands = _stop_commands(data, trouble)
+    commands = *_stop_commands(data, trouble), *_commands_before_shutdown(data, trouble)
     return next((each for each in commands if trouble.speakers & names_in_command(each.command_text)), None)
+
+
+def _commands_before_shutdown(data: ClusterData, trouble: Trouble) -> list[Change]:
+    """Return the control commands right before the service of `trouble` logged a request to shut down.
+
+    The collector leaves out most arguments of a command, and the word "stop" may be among them.
+    """
+    request = shutdown_request_line(data, trouble)
+    if request is None or request.time_us is None or trouble.node is None:
+        return []
+    begin_us, end_us = request.time_us - ROUNDING, request.time_us + ROUNDING
+    recent = (each for each in changes_on_node(data, trouble.node) if begin_us <= each.time_us <= end_us)
+    return [change for change in recent if _SHORTENED_CONTROL_COMMAND.match(change.command_text)]
 
 
 def _open_question(data: ClusterData, trouble: Trouble, termination: str | None) -> str | None:
