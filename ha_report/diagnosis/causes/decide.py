@@ -119,6 +119,8 @@ def _offers(
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
     signal = None if result.basis.names_cause else signal_cause(data, trouble)
     missing_process = missing_process_cause(trouble, said.headline or said.reason)
+    if missing_process:  # that message is no error to correct
+        said = said._replace(headline=None, reason=None)
     offers = [
         result,
         row,
@@ -129,7 +131,7 @@ def _offers(
         signal,
         missing_process,
         None
-        if missing_process or is_beside_kill(signal, said.headline)
+        if is_beside_kill(signal, said.headline)
         else _quotation(ending, said.headline or _wait_to_quote(data, trouble, row)),
         _earlier_cause(data, trouble, result),
     ]

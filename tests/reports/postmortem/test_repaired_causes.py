@@ -42,6 +42,7 @@ def test_the_repair_of_a_denied_path_confirms_the_cause_of_the_failed_restart(tm
     crash, _, restart = text.splitlines()[0].partition("; then ")
     assert crash.endswith("its process had ended")
     assert "administrator" not in crash
+    assert "No such process" not in form_row(text, "Open")
     assert f"{cause} after an administrator" in restart
     assert "It started once the permissions" in form_row(text, "Cause (certain)")
 
