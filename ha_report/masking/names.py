@@ -34,8 +34,8 @@ def learn_names(pseudonyms: Pseudonyms, data: ClusterData, settings: Iterable[tu
     )
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
-    for file, text in _beginnings(data):
-        pseudonyms.learn(file, text)
+    for file_name, text in _beginnings(data):
+        pseudonyms.learn(file_name, text)
         pseudonyms.learn_anywhere(text)
     for file in data.facts_of_all_times:
         if isinstance(file.facts, NetworkFacts):

@@ -209,7 +209,7 @@ def _scheduler_hindrances(
     if account.course.obstacle_facts or not has_left:
         return
     for reason in account.course.obstacles:
-        if fact_with_id(data, reason.facts[0]).kind in OUTAGES and node not in values_in(reason.text):
+        if fact_with_id(data, reason.facts[0]).kind in OUTAGES and node not in set(values_in(reason.text)):
             clause = Phrase("no other node could take {service}", service=outage.service)
             if len(reason.text) <= _LONGEST_REASON:
                 clause = Phrase("{what} ({why})", what=clause, why=as_clause(reason.text))
@@ -245,7 +245,7 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
     later = [each for each in account.explained_links if each.link is not account.fault.link]
     for link, finding in later:
         if link.kind is FactKind.FENCING_FAILED and link.role is LinkRole.OBSTACLE:
-            clause = Phrase("the cluster could not fence {node}", node=link.node)
+            clause: str = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
                 clause = finding.wording.gist.with_failure or finding.headline
             origin = _disabling_of_device(data, finding, link.time.time_us) if finding else None

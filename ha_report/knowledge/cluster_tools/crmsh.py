@@ -63,8 +63,8 @@ def actions_of(arguments: Sequence[str]) -> Actions | None:
     match [word for word in arguments if not word.startswith("--")]:
         case ["node", command, *rest]:
             return _node_actions(command, rest)
-        case ["resource", "param", resource, "set" | "delete", name, *value]:
-            return requests.parameters(resource, {name: next(iter(value), None)})
+        case ["resource", "param", resource, "set" | "delete", name, *rest]:
+            return requests.parameters(resource, {name: next(iter(rest), None)})
         case ["resource", command, *rest]:
             return _resource_actions(command, rest)
         case ["maintenance", "on" | "off" as switch, *resources]:

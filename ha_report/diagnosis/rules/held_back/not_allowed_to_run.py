@@ -78,7 +78,8 @@ from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
-from ha_report.history.operations.folded_failures import Failure, failures
+from ha_report.history.operations.folded_failures import failures
+from ha_report.history.operations.model import Failure
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
