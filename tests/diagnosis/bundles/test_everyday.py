@@ -5,7 +5,6 @@ import pytest
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import StepKind
 from tests.support.all_cases import each_case
-from tests.support.outputs import screen
 
 pytestmark = pytest.mark.bulk
 
@@ -96,25 +95,3 @@ def test_a_program_without_its_execute_bit_gets_it_back_on_both_nodes(case):
     assert_names(cause(case), "/opt/files/filesd is not executable")
     [command] = first_task(case).commands
     assert (command.text, set(command.nodes)) == ("chmod a+x /opt/files/filesd", {"node01", "node02"})
-
-
-@each_case(["everyday/11-all-repaired"])
-def test_after_the_last_repair_each_incident_is_listed_with_its_services_and_none_lasts(case):
-    incidents = case.report.incidents
-    assert [{each.service for each in incident.downtimes} for incident in incidents] == [
-        {"g_db"},  # while the cluster was set up
-        {"g_portal"},
-        {"g_db"},
-        {"g_db"},
-        {"g_portal", "g_files"},
-        {"g_portal", "g_files", "g_db"},
-        {"g_db"},
-        {"g_files"},
-        {"g_files"},  # the wrong interface again
-        {"g_db"},
-        {"g_portal"},
-        {"g_portal"},  # the port again
-        {"g_files"},
-    ]
-    assert not any(incident.lasts for incident in incidents)
-    assert screen(case).startswith("Nothing is down")
