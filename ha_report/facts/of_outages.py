@@ -181,7 +181,7 @@ def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[
     """Split an UNSEEN period at a start without a result, or where the logs break off: until then, the resource was down."""
     doubt_us = None
     if fact.kind is FactKind.UNSEEN:
-        doubt_us = _first_doubt_us(data, name, fact) or _down_in_earlier_bundle_us(data, fact)
+        doubt_us = last_of(_first_doubt_us(data, name, fact), _down_in_earlier_bundle_us(data, fact))
     if doubt_us is None:
         yield fact
         return
