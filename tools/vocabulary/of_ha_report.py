@@ -53,7 +53,7 @@ def main() -> None:
     packages.read(lines_of(PACKAGES))
     samples = {sample for text in {*_code_texts(), *_knowledge_texts()} for sample in samples_of(text)}
     uses.add(samples | {sample.capitalize() for sample in samples if _PHRASE.match(sample)})  # many ignore the case
-    uses.add([*keywords.vocabulary(), *OTHER_WORDS, *_times()])
+    uses.add([*keywords.vocabulary(), *OTHER_WORDS, *_times(), *_access_letters()])
     lines = [line for word in sorted(uses.counts) if len(word) > 1 for line in _lines_of(word, uses, packages)]
     OWN.write_text("\n".join([HEAD, *lines, ""]), "utf-8")
 
@@ -74,6 +74,12 @@ def _times() -> Iterator[str]:
         yield name
         for month in (1, 7):
             yield datetime(2020, month, 1, tzinfo=ZoneInfo(name)).tzname() or ""
+
+
+def _access_letters() -> Iterator[str]:
+    """Yield each word that need_tests.sh can make of the tests that a path passes, such as "edsrwx"."""
+    for letters in product(("d", "S", ""), *((letter, "") for letter in "srwx")):
+        yield "e" + "".join(letters)
 
 
 def _code_texts() -> Iterator[str]:
