@@ -90,11 +90,22 @@ def public_names(
     stand_ins = stand_ins_for(finder, found, taken, software_words().own)
     stand_ins = replace(stand_ins, by_word=stand_ins.by_word | misspelt_stand_ins(data, stand_ins.by_word))
     public = PublicNames(cleaner, stand_ins, PrefixedNames(), [])
+    daemons = _daemon_stand_ins(public, _resources(data))
+    public = replace(public, stand_ins=replace(stand_ins, by_word=stand_ins.by_word | daemons))
     if kept_words:
         replaced = set(map(plain_form, stand_ins.by_word))
         unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
         public = replace(public, unused_words=unused).keeping([*words_in("\n".join(kept_words))])
     return replace(public, prefixed=resource_prefixes(data, public.of_name))
+
+
+def _daemon_stand_ins(names: PublicNames, resources: Iterable[str]) -> dict[str, str]:
+    """Return stand-ins for the daemons that are named after `resources`: portald is rsc1d if portal is rsc1.
+
+    The diagnosis finds the messages of a service by that likeness.
+    """
+    renamed = {name: names.of_name(name) for name in resources if f"{name}d" in names.stand_ins.by_word}
+    return {f"{name}d": f"{public}d" for name, public in renamed.items() if public != name}
 
 
 def _pseudonyms_of(cleaner: BundleCleaner) -> Pseudonyms:
