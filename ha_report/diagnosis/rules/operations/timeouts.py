@@ -196,11 +196,11 @@ def _load_parts(lines: Sequence[Evidence]) -> Iterator[Part]:
     loads = {line: float(match["load"]) for line in lines if (match := _CPU_LOAD.search(line.text))}
     if loads:
         line = max(loads, key=loads.__getitem__)
-        sentence = Phrase("Pacemaker reported a high CPU load of {load} at that time.", load=f"{loads[line]:.1f}")
+        sentence = Phrase("Pacemaker reported a high CPU load of {load} around that time.", load=f"{loads[line]:.1f}")
         yield Part(Aspect.OPEN, sentence, (line,))
     elif stalls := [(line, match[0]) for line in lines if (match := _STALL.search(line.text))]:
         line, words = stalls[0]
-        yield Part(Aspect.OPEN, Phrase("At that time the log says: {words}.", words=words), (line,))
+        yield Part(Aspect.OPEN, Phrase("Around that time the log says: {words}.", words=words), (line,))
 
 
 def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
