@@ -13,7 +13,10 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 
-_REDIRECTION = lazy_compile(r"(?<= )(?P<stream>[12&]?)>>? ?(?P<path>/(?!dev/)[\w./+@-]*\w)(?![^\s\"';&)])")
+# Agents also redirect into devices, the kernel's settings, configuration files and PID files, which hold no output.
+_REDIRECTION = lazy_compile(
+    r"(?<= )(?P<stream>[12&]?)>>? ?(?P<path>/(?!(?:dev|proc|sys|etc)/)[\w./+@-]*\w)(?<!\.pid)(?![^\s\"';&)])"
+)
 
 
 def output_file_step(data: ClusterData, decisions: Iterable[Decision]) -> Step | None:

@@ -79,6 +79,9 @@ def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, la
         (">> /var/log/shop.out 2>> /var/log/shop.err", "/var/log/shop.err"),
         (">> /var/log/shop.out 2>&1", "/var/log/shop.out"),
         (">> /dev/null 2>&1", None),
+        (">> /var/log/shop.out 2>&1 & echo $! > /run/shop.pid", "/var/log/shop.out"),
+        ("> /proc/sys/net/ipv4/ip_forward", None),
+        ("> /etc/shop/shop.conf", None),
     ],
 )
 def test_the_search_reads_the_file_that_the_agent_names(tmp_path, redirection, file):
