@@ -18,8 +18,10 @@ _WAITING = lazy_compile(
     r"(?!(?:new |incoming |a |the next )?(?:client )?(?:connection|request|client|job|message|event|work|input)s?\W*(?:$|on ))"
 )
 # A pause of a fixed length that begins now: neither a limit ("up to"), nor time that has passed, nor a wait to retry.
+# An idle worker sleeps, too, so any pause but a drain must say what it precedes.
 _PAUSE = lazy_compile(
-    r"(?i)^(?:\w+: )?(?:draining|sleeping|pausing|waiting)(?: (?:\w+ )?(?:connections|requests|sessions|clients))?"
+    r"(?i)^(?:\w+: )?(?:draining|(?:sleeping|pausing|waiting)(?=.* before ))"
+    r"(?: (?:\w+ )?(?:connections|requests|sessions|clients))?"
     r" (?:for )?(?P<seconds>\d{1,5}) ?(?:s|secs?|seconds)(?: before (?:stopping|starting|shutdown|shutting down))?\W*$"
 )
 

@@ -39,6 +39,8 @@ def test_a_pause_that_outlasts_the_timeout_is_the_cause(tmp_path, message):
     [
         ["draining sessions for 5s"],
         ["waiting up to 45s"],
+        ["worker: sleeping 60s"],
+        ["Waiting 30 seconds..."],
         ["waiting 45s for the database"],
         ["draining sessions for 45s", "no sessions are left"],
     ],
