@@ -28,31 +28,31 @@ def restored_access_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the paths to which a message of `inquiry` was denied access, and whose repair let the service start."""
     denials = (message for message in inquiry.messages if Error.DENIED in message.errors)
     for path in dict.fromkeys(path for message in denials for path in message.paths):
-        grant = _successful_grant(inquiry, path)
-        if grant is None:
+        grants = _successful_grants(inquiry, path)
+        if not grants:
             continue
-        if _GRANT_OF_EXECUTION.match(grant.command_text):
+        if all(_GRANT_OF_EXECUTION.match(grant.command_text) for grant in grants):
             title = Phrase("{path} was not executable", path=path)
         else:
             title = Phrase("the permissions of {path} denied it access", path=path)
         sentence = Phrase("It started once the permissions of {path} had been changed.", path=path)
-        yield Fault(CERTAIN, path, title, (inquiry.fact(sentence, *grant.sources),), ())
+        yield Fault(CERTAIN, path, title, (inquiry.fact(sentence, *grants[0].sources),), ())
 
 
-def _successful_grant(inquiry: Inquiry, path: str) -> Change | None:
-    """Return the chmod or chown of `path` between the last failure on a node and the next start there, if that lasted."""
+def _successful_grants(inquiry: Inquiry, path: str) -> list[Change]:
+    """Return each chmod or chown of `path` between the last failure on a node and the next start there, if that lasted."""
     data, resource, failed_us = inquiry.data, inquiry.resource, inquiry.failed_us
     if failed_us is None:
-        return None
+        return []
     starts = (next_start(data, resource, node, failed_us) for node in cluster_nodes(data))
     start = min(filter(None, starts), key=lambda each: each.begin_us, default=None)
     if start is None or start.node is None:
-        return None
+        return []
     run = last_good_run(data, resource, start.node, start.begin_us + 1)
     failures = (each for each in failures_of_resource(data, resource) if each.node == start.node)
     times_us = [time_us for each in failures for time_us in failure_times_us(each) if time_us < start.begin_us]
     has_failed_there = max(times_us, default=0) >= failed_us - CLUSTER_REACTION
     if run is None or run.begin_us < failed_us or not has_failed_there:
-        return None
+        return []
     changes = changes_to(data, start.node, path, max(times_us), start.begin_us)
-    return next((change for change in changes if _GRANT.match(change.command_text)), None)
+    return [change for change in changes if _GRANT.match(change.command_text)]

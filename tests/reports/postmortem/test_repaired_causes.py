@@ -13,7 +13,7 @@ def agent(second, words, node="node01"):
     return line(second, f"Dummy(shop)[70]: ERROR: {words}", node)
 
 
-def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: kill: No such process"):
+def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: kill: No such process", more=()):
     log = [
         sudo(900, f"install -m 644 shopd.new {PROGRAM}", "node01"),
         sudo(900, f"install -m 644 shopd.new {PROGRAM}", "node02"),
@@ -24,6 +24,7 @@ def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: 
         agent(1006.5, f"nohup: failed to run command '{PROGRAM}': Permission denied", "node02"),
         sudo(1190, repair, "node01"),
         sudo(1190, repair, "node02"),
+        *more,
         sudo(1198, "pcs resource cleanup shop"),
         *operation(1200, "start", "node02"),
     ]
@@ -52,6 +53,13 @@ def test_another_repair_does_not_confirm_the_permissions(tmp_path, repair):
     row = form_row(crash_after_deployment(tmp_path, repair), "Cause")
     assert "certain" not in row
     assert "not executable" not in row
+
+
+def test_of_two_repairs_of_a_path_neither_is_singled_out(tmp_path):
+    text = crash_after_deployment(
+        tmp_path, f"chmod a+x {PROGRAM}", more=[sudo(1194, f"chown shop {PROGRAM}", "node02")]
+    )
+    assert f"the permissions of {PROGRAM} denied it access" in text.splitlines()[0]
 
 
 def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
