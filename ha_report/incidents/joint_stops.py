@@ -61,8 +61,7 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
     # In order of time.  Within one instant, orderly stops come last, so that they can follow a failure.
     for position, piece in sorted(enumerate(pieces), key=lambda each: (order_of(each[1].first_fact), each[0] in stops)):
         fact = piece.first_fact
-        is_on_unknown_node = fact.node is None and len(known_nodes(data)) > 1
-        if fact.resource is None or is_intended(piece) or is_on_unknown_node:
+        if fact.resource is None or is_intended(piece):
             continue
         before = latest.get(fact.node)
         latest[fact.node] = position
@@ -75,6 +74,10 @@ def links_by_sequence(data: ClusterData, pieces: Sequence[TroublePiece]) -> Iter
 
 def _follows_directly(data: ClusterData, earlier: TroublePiece, stop: Fact) -> bool:
     """Say whether `stop` followed `earlier` within the time that a stop may take, and before `earlier` was over."""
+    is_on_unknown_node = stop.node is None and len(known_nodes(data)) > 1
+    is_still_down = earlier.outage is not None and any(fact.lasts for fact in earlier.outage.facts)
+    if is_on_unknown_node and not is_still_down:  # then nothing shows that the two were ever down together
+        return False
     is_in_time = order_of(stop) - order_of(earlier.first_fact) <= longest_stop_us(data, str(stop.resource))
     return is_in_time and onset_us(stop.begin) <= max(fact.span[1] for fact in (earlier.first_fact, *earlier.shared))
 
