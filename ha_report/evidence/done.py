@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from operator import attrgetter
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import FILE, NODE_KINDS, PACKAGE, Change
@@ -156,11 +156,16 @@ def _is_done_on_primary(data: ClusterData, trouble: Trouble, change: Change) -> 
     return copy_at(data, trouble.resource, change.node or "", trouble.time_us).state is CopyState.PRIMARY
 
 
+@per_cluster
+def _managed_units(data: ClusterData) -> set[str | None]:
+    configured = {unit_name(resource.agent) for resource in configured_resources(data)}
+    return configured | {unit_name(row.agent) for row in data.resources}
+
+
 def _jobs(
     data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Sequence[LogMessage]
 ) -> Iterator[Clue]:
-    managed = {unit_name(resource.agent) for resource in configured_resources(data)}
-    managed.update(unit_name(row.agent) for row in data.resources)
+    managed = _managed_units(data)
     by_unit = grouped(messages, lambda message: f"{message.program}.service")
 
     @cache
