@@ -204,12 +204,12 @@ def test_a_start_that_syslog_dates_later_than_the_journal_is_no_second_run(show,
 
 
 @pytest.mark.parametrize(("usual", "is_advised"), [("18.100s", True), ("90ms", False)])
-def test_a_longer_timeout_is_for_what_is_usually_slow_and_otherwise_the_recorder(show, usual, is_advised):
+def test_a_longer_timeout_is_only_for_what_is_usually_slow(show, usual, is_advised):
     good = logged(
         30, f"pacemaker-execd[7]: notice: till monitor (call 9, PID 8) exited with status 0 (execution time {usual})"
     )
     text = show(log=[STARTED, good, TIMED_OUT])
-    assert ("raise its timeout" in text, "watch on --record" in text) == (is_advised, not is_advised)
+    assert ("raise its timeout" in text) == is_advised
 
 
 def test_a_failed_fencing_has_what_its_agent_waited_for(show):

@@ -299,7 +299,7 @@ def test_notes_beyond_the_limit_are_only_counted(tmp_path, monkeypatch):
     monkeypatch.setattr("ha_report.answer.address_checks._MAX_NOTES", 0)
     _, screen = shown(tmp_path, *SERVED, listening(ADMIN))
     assert "`ha-report audit` lists 1 more" in screen
-    assert "7500" not in screen
+    assert screen.count("7500") == screen.count("web (7500)") == 1  # among the ports, and in no note
 
 
 @pytest.mark.parametrize("name", NOTES)
