@@ -42,14 +42,16 @@ def _is_worth_telling(deadline: Deadline, now_us: int | None) -> bool:
     pending = deadline.pending
     if pending.begin_us and now_us:
         return now_us - pending.begin_us >= QUICK_COMMAND
-    return pending.operation == "stop" or (deadline.timeout_ms is not None and pending.operation != "monitor")
+    if pending.operation == "stop":
+        return True
+    return deadline.timeout_ms is not None and pending.operation != "monitor"
 
 
 def _sentence(data: ClusterData, deadline: Deadline, response: str, now_us: int | None) -> str:
     """Return when the operation of `deadline` times out, as exactly as is known, and the cluster's `response`."""
     words = {"operation": _operation_phrase(deadline.pending), "response": response}
     if deadline.timeout_ms is None:
-        return Phrase("if {operation} times out, {response}. These files do not show the timeout", **words)
+        return Phrase("if {operation} times out, {response}. Its timeout is not known", **words)
     words["timeout"] = duration_text(deadline.timeout_ms / 1000)
     if deadline.time_us is None:
         return Phrase("if {operation} takes more than {timeout} in all, {response}", **words)

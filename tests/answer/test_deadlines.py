@@ -157,9 +157,7 @@ def edit(words):
 
 
 TIMED_OUT = result("09:00:00", "stop", "Timed Out after 40s") + result("09:05:00", "start", "ok")
-UNKNOWN = (
-    "if the stop of db times out, by default the cluster fences red, which also takes down web. These files do not"
-)
+UNKNOWN = "if the stop of db times out, by default the cluster fences red, which also takes down web. Its timeout is not known"
 
 
 @pytest.mark.parametrize(
