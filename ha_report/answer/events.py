@@ -353,9 +353,8 @@ class _Table:
         everywhere = {ban.resource for bans in bans_by_position.values() for ban in bans if ban.node is None}
         covered = set()
         for position, bans in bans_by_position.items():
-            if all(
-                ban.node and ban.resource in everywhere and ban.ban_cause is not BanCause.CONSTRAINT for ban in bans
-            ):
+            has_constraint = any(ban.ban_cause is BanCause.CONSTRAINT for ban in bans)
+            if not has_constraint and all(ban.node and ban.resource in everywhere for ban in bans):
                 covered.add(position)
         self.rows = [row for position, row in enumerate(self.rows) if position not in covered]
 

@@ -69,7 +69,9 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
 
 def _disabling_in_the_way(data: ClusterData, findings: Sequence[Finding], fault: Finding | None) -> Finding | None:
     """Return the one of `findings` that says that the resource of `fault` is down only as another is disabled."""
-    if fault is None or fault.claim.outages or fault.resource not in waiting_for_disabled(data):
+    if fault is None or fault.claim.outages:
+        return None
+    if fault.resource not in waiting_for_disabled(data):
         return None
     held_back = (each for each in findings if each.claim.topic is Topic.HELD_BACK)
     return next((each for each in held_back if fault.resource in each.claim.outages), None)

@@ -469,7 +469,9 @@ def _is_loss(trouble: Fact) -> bool:
 def _is_only_absence(subject: Subject) -> bool:
     """Say whether `subject` is only that nodes are offline, since a time and for a reason that the files do not show."""
     incident = subject.incident
-    if incident is None or incident.outages or any(finding.basis.names_cause for finding in subject.findings):
+    if incident is None or incident.outages:
+        return False
+    if any(finding.basis.names_cause for finding in subject.findings):
         return False
     return all(fact.onset is Onset.UNKNOWN and fact.begin.earliest_us is None for fact in incident.troubles)
 
@@ -512,7 +514,9 @@ def _was_disruptive(data: ClusterData, incident: Incident) -> bool:
     if not incident.troubles:
         was_long = any((outage.length.earliest_us or 0) >= QUICK_RECOVERY for outage in incident.outages)
         return was_long and not incident.may_be_planned
-    return bool(incident.outages) or any(map(_is_loss, incident.troubles)) or has_unseen_interruption(data, incident)
+    if incident.outages:
+        return True
+    return any(map(_is_loss, incident.troubles)) or has_unseen_interruption(data, incident)
 
 
 def _harms_service(finding: Finding) -> bool:
