@@ -56,7 +56,9 @@ MARGINS = {
 }
 # Figures that are repeated as another program printed them.
 QUOTED = {
+    "ha_report/diagnosis/advice/operations.py": {"pause"},
     "ha_report/diagnosis/rules/addresses/unreachable.py": {"time_ms"},
+    "ha_report/diagnosis/rules/operations/timeouts.py": {"pause"},
     "ha_report/knowledge/data/agents/mysql.toml": {"lag"},
     "ha_report/knowledge/data/daemons/pacemaker_join.toml": {"seconds"},
     "ha_report/knowledge/data/daemons/quorum_device.toml": {"ms"},
