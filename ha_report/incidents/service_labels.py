@@ -15,7 +15,8 @@ def service_labels(data: ClusterData) -> dict[str, str]:
     """Return the description of each service in `data` that has one.  No two services get the same."""
     labels = {service.name: _label_of(data, service) for service in services_of(data)}
     uses = Counter(labels.values())
-    return {name: label for name, label in labels.items() if label and label != name and uses[label] == 1}
+    described = {name: label for name, label in labels.items() if label and label != name}
+    return {name: label for name, label in described.items() if uses[label] == 1}
 
 
 def _label_of(data: ClusterData, service: ClientService) -> str | None:

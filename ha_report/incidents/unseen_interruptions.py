@@ -17,8 +17,10 @@ def has_unseen_interruption(data: ClusterData, incident: Incident) -> bool:
 def _is_failed_restart(data: ClusterData, trouble: Fact) -> bool:
     """Say whether `trouble` is a failed start of a service that had run before, and has only one instance."""
     name = trouble.resource
-    if trouble.kind is not FactKind.FAILED or trouble.operation is not Operation.START or not name:
+    if trouble.kind is not FactKind.FAILED or trouble.operation is not Operation.START:
         return False
-    if trouble.time_us is None or name in multi_node_resources(data) or service_of(data, name) is None:
+    if not name or trouble.time_us is None:
+        return False
+    if name in multi_node_resources(data) or service_of(data, name) is None:
         return False
     return any(order_of(run) < order_of(trouble) for run in facts_of_resource(data, name, FactKind.RAN))

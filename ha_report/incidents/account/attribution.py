@@ -29,7 +29,9 @@ def tie_of_change(data: ClusterData, incident: Incident, change: Fact, *, is_in_
     if fault is None or not _was_well(data, fault, order_of(change)):
         return Tie.TIME
     is_held_up = fault.lasts and bool(pending_operations(data))
-    if (fault.kind is FactKind.FAILED or is_held_up) and _is_move(change):  # it only uncovered the fault
+    # A ban or standby does not make an operation fail or hang: it only calls for the operation that shows the fault.
+    only_uncovered_fault = (fault.kind is FactKind.FAILED or is_held_up) and _is_move(change)
+    if only_uncovered_fault:
         return Tie.TIME
     if is_in_proof:
         return Tie.OBJECT

@@ -47,11 +47,14 @@ def hindrances_of(
     facts, the command that ended the outage, the standbys in sudo's log, or the scheduler's reasons.
     """
     outage, fault = incident.main_outage, account.fault.finding
-    if outage is None or (fault and fault.claim.topic is Topic.HELD_BACK):  # whose headline says what holds it back
+    if outage is None:
+        return ()
+    if fault and fault.claim.topic is Topic.HELD_BACK:  # whose headline says what holds it back
         return ()
     maintenance = tuple(_maintenance_hindrances(data, incident, outage))
     failed_after_change = follows_change and _began_with_start(incident)
-    if failed_after_change or (account.recovery and not account.recovery.is_by_hand):
+    recovered_unaided = account.recovery and not account.recovery.is_by_hand
+    if failed_after_change or recovered_unaided:
         return maintenance
     states = [_state_hindrance(data, fact, outage) for fact in _earlier_states(data, incident, outage, account)]
     if not states and (release := typed_release(data, incident)):
@@ -76,15 +79,20 @@ def _obstacles(data: ClusterData, incident: Incident, outage: ServiceOutage, acc
 def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> str | None:
     """Return a clause on the request that took the main service of `incident` off its node, if nothing failed."""
     outage = incident.main_outage
-    if incident.troubles or outage is None or (node := outage.facts[0].node) is None:
+    if incident.troubles or outage is None:
+        return None
+    node = outage.facts[0].node
+    if node is None:
         return None
     for fact in (*_obstacles(data, incident, outage, account), *filter(None, [incident.request])):
         is_there = fact.node == node
         if is_there and fact.onset is Onset.REQUEST:
             return Phrase("the cluster was stopped on {node}", node=node)
-        if (is_there and fact.kind is FactKind.STANDBY) or node_put_in_standby(data, fact) == node:
+        is_standby_there = is_there and fact.kind is FactKind.STANDBY
+        if is_standby_there or node_put_in_standby(data, fact) == node:
             return Phrase("{node} was put in standby", node=node)
-        if (is_there and fact.ban_cause is BanCause.CONSTRAINT) or bans_resource(data, fact):
+        is_ban_there = is_there and fact.ban_cause is BanCause.CONSTRAINT
+        if is_ban_there or bans_resource(data, fact):
             return Phrase("{service} was moved off {node}", service=outage.service, node=node)
     return None
 
@@ -103,7 +111,9 @@ def _earlier_states(
         is_of_spare = fact.node not in (None, outage.facts[0].node)
         is_state = fact.kind in (FactKind.BANNED, FactKind.STANDBY, FactKind.ABSENT)
         is_older = fact.begin.earliest_us is None or order_of(fact) < begin_us - SLOW_COMMAND
-        if is_of_spare and is_state and is_older and not _is_effect(fact, incident):
+        # The spare was already closed, as by a forgotten standby, and not by this incident's own failures.
+        was_already_closed = is_of_spare and is_state and is_older and not _is_effect(fact, incident)
+        if was_already_closed:
             spares.append(fact)
     arrival = run_after(data, outage.facts[-1])
     released = [fact for fact in spares if arrival and fact.node == arrival.node]
@@ -156,6 +166,7 @@ def _origin_of(data: ClusterData, state: Fact) -> DatedStatement | None:
     if state.follows:
         origin = fact_with_id(data, state.follows)
     else:
+        # If the files show neither a command nor a change behind the state, its own beginning has to do.
         origin = leaving_command(data, state) or change_at(data, state.time_us, state.constraint) or state
     return dated(origin)
 
@@ -181,7 +192,9 @@ def _typed_standbys(data: ClusterData, incident: Incident, outage: ServiceOutage
     failed start.
     """
     node, begin_us = outage.facts[0].node, outage.begin.latest_us
-    if node is None or begin_us is None or (outage.elapsed.earliest_us or 0) < SETTLED or _began_with_start(incident):
+    if node is None or begin_us is None:
+        return []
+    if (outage.elapsed.earliest_us or 0) < SETTLED or _began_with_start(incident):
         return []
     hindrances = []
     for spare in sorted(set(known_nodes(data)) - {node}):
@@ -220,7 +233,9 @@ def _scheduler_hindrances(
 def _maintenance_hindrances(data: ClusterData, incident: Incident, outage: ServiceOutage) -> Iterator[Hindrance]:
     """Yield the maintenance mode or `is-managed=false` in which the service of `outage` failed, and then stayed down."""
     first, begin_us = outage.facts[0], outage.begin.latest_us
-    if not incident.troubles or begin_us is None or first.resource is None:
+    if not incident.troubles:
+        return
+    if begin_us is None or first.resource is None:
         return
     names = name_and_parent_names(data, first.resource)
     modes = facts_during(data, (begin_us, begin_us), FactKind.MAINTENANCE, FactKind.HELD)
@@ -251,7 +266,9 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
             origin = _disabling_of_device(data, finding, link.time.time_us) if finding else None
             return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, origin, claim=link.claim)]
     for link, finding in later:
-        if finding and link.is_setback and link.kind is FactKind.FAILED:
+        if not finding:
+            continue
+        if link.is_setback and link.kind is FactKind.FAILED:
             failure = fact_with_id(data, link.statement.facts[0])
             if failure.operation in (Operation.START, Operation.PROMOTE):
                 clause = finding.wording.gist.with_failure or finding.headline

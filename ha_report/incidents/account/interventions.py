@@ -156,6 +156,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
             return link_of(LinkRole.TRIGGER, request.begin, statement_of(text, shutdowns), shutdowns)
     is_period = request.end != request.begin  # a standby has a length, whereas a command is an instant
     is_outside_period = is_period and request not in incident.facts
+    # The end of a standby, ban or absence let the service move back, so that end is the trigger.
     is_return = is_outside_period and (incident.is_planned or request.span[1] <= order_of(incident.facts[0]) + ROUNDING)
     if is_return:
         link = end_link(LinkRole.TRIGGER, [request])
@@ -163,6 +164,7 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
             return link
     begin_us = incident.begin.latest_us
     is_dated_later = begin_us is not None and begin_us // SECOND < request.span[0] // SECOND
+    # A node stops its resources before it leaves, so a failure during its shutdown is dated before its absence.
     failed_while_leaving = request.kind is FactKind.ABSENT and is_dated_later and not incident.is_planned
     if failed_while_leaving:
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])

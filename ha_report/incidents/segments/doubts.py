@@ -56,6 +56,7 @@ def _unseen_beginnings(data: ClusterData, first: Fact, parts: tuple[str, ...], u
         return  # somebody stopped it by hand, so it was running
     is_unexplained = first.follows is None and decision_to_stop(data, first.resource, stopped_us) is None
     follows_failed_start = first.follows and fact_with_id(data, first.follows).operation is Operation.START
+    # The stop may be only a late step of a recovery from a failure that the logs do not show.
     may_have_been_down = is_unexplained or follows_failed_start or _follows_start_before_logs(data, first)
     if first.node and may_have_been_down:
         gaps = blind_spans(data, first.node).overlapping(stopped_us - LASTING_STATE, stopped_us)
