@@ -66,7 +66,7 @@ def listed(tmp_path):
 def test_the_schedulers_move_proves_that_a_service_ran_on_the_lost_node(listed):
     listing = listed(idle(0), *failover(600))
     [incident], [total] = listing["incidents"], listing["services"]
-    assert incident["response"] == "fenced red, started shop on blue"
+    assert incident["response"] == "fenced red, moved shop to blue"
     assert 40 <= total["seconds"]["least"] <= 45 <= total["seconds"]["most"]
 
 
@@ -140,7 +140,7 @@ def test_a_stop_of_the_whole_cluster_is_one_row_with_the_service_hit_hardest(lis
 def test_a_late_stop_belongs_to_the_change_that_aborted_the_transition(listed):
     listing = listed(*standby(100), result(300, "stop"), result(302, "start", node="red"))
     [work] = listing["planned"]
-    assert (listing["incidents"], work["response"]) == ([], "started shop on red")
+    assert (listing["incidents"], work["response"]) == ([], "moved shop to red")
     assert "put blue in standby" in work["title"]
 
 
