@@ -15,6 +15,7 @@ from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.results.step import commands_in
 from tests.diagnosis.causes import two_nodes
 from tests.support.cluster_data import data_of, diagnosed
+from tests.support.outputs import unwrapped
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -202,7 +203,7 @@ def test_a_constraint_that_left_no_node_for_a_while_is_an_incident(tmp_path):
     cluster.places["r_0"] = "node01"
     cluster.write()
     report = tmp_path / "report"
-    assert "r_0 had nowhere to run" in CliRunner().invoke(main, ["list", str(tmp_path)]).stdout
+    assert "r_0 had nowhere to run" in unwrapped(CliRunner().invoke(main, ["list", str(tmp_path)]).stdout)
     CliRunner().invoke(main, ["analyze", str(tmp_path), "--incident", "1", "--logs", "none", "-o", str(report)])
     postmortem = (report / "postmortem.md").read_text()
     assert "r_0 had nowhere to run" in postmortem
