@@ -93,7 +93,8 @@ def test_the_list_fits_the_terminal_and_loses_nothing(monkeypatch, columns, lang
 
 def test_markdown_has_the_cells_of_the_terminal():
     markdown, text = printed("list", MORNING, "--format", "markdown"), unwrapped(printed("list", MORNING))
-    cells = [cell for words in ("SIGSEGV", "%") for cell in only_line(markdown, words).strip("| ").split(" | ")]
+    cells = [cell for words in ("By hand", "%") for cell in only_line(markdown, words).strip("| ").split(" | ")]
+    assert "SIGSEGV" in cells[4]
     assert cells[5].startswith("By hand: oncall")
     assert [cell for cell in cells if cell not in text] == []
 
