@@ -117,7 +117,12 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
         if _concerns(data, request, stop):
             return request
     recorded = change or _edit_before_transition(data, requests, stop)
-    return recorded or _disabling_command(data, stop, since_us) or _moving_command(data, stop, since_us)
+    return recorded or _typed_request(data, stop, since_us)
+
+
+def _typed_request(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
+    """Return the typed command after `since_us` that caused `stop` by disabling or moving the resource."""
+    return _disabling_command(data, stop, since_us) or _moving_command(data, stop, since_us)
 
 
 def _moving_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:

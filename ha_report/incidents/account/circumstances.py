@@ -113,7 +113,9 @@ class Circumstances(NamedTuple):
 
     def replaces(self, fault: str) -> bool:
         """Say whether the change stands for the headline `fault`: it is confirmed, or was made during a maintenance."""
-        if self.change is None or self.change.broke_restart or self.change.is_named_in(fault):
+        if self.change is None:
+            return False
+        if self.change.broke_restart or self.change.is_named_in(fault):
             return False
         return self.change.is_confirmed or any(each.kind is HindranceKind.MAINTENANCE for each in self.hindrances)
 

@@ -107,6 +107,7 @@ def _is_sign_of(first: Fact, fact: Fact) -> bool:
         return False
     is_simultaneous = first.time_us is not None and order_of(fact) - order_of(first) <= APPROXIMATE_TIME
     is_same_operation = first.operation is not None and fact.operation is first.operation
+    # One fault of the node, such as a full disk, makes the same operation fail for several resources at once.
     failed_alike = is_simultaneous and is_same_operation and fact.resource != first.resource
     return failed_alike or fact.kind is FactKind.HUNG
 

@@ -90,7 +90,9 @@ def broke_only_restart(account: IncidentAccount, change: FaultyChange, hindrance
     A program can lose its execute bit and keep running.  The fault of `account`, a crash, then has another cause.
     """
     fault, restart = account.fault.finding, account.setback
-    if fault is None or restart is None or not any(each.kind is HindranceKind.BROKEN_SPARE for each in hindrances):
+    if fault is None or restart is None:
+        return False
+    if not any(each.kind is HindranceKind.BROKEN_SPARE for each in hindrances):
         return False
     return restart.claim.reasoning.faulty_object == change.subject and not change.is_named_in(fault.title)
 
@@ -111,7 +113,9 @@ def _undone_request(data: ClusterData, account: IncidentAccount) -> FaultyChange
         made, undone = change_of(data, trigger), change_of(data, ending)
         # An attribute that a rule tests may be corrected on another node.
         is_same_subject = made.subject == undone.subject or made.name_text.startswith("attributes ")
-        if made.kind in CONFIGURATION_KINDS and made.name and made.name == undone.name and is_same_subject:
+        # Both edits must be of one named setting: an edit of another may end the outage without undoing the first.
+        is_undone = made.kind in CONFIGURATION_KINDS and made.name and made.name == undone.name and is_same_subject
+        if is_undone:
             return _described(data, trigger)._replace(correction=dated(ending), is_confirmed=True)
     return None
 
@@ -137,7 +141,9 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
     """
     outage, fault = incident.main_outage, incident.troubles[0]
     is_by_cluster = account.recovery is not None and not account.recovery.is_by_hand
-    if outage is None or not outage.has_logged_end or is_by_cluster or fault.time_us is None:
+    if outage is None or not outage.has_logged_end:
+        return None
+    if is_by_cluster or fault.time_us is None:
         return None
     back_us = outage.span[1]
     failures = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and order_of(fact) < back_us]
@@ -146,9 +152,7 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
     changes = facts_during(data, (order_of(failures[-1]) + 1, back_us), FactKind.CHANGED)
     corrections = [(fact, each) for fact in changes for each in _objects_of(data, fact)]
     touched = {each for _, each in corrections}
-    has_other_repair = any(
-        can_alter(data, fact) and not (_objects_of(data, fact) or starts_cluster(data, fact)) for fact in changes
-    )
+    has_other_repair = any(_is_repair_without_object(data, fact) for fact in changes)
     repairs = {link.statement.facts[0] for link in account.links if link.role is LinkRole.REPAIR}
     for correction, changed in reversed(corrections):
         if changed.kind == SETTING:
@@ -162,6 +166,11 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
             described = _described(data, cause, changed)
             return described._replace(correction=dated(correction), is_confirmed=is_confirmed)
     return None
+
+
+def _is_repair_without_object(data: ClusterData, change: Fact) -> bool:
+    """Say whether `change` may have repaired something, though it has no object.  Starting the cluster is no repair."""
+    return can_alter(data, change) and not (_objects_of(data, change) or starts_cluster(data, change))
 
 
 def _untried_change(data: ClusterData, changed: _Object, fault: Fact) -> Fact | None:
@@ -178,7 +187,9 @@ def _untried_change(data: ClusterData, changed: _Object, fault: Fact) -> Fact | 
     starts = facts_during(data, (order_of(earlier[-1]), order_of(fault)), FactKind.RAN)
     for run in starts:
         is_same_instance = (run.resource, run.node) == (fault.resource, fault.node)
-        if is_same_instance and run.was_started and order_of(earlier[-1]) < order_of(run) < order_of(fault):
+        # A successful start between the change and the fault shows that the resource can run with the change.
+        was_tried = is_same_instance and run.was_started and order_of(earlier[-1]) < order_of(run) < order_of(fault)
+        if was_tried:
             return None
     return earlier[-1]
 
@@ -255,6 +266,7 @@ def _edits_on_all_nodes(data: ClusterData, edit: Fact, file: _Object) -> list[Fa
     """Return `edit`, and each other node's edit of `file` that the same person made at about that time."""
     by_node, user = {edit.node: edit}, change_of(data, edit).user
     for other in _changes_by_object(data)[file]:
-        if user and change_of(data, other).user == user and abs(order_of(other) - order_of(edit)) <= SLOW_COMMAND:
+        is_by_same_person = user and change_of(data, other).user == user
+        if is_by_same_person and abs(order_of(other) - order_of(edit)) <= SLOW_COMMAND:
             by_node.setdefault(other.node, other)
     return list(by_node.values())

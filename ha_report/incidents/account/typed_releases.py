@@ -76,7 +76,9 @@ def _release_by(data: ClusterData, incident: Incident, command: Fact, node: str)
     for action in actions_of(data, command):
         if action.verb is Verb.CLEAR_BANS and action.node in (None, node):
             origin = _banning_command(data, command, action)
-            if _is_known(data, action.resource) or (origin and may_be_parent(data, action.resource)):
+            # A name that the files do not know may be a group's or a clone's.  It counts only if its ban is on record.
+            names_resource = _is_known(data, action.resource) or (origin and may_be_parent(data, action.resource))
+            if names_resource:
                 return TypedRelease(command, HindranceKind.BAN, node, origin)
         if action.verb is Verb.REMOVE_CONSTRAINT:
             kind = HindranceKind.BAN if str(action.name).startswith(MANUAL_BAN_PREFIXES) else HindranceKind.CONSTRAINT
