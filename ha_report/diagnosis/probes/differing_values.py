@@ -42,8 +42,9 @@ def differing_value_faults(inquiry: Inquiry, faults: Sequence[Fault]) -> Iterato
     """Report the differing values that an error of `inquiry` names, or that one of `faults` is about."""
     if inquiry.node != inquiry.trouble.node:
         return
+    sure_faults = [fault for fault in faults if fault.confidence in (CERTAIN, LIKELY)]  # no other points to a value
     for differing in _differing_values(inquiry):
-        confidence = _confidence_in(inquiry, differing, faults)
+        confidence = _confidence_in(inquiry, differing, sure_faults)
         if confidence and _can_take_peer_value(inquiry, differing):
             yield _fault(inquiry, differing, confidence)
 
