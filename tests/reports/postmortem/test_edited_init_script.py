@@ -12,7 +12,7 @@ def edit(second, path=SCRIPT, program="sed -i s/a/b/"):
     return line(second, f"sudo[50]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/{program} {path}")
 
 
-def postmortem(folder, *rows):
+def postmortem(folder, *rows, options=()):
     log = [
         *started(100),
         line(1000, f"{CONTROLLER} Requesting local execution of stop operation for shop on node01"),
@@ -22,7 +22,7 @@ def postmortem(folder, *rows):
         *rows,
     ]
     files = {"syslog": sorted(log), "crm.txt": ["node 1: node01", "node 2: node02", "primitive shop lsb:shop"]}
-    printed("analyze", write(folder / "in", files), "-o", folder / "out")
+    printed("analyze", write(folder / "in", files), "-o", folder / "out", *options)
     return (folder / "out" / "postmortem.md").read_text()
 
 
@@ -43,4 +43,6 @@ def test_only_an_edit_of_the_script_since_the_start_is_named(tmp_path, change, i
     ],
 )
 def test_a_later_edit_of_the_same_file_is_a_repair(tmp_path, later, is_repair):
-    assert ("/etc/init.d/" in form_row(postmortem(tmp_path, edit(900), *later), "Repair")) == is_repair
+    text = postmortem(tmp_path, edit(900), *later, options=("--incident", "1"))  # a later failed start is another one
+    assert "could not stop" in text.splitlines()[0]
+    assert ("/etc/init.d/" in form_row(text, "Repair")) == is_repair
