@@ -14,6 +14,8 @@ from ha_report.diagnosis.advice.resources import manage, set_default, set_meta, 
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, UNMANAGED_BY_DEFAULT, Kind, SettingKey
 from ha_report.incidents.present_state import present_state
+from ha_report.placement.cib_at_time import latest_cib
+from ha_report.placement.settings import owners_of_value, resource_named
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 
@@ -77,10 +79,17 @@ def _resource_holds(data: ClusterData, resource: str) -> Iterator[Hold]:
     for owner, attribute in sorted(
         holders, key=lambda holder: (levels.index(holder.owner), holder.attribute != "maintenance")
     ):
-        name = bundle_implying(data, owner) or owner
+        name = bundle_implying(data, owner) or owner or _heir_of_default(data, resource, attribute)
         if attribute == "maintenance":
-            commands = set_meta(data, name, attribute, "false") if owner else set_default(data, attribute, "false")
+            commands = set_meta(data, name, attribute, "false") if name else set_default(data, attribute, "false")
             yield Hold(Phrase("{name} is in maintenance", name=name or resource), commands)
         else:
-            commands = manage(data, name) if owner else set_default(data, attribute, "true")
+            commands = manage(data, name) if name else set_default(data, attribute, "true")
             yield Hold(Phrase("{name} is not managed", name=name or resource), commands)
+
+
+def _heir_of_default(data: ClusterData, resource: str, attribute: str) -> str:
+    """Return the resource through which a command finds the default's own element; empty without a CIB."""
+    cib = latest_cib(data)
+    scheduled = resource_named(cib.cluster, resource) if cib else None
+    return owners_of_value(scheduled, attribute)[0] if scheduled and attribute in scheduled.meta else ""
