@@ -12,7 +12,7 @@ from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Evidence
 from ha_report.common.reasons import with_reason
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import cleanup, node_command, set_property
+from ha_report.diagnosis.advice import clean_up_step, cleanup, node_command, set_property
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
@@ -28,6 +28,7 @@ from ha_report.history.settings.model import UNMANAGED_BY_DEFAULT, Kind, Setting
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.claim import Claim
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step
@@ -158,6 +159,15 @@ def maintenance_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
                 Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
                 *end_commands,
             ),
+            *_steps_to_clear_failed_starts(data, down),
         ),
     )
     yield decided_finding(data, trouble, draft, offer)
+
+
+def _steps_to_clear_failed_starts(data: ClusterData, names: list[str]) -> Iterator[Step]:
+    """Yield the clean-up of the failed starts of `names`, which outlast a maintenance.  With a CIB, the planner does."""
+    on_record = present_state(data).settings.matching(SettingKey(Kind.FAILURE, None, None, "start"))
+    failed = [key for key, setting in on_record.items() if setting.value and key.resource in names]
+    if failed and not latest_cib(data):
+        yield clean_up_step(*(cleanup(data, key.resource, key.node) for key in failed))
