@@ -11,7 +11,8 @@ from tests.transcripts.drawn.session import COMMANDS, Session
 from tests.transcripts.drawn.statuses import VERSIONS
 
 pytestmark = pytest.mark.bulk
-QUICK_SEEDS, FURTHER_SEEDS = range(1, 41), range(41, 201)
+QUICK_SEEDS = (*range(1, 41), 67)  # 67 is the first that enables a resource
+FURTHER_SEEDS = [seed for seed in range(1, 201) if seed not in QUICK_SEEDS]
 
 
 @pytest.mark.parametrize(
