@@ -170,3 +170,9 @@ def named(document, name):
 def test_a_peer_with_quorum_is_believed_only_if_it_is_in_the_same_cluster(status, peer, is_believed):
     first, _ = status(red=[named(NO_QUORUM, "shop")], blue=[peer])
     assert ("From blue, which has quorum" in first) is is_believed
+
+
+def test_beside_a_lost_node_the_first_line_names_an_unmanaged_service(status):
+    meta = b'<meta_attributes id="m"><nvpair id="n" name="is-managed" value="false"/></meta_attributes>'
+    unmanaged = cib(STARTED, blue=LOST).replace(b"/></resources>", b">" + meta + b"</primitive></resources>")
+    assert status(red=[unmanaged])[0].startswith("Not managed: web; Node lost: blue;")
