@@ -11,6 +11,7 @@ import pytest
 from tests.support.paths import ROOT
 
 RELEASES = {
+    "0.11.0": "f7ab537bdfc5f2da2e1bcdf91b493e83f52af0df",
     "0.10.0": "545354531ae431bee68d14ee7f995a35474da7ff",
     "0.9.0": "c9c3f06e7150108e51a6631883ec1d441d560aa1",
     "0.8.0": "5cc31bea7579430e2960fe517854f9eb9195e8b2",
