@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.answer.state_lines import LABELS
+from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME

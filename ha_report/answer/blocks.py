@@ -16,8 +16,8 @@ from ha_report.answer.node_lines import node_lines_of
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.present_obstacle import present_obstacle
-from ha_report.answer.state_lines import outage_lines
 from ha_report.answer.subject import Choice, Subject
+from ha_report.answer.trouble_lines import outage_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.grouping import grouped

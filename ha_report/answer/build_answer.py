@@ -1,6 +1,6 @@
 """Builds the answer on a subject.  Its causes are decided first and once; every other part is made from them.
 
-The "subject" is the incident, or the lone finding, that the answer is about. `subject.py` picks it, and returns it in a
+The "subject" is the incident, or the lone finding, that the answer is about. `subject_choice.py` returns it in a
 `Choice` together with the other troubles that are going on. `causes.py` then decides which finding is the headline.
 """
 

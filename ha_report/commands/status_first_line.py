@@ -4,15 +4,9 @@ from collections.abc import Iterator
 
 from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.outage_names import named_outages
+from ha_report.answer.overall_lines import IN_DOUBT, UNKNOWN_STATE, nodes_text, nothing_down_text
 from ha_report.answer.service_checks import ailing_lines, unmanaged_service_names
-from ha_report.answer.state_lines import (
-    IN_DOUBT,
-    LABELS,
-    UNKNOWN_STATE,
-    absent_nodes_by_label,
-    nodes_text,
-    nothing_down_text,
-)
+from ha_report.answer.trouble_lines import LABELS, absent_nodes_by_label
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import ailing_instances

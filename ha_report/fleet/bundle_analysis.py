@@ -10,7 +10,8 @@ from typing import NamedTuple
 
 from ha_report import __version__
 from ha_report.answer.build_answer import short_answer
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import with_original_lines
 from ha_report.cluster.line_map import in_original_lines

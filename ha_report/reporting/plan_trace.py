@@ -6,7 +6,8 @@ from itertools import pairwise
 
 from ha_report.answer.build_answer import plan_request
 from ha_report.answer.causes import causes_of
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.masking.mask import Mask
 from ha_report.plan.planner import plan_stages

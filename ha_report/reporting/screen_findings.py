@@ -1,6 +1,7 @@
 """Diagnoses only as much as the default screen tells.  It is the same screen as after a whole diagnosis."""
 
-from ha_report.answer.subject import Question, choose_subject, likely_subjects
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject, likely_subjects
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.engine import diagnosis_of, findings_of
 from ha_report.diagnosis.findings.postponed_failures import failures_apart_from

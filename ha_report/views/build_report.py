@@ -10,7 +10,8 @@ from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.answer.open_cause import time_to_look_at
 from ha_report.answer.outage_names import service_name
 from ha_report.answer.proof_lines import proofs_of
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import NodeState, NoteKind, Source, base_name
 from ha_report.cluster.nodes.node_differences import differences_of

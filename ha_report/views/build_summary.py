@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Sequence
 
 from ha_report.answer.build_answer import short_answer, whole_answer
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import FailedOperation, base_name

@@ -5,7 +5,8 @@ from dataclasses import replace
 
 from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.headline import finding_on_fault
-from ha_report.answer.subject import Subject, choice_of_incident
+from ha_report.answer.subject import Subject
+from ha_report.answer.subject_choice import choice_of_incident
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident

@@ -1,6 +1,6 @@
 """The law of times: a state line agrees with the rows on its own screen, and with the status."""
 
-from ha_report.answer.state_lines import IN_DOUBT
+from ha_report.answer.overall_lines import IN_DOUBT
 from ha_report.cluster.config.lookups import multi_node_resources, states_of
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, LONG_TIMEOUT

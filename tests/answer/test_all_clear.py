@@ -5,8 +5,9 @@ import pytest
 from ha_report.answer.headline import opening_statement, related_troubles_of
 from ha_report.answer.healthy_headline import is_healthy, no_failure_headline
 from ha_report.answer.remaining_risks import remaining_risk_lines
-from ha_report.answer.state_lines import outage_lines
-from ha_report.answer.subject import Question, Subject, choose_subject
+from ha_report.answer.subject import Question, Subject
+from ha_report.answer.subject_choice import choose_subject
+from ha_report.answer.trouble_lines import outage_lines
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of

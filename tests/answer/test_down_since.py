@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.answer.state_lines import outage_lines
+from ha_report.answer.trouble_lines import outage_lines
 from ha_report.incidents.present_state import present_state
 from tests.support.all_cases import each_case
 

@@ -3,7 +3,8 @@
 import pytest
 
 from ha_report.answer.data_at_risk import text_beside
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.copies.data_warnings import DataRisk, data_warnings
 from ha_report.copies.gaps import replication_gaps
 from ha_report.copies.setbacks import endangered_copies

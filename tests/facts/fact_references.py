@@ -1,6 +1,7 @@
 """Checks that each sentence on what happened names its facts, and that these are in the report."""
 
-from ha_report.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from ha_report.answer.overall_lines import UNKNOWN_STATE
+from ha_report.answer.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED
 from ha_report.answer.unread_failures import NOT_UNDERSTOOD
 from ha_report.results.finding_wording import Aspect
 from reports.timeline.lane_members import with_members

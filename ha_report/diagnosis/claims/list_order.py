@@ -1,4 +1,4 @@
-"""The sort key of the list of findings.  It chooses nothing: the headline comes from answer/subject.py."""
+"""The sort key of the list of findings.  It chooses nothing: the headline comes from answer/subject_choice.py."""
 
 from enum import IntEnum
 from typing import NamedTuple

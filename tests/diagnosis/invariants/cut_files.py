@@ -2,7 +2,7 @@
 
 import random
 
-from ha_report.answer.state_lines import overall_lines
+from ha_report.answer.overall_lines import overall_lines
 from ha_report.cluster.model.core import base_name
 from ha_report.history.last_state import is_node_up
 from ha_report.incidents.present_state import present_state

@@ -4,7 +4,8 @@ import tarfile
 
 import pytest
 
-from ha_report.answer.subject import Question, choose_subject
+from ha_report.answer.subject import Question
+from ha_report.answer.subject_choice import choose_subject
 from ha_report.incidents.service_state import service_state
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import FindingWording
