@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
+from contextlib import redirect_stderr
 from copy import deepcopy
-from io import BytesIO
+from io import BytesIO, StringIO
 from pathlib import Path
 
 from babel.messages.catalog import Catalog, Message
@@ -44,6 +45,9 @@ METHODS = [("reports/templates/difference.html.j2", "ignore"), ("reports/templat
            ("parsers/choose_year_and_zone.py", "python"), ("collectors/fence_trial.py", "python")]  # fmt: skip
 COUNTED = ("file", "operation", "ping", "time")  # nouns that rules count
 CONFIDENCES, SEVERITIES = ("certain", "likely"), ("error", "warning", "notice")
+# Babel warns of an f-string in any argument, as in `count=f"{count:,}"`, and of `Phrase("")`.  Neither is a text to
+# translate.  A test forbids an f-string as the template.
+HARMLESS_WARNINGS = ("Skipping f-string with substitutions", "Empty msgid")
 
 
 def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
@@ -149,7 +153,11 @@ def is_translated(message: Message) -> bool:
 
 def main() -> None:
     """Write the catalogues, and print how many texts are not translated."""
-    texts = extracted()
+    with redirect_stderr(StringIO()) as warnings:
+        texts = extracted()
+    for warning in warnings.getvalue().splitlines():
+        if not any(harmless in warning for harmless in HARMLESS_WARNINGS):
+            print(warning, file=sys.stderr)
     for language in LANGUAGES[1:]:
         catalogue = merged(language, texts)
         path = path_of(language)

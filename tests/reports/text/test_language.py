@@ -160,6 +160,13 @@ def test_every_sentence_of_a_rule_is_translatable():
     assert [place for path in RULES for place in unspoken(path)] == []
 
 
+def test_no_template_is_an_f_string():
+    """No catalogue could have it."""
+    paths = [path for package in ("ha_report", "reports") for path in (ROOT / package).rglob("*.py")]
+    assert paths
+    assert [path.name for path in paths if re.search(r"\bPhrase\(\s*f[\"']", path.read_text("utf-8"))] == []
+
+
 def test_a_sentence_that_is_no_phrase_is_found(tmp_path):
     path = tmp_path / "rule_definition.py"
     path.write_text(
