@@ -62,12 +62,13 @@ def _histories(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[Xml
 
 def failed_operations(root: XmlElement, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
-    return [
-        record
-        for resource, node in _histories(root, names)
-        for entry in resource.findall("lrm_rsc_op")
-        if (record := _failure_record(entry, resource, node, file)) is not None
-    ]
+    return [record for resource, node in _histories(root, names) for record in failures_in(resource, node, file)]
+
+
+def failures_in(resource: XmlElement, node: str | None, file: str) -> list[OperationRecord]:
+    """Return a record for each failure in `resource`, an `lrm_resource` of `node` in `file`."""
+    records = (_failure_record(entry, resource, node, file) for entry in resource.findall("lrm_rsc_op"))
+    return [record for record in records if record is not None]
 
 
 def has_succeeded(entry: XmlElement) -> bool:

@@ -2,10 +2,10 @@
 
 That takes a fifth of the time for a scheduler input with 30 resources.  The snapshots are those of `cib_snapshot.read`.
 
-A resource is *settled* if each operation in its history has succeeded.  Its state then depends neither on the time nor
-on fail counts or other resources, and it affects no node unless it runs on a lost one.  So the state stays as it was
-while the history is the same, the same nodes are online, and none has to be fenced.  Rules, references and remote
-nodes break this independence, so a configuration with any of them is always read whole.
+A resource is *settled* if it has no failure-timeout, or if each operation in its history has succeeded.  Its state then
+depends neither on the time nor on fail counts or other resources.  It affects a node only by having it fenced or put in
+standby.  So while no node is in either state, and the same nodes are online, the same history gives the same state.
+Rules, references and remote nodes break this independence, so a configuration with any of them is always read whole.
 """
 
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from datetime import datetime
 from functools import lru_cache
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import LastAction, Snapshot, Source, base_name
+from ha_report.cluster.model.core import LastAction, OperationRecord, Snapshot, Source, base_name
 from ha_report.common.times import utc
 from ha_report.placement.cib.elements import ImplicitElement, IndexedCib, child
 from ha_report.placement.cluster_model import ClusterModel
@@ -42,9 +42,10 @@ class _History(NamedTuple):
     resource: str  # its id
     name: str  # without the number of an instance
     line_ends: int
-    is_settled: bool
+    has_succeeded: bool  # each of its operations
     has_operations: bool
     last_action: LastAction | None  # its line is counted from the beginning of the text
+    failures: list[OperationRecord]  # so are theirs; they lack the node
     last_operation_us: int
 
 
@@ -70,6 +71,7 @@ class _Layout(NamedTuple):
     order: list[str]  # their ids, as the model sorts them
     owners: dict[str, str]  # by the id of each primitive
     history_ids: set[str]  # under which the primitives are recorded
+    expiring: set[str]  # the ids of the primitives that have a failure-timeout
     fence_device: str | None  # one that is or contains a fence device; a failed stop depends on whether there is any
 
 
@@ -130,7 +132,7 @@ class CibSeries:
         rows = [by_id[top] for top in layout.order]
         rows += [cib_snapshot.resource_rows(top) for top in model.resources if top.removed]
         snapshot = cib_snapshot.read(root, file, model, rows)
-        _set_last_actions(snapshot, status, nodes)
+        _set_operations(snapshot, status, nodes)
         self._previous = previous._replace(histories=histories, rows=by_id)
         return ParsedCib(snapshot, root)
 
@@ -167,6 +169,7 @@ def _layout_of(root: XmlElement, model: ClusterModel) -> _Layout | None:
         order=[top.id for top in tops],
         owners={base_name(primitive.id): top.id for top, primitive in primitives},
         history_ids={_history_id(primitive) for _, primitive in primitives},
+        expiring={base_name(primitive.id) for _, primitive in primitives if "failure-timeout" in primitive.meta},
         fence_device=next((top.id for top, primitive in primitives if primitive.is_fence_device), None),
     )
 
@@ -176,15 +179,15 @@ def _history_id(primitive: Resource) -> str:
 
 
 def _are_nodes_plain(model: ClusterModel) -> bool:
-    """Say whether `model` has only cluster nodes, of which none has to be fenced, and no leftover of a container."""
+    """Say whether `model` has only cluster nodes, no fencing or on-fail standby, and no leftover of a container."""
     has_leftover = any(top.is_orphan_in_container for top in model.resources)
-    return not has_leftover and not any(node.unclean or node.is_remote for node in model.nodes)
+    return not has_leftover and not any(node.unclean or node.standby_on_fail or node.is_remote for node in model.nodes)
 
 
 def _state_of_nodes(root: XmlElement, model: ClusterModel) -> tuple[object, ...]:
     """Return all that the state of a settled resource takes from the nodes of `model`."""
     nodes = [(node.name, node.online, node.maintenance) for node in model.nodes]
-    return model.quorate, nodes, _listed_nodes(root)
+    return model.quorate, model.has_fencing, nodes, _listed_nodes(root)
 
 
 def _listed_nodes(root: XmlElement) -> list[tuple[str | None, str | None]]:
@@ -232,9 +235,10 @@ def _read_history(text: bytes) -> _History | None:
         resource=resource,
         name=base_name(resource),
         line_ends=text.count(b"\n"),
-        is_settled=all(map(cib_history.has_succeeded, operations)),
+        has_succeeded=all(map(cib_history.has_succeeded, operations)),
         has_operations=bool(operations),
         last_action=cib_history.last_action(element, ""),
+        failures=cib_history.failures_in(element, None, ""),
         last_operation_us=cib_history.last_operation_us(element) or 0,
     )
 
@@ -244,7 +248,8 @@ def _settled_histories(status: _Status, layout: _Layout) -> dict[str, list[tuple
     histories: dict[str, list[tuple[int, bytes]]] = {top: [] for top in layout.order}
     for node_index, text, _, history in status.entries:
         top = layout.owners.get(history.name, "")
-        if not history.is_settled or history.resource not in layout.history_ids:
+        may_expire = not history.has_succeeded and history.name in layout.expiring
+        if may_expire or history.resource not in layout.history_ids:
             histories.pop(top, None)
         elif top in histories:
             histories[top].append((node_index, text))
@@ -274,15 +279,20 @@ def _model_without(tops: set[str], root: XmlElement, now: datetime) -> ClusterMo
     return read_cluster(IndexedCib(ImplicitElement("cib", root.attrib, root.line, smaller)), now)
 
 
-def _set_last_actions(snapshot: Snapshot, status: _Status, nodes: list[tuple[str | None, str | None]]) -> None:
+def _set_operations(snapshot: Snapshot, status: _Status, nodes: list[tuple[str | None, str | None]]) -> None:
     """Set what `snapshot` takes from the histories of all resources in `status`; `nodes` are those that have any."""
     names_by_id: dict[str | None, str] = {node_id: name for name, node_id in snapshot.node_ids.items()}
-    names = [name or names_by_id.get(node_id, "") for node_id, name in nodes]
+    names = [name or names_by_id.get(node_id) for node_id, name in nodes]
+    snapshot.operations = [
+        failure._replace(node=names[node_index], source=Source(snapshot.file, lines_above + failure.source.line))
+        for node_index, _, lines_above, history in status.entries
+        for failure in history.failures
+    ]
     actions: dict[tuple[str, str], LastAction | None] = {}
     for node_index, _, lines_above, history in status.entries:
         if not history.has_operations:
             continue
-        key, action = (history.name, names[node_index]), history.last_action
+        key, action = (history.name, names[node_index] or ""), history.last_action
         if action:
             time_us, operation, (_, line), duration_ms, is_dated_by_end = action
             action = LastAction(

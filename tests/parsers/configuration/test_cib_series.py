@@ -15,10 +15,12 @@ from tests.support.scheduler_inputs import FENCE_DEVICE, history, meta, node, pr
 LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"'
 LEFT = 'in_ccm="false" crmd="offline" join="down" expected="down"'
 FROM_MAY = '<rule id="may" score="0">\n<date_expression id="d" operation="gt" start="2026-05-01"/>\n</rule>\n'
+ON_FAIL = '<operations>\n<op id="disk-start" name="start" interval="0" on-fail="standby"/>\n</operations>\n'
 RESOURCES = (
     FENCE_DEVICE
     + primitive("web", meta("web", "failure-timeout", "1h"))
-    + f'<group id="store">\n{primitive("disk")}{primitive("db", meta("db", "migration-threshold", "3"))}</group>\n'
+    + f'<group id="store">\n{primitive("disk", ON_FAIL)}'
+    + f"{primitive('db', meta('db', 'migration-threshold', '3'))}</group>\n"
     + f'<clone id="pings">\n{meta("pings", "priority", "5")}{primitive("ping")}</clone>\n'
 )
 WEB, STORE, PING = history("web"), history("disk") + history("db", call=7), history("ping")
@@ -28,6 +30,9 @@ CHANGES = {
     "a move": (node("red", history("web", "stop", 8), PING), node("blue", history("web", call=9), STORE, PING)),
     "a clean-up": (node("red", PING), BLUE),
     "a failed start": (node("red", history("web", rc=1), PING), BLUE),
+    "a failure that never expires": (RED, node("blue", history("disk"), history("db", rc=1), PING)),
+    "a failure that puts its node in standby": (RED, node("blue", history("disk", rc=1), PING)),
+    "a failure that has its node fenced": (RED, node("blue", history("db", "stop", rc=1), PING)),
     "a failed stop": (node("red", history("web", "stop", rc=5), PING), BLUE),
     "a pending stop": (node("red", history("web", "stop", -1, rc=193, status=-1), PING), BLUE),
     "a fail count": (RED, node("blue", STORE, PING, attributes=[("fail-count-db#start_0", "2")])),
