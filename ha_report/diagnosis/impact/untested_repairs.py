@@ -1,21 +1,26 @@
 """Advises on the nodes where a resource has not started again since it was repaired on another."""
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Sequence
+from operator import attrgetter
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, time_or_end
 from ha_report.cluster.model.changes import Change
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.on_trouble import evidence_on_failure
 from ha_report.evidence.validity.changes import can_repair
-from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.results.step import Step, Steps
 from ha_report.results.untested_repair import TEST_ONLY, UNTESTED_REPAIR
+
+_BEGIN = attrgetter("begin_us")
 
 
 def untested_repair_steps(
@@ -45,23 +50,24 @@ def steps_after_shared_repair(data: ClusterData, failures: Sequence[Failure]) ->
     if first.operation != "start" or not all(is_cleaned_up(data, failure) for failure in failures):
         return ()
     running = present_state(data).location(first.resource).running
-    restarted = {
-        other.node
-        for other in failures_of_resource(data, first.resource)
-        if other.operation == "start" and other.node and other.node in running and _is_same_outage(data, other, first)
-    }
+    restarted = {node for node in running if _start_failed_in_same_outage(data, first, node)}
     if not (untried and restarted) or untried & restarted:
         return ()
     test = _test_step(data, first, restarted, untried)
     return (test,) if test else ()
 
 
-def _is_same_outage(data: ClusterData, one: Failure, other: Failure) -> bool:
-    """Say whether the resource did not start anywhere between the failures `one` and `other`."""
-    if one.time_us is None or other.time_us is None:
+def _start_failed_in_same_outage(data: ClusterData, failure: Failure, node: str) -> bool:
+    """Say whether a start also failed on `node`, without the resource starting anywhere between that and `failure`."""
+    if failure.time_us is None:
         return False
-    first_us, last_us = sorted((one.time_us, other.time_us))
-    return not any(first_us < run.begin_us < last_us for run in run_intervals_of(data, one.resource))
+    runs = run_intervals_of(data, failure.resource)
+    earlier, later = bisect_left(runs, failure.time_us, key=_BEGIN), bisect_right(runs, failure.time_us, key=_BEGIN)
+    begin_us = runs[earlier - 1].begin_us if earlier else START_OF_TIME
+    end_us = runs[later].begin_us if later < len(runs) else END_OF_TIME - 1  # not the failures without a time
+    on_node = failures_at(data, failure.resource, node)
+    first, end = bisect_left(on_node, begin_us, key=time_or_end), bisect_right(on_node, end_us, key=time_or_end)
+    return any(other.operation == "start" for other in on_node[first:end])
 
 
 def _test_step(
@@ -85,17 +91,25 @@ def _changes_before_restart(data: ClusterData, failure: Failure, restarted: Coll
     """Return the repairs between a failure and the resource's next run, on the node of that run."""
     if failure.time_us is None:
         return []
-    for run in run_intervals_of(data, failure.resource):
-        if run.node and run.node in restarted and run.begin_us > failure.time_us:
+    runs = run_intervals_of(data, failure.resource)
+    for run in runs[bisect_right(runs, failure.time_us, key=_BEGIN) :]:
+        if run.node and run.node in restarted:
             changes = changes_on_node(data, run.node)
-            between = (change for change in changes if failure.time_us < change.time_us <= run.begin_us)
+            first = bisect_right(changes, failure.time_us, key=time_or_end)
+            end = bisect_right(changes, run.begin_us, key=time_or_end)
             said = [message.text for message in evidence_on_failure(data, failure).said]
-            return [change for change in between if can_repair(data, change, failure, said)]
+            return [change for change in changes[first:end] if can_repair(data, change, failure, said)]
     return []
 
 
 def _were_repeated(data: ClusterData, failure: Failure, repairs: list[Change], node: str) -> bool:
     if failure.time_us is None:
         return False
-    later = (change for change in changes_on_node(data, node) if change.time_us > failure.time_us)
-    return {change.what for change in repairs} <= {change.what for change in later}
+    last_times_us = _last_times_us(data, node)
+    return all(last_times_us.get(repair.what, START_OF_TIME) > failure.time_us for repair in repairs)
+
+
+@per_cluster
+def _last_times_us(data: ClusterData, node: str) -> dict[str, int]:
+    """Return when each change was last made on `node`, by its description."""
+    return {change.what: change.time_us for change in changes_on_node(data, node)}
