@@ -85,6 +85,7 @@ class Verb(Enum):
     CONFIRM_OFF = "confirm off"  # node
 
 
+_READING_VERBS = (Verb.READ, Verb.SHOW_STATUS, Verb.SEARCH_LOG)
 _RESUMING_VERBS = (Verb.CLEAR_FAILURES, Verb.REPROBE, Verb.CLEAR_BANS, Verb.START_NODE)
 _RESUMING_SETTINGS = (
     (Verb.SET_META, "target-role", None),
@@ -125,7 +126,7 @@ class Action(NamedTuple):
     @property
     def only_reads(self) -> bool:
         """Whether it is meant only to show something."""
-        return self.verb in (Verb.READ, Verb.SHOW_STATUS, Verb.SEARCH_LOG)
+        return self.verb in _READING_VERBS
 
     @property
     def resumes(self) -> bool:

@@ -52,6 +52,10 @@ class Command:
     interruption: Interruption | None = field(default=None, repr=False)  # its warning is among `warnings`
     neutral_text: str | None = field(default=None, repr=False)  # of crm or pcs: the same with Pacemaker's own tool
 
+    def __hash__(self) -> int:
+        """Hash only the text and the nodes, which nearly always tell commands apart."""
+        return hash((self.text, self.nodes))
+
     @property
     def line(self) -> str:
         """The command as `remedy` and `verify` list it."""

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
+from functools import cached_property
+from operator import is_
 from typing import NamedTuple
 
 from ha_report.common.translation import Phrase, with_full_stop, with_template
@@ -89,6 +91,10 @@ class Step:
     stands_for: tuple[Step, ...] = field(default=(), repr=False, compare=False)  # in a plan: one for each of its nodes
     name: tuple[str, ...] = field(default=(), repr=False)  # see `named`
 
+    def __hash__(self) -> int:
+        """Hash only what usually tells steps apart: `restores` and `commands` may name a thousand resources."""
+        return hash((self.sentence, self.subject, self.commands[:1]))
+
     @classmethod
     def run(cls, sentence: str, *commands: Command | None) -> Step:
         """Return a step whose sentence introduces commands."""
@@ -148,13 +154,13 @@ class Step:
         """Its commands, and those of its alternatives."""
         return tuple(command for choice in (self, *self.alternatives) for command in choice.commands)
 
-    @property
+    @cached_property
     def actions(self) -> tuple[Action, ...]:
         """What its first choice changes.  The spellings for crm and pcs are one action."""
         actions = (action for command in self.commands for action in command.actions)
         return tuple(dict.fromkeys(action for action in actions if not action.only_reads))
 
-    @property
+    @cached_property
     def is_clean_up(self) -> bool:
         """Whether it clears failures, and does nothing else."""
         return {command.action.verb for command in self.commands} == {Verb.CLEAR_FAILURES}
@@ -166,6 +172,8 @@ class Step:
 
     def or_else(self, *others: Step) -> Step:
         """Return a choice between this step and others.  Outputs put "or" between them, so each sentence stands alone."""
+        if not others:
+            return self
         choices = (choice for other in others for choice in (replace(other, alternatives=()), *other.alternatives))
         return replace(self, alternatives=(*self.alternatives, *choices))
 
@@ -193,11 +201,12 @@ class Step:
     def with_commands(self, change: Callable[[Command], Command | None]) -> Step:
         """Change each command, also in the alternatives.  One for which `change` returns None is dropped."""
         commands = tuple(filter(None, map(change, self.commands)))
-        if not self.has_site_command:
+        if len(commands) > 1 and not self.has_site_command:
             commands = tuple(dict.fromkeys(commands))
-        return replace(
-            self, commands=commands, alternatives=tuple(each.with_commands(change) for each in self.alternatives)
-        )
+        alternatives = tuple(each.with_commands(change) for each in self.alternatives)
+        if _are_identical(commands, self.commands) and _are_identical(alternatives, self.alternatives):
+            return self
+        return replace(self, commands=commands, alternatives=alternatives)
 
     def by_default_on(self, where: Where) -> Step:
         """Give a machine to the commands that have none."""
@@ -207,13 +216,19 @@ class Step:
 Steps = tuple[Step, ...]
 
 
+def _are_identical(new: Sequence[object], old: Sequence[object]) -> bool:
+    """Say whether `new` holds the very objects of `old`.  Equal commands may still differ in their translations."""
+    return len(new) == len(old) and all(map(is_, new, old))
+
+
 def without_void(steps: Iterable[Step]) -> Steps:
     """Drop the steps and alternatives that have none of the commands that they introduce."""
     kept = []
     for step in steps:
-        if not (step.alternatives or step.is_void):
+        choices = [choice for choice in (step, *step.alternatives) if not choice.is_void]
+        if len(choices) > len(step.alternatives):
             kept.append(step)
-        elif choices := [choice for choice in (step, *step.alternatives) if not choice.is_void]:
+        elif choices:
             first, *others = choices
             kept.append(replace(first.in_place_of(step), alternatives=tuple(others)))
     return tuple(kept)

@@ -27,7 +27,8 @@ def _latest_matching_lines(
     is_node = name in data.strangers or any(node.name == name for node in data.nodes)
     for snapshot in reversed(snapshots):
         matching = []
-        for line in lines_of_status(data, snapshot):
+        candidates = [line for line in lines_of_status(data, snapshot) if name in line.text]
+        for line in candidates:
             if matches(line.text) and (not name or has_name(line.text, name, of_node=is_node)):
                 matching.append(line)
         if matching:
