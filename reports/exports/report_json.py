@@ -37,7 +37,6 @@ if TYPE_CHECKING:
     from reports.content.event_table import EventTable
     from reports.content.node_cards import CountsByResource
     from reports.content.report_data import Report, StoryStep
-    from reports.summary.answer_data import Answer
 
 SCHEMA = "ha-report/1"  # report.json begins with it
 
@@ -101,7 +100,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
         ],
         "resources": [resource_entry(resource, counts) for resource in report.resources],
         "failed_operations": [failed_operation_entry(failed) for failed in report.failed_operations],
-        "findings": finding_entries(report.findings, report.answer),
+        "findings": finding_entries(report.findings, report.plan_references),
         "story": [story_entry(step) for step in report.story],
         "timeline": None,
         "placement": [
@@ -246,9 +245,8 @@ def failed_operation_entry(failed: FailedOperation) -> dict[str, Any]:
     }
 
 
-def finding_entries(findings: Iterable[Finding], answer: Answer) -> list[dict[str, Any]]:
-    """Return `findings`, each with the numbers of its steps in the plan of `answer`."""
-    references = PlanReferences(answer)
+def finding_entries(findings: Iterable[Finding], references: PlanReferences) -> list[dict[str, Any]]:
+    """Return `findings`, each with the numbers of its steps in the plan that `references` indexes."""
     return [_finding_entry(finding, references.steps_for(finding)) for finding in findings]
 
 

@@ -3,7 +3,8 @@
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cache, cached_property
+from itertools import chain
 from typing import NamedTuple
 
 from ha_report.knowledge.actions import Verb
@@ -18,6 +19,7 @@ _VAGUE_VERBS = (
     Verb.CHANGE_CLUSTER,
     Verb.SITE_COMMAND,
 )  # only the command tells two of these apart
+_REMEDY_PURPOSES = tuple(purpose for purpose in Purpose if purpose is not Purpose.VERIFY)
 
 
 class FindingSteps(NamedTuple):
@@ -25,15 +27,17 @@ class FindingSteps(NamedTuple):
 
     numbers: tuple[int, ...]  # in the plan; empty if the steps are the finding's own advice
     steps: Steps
+    lines: tuple[tuple[str, ...], ...]  # of each step, as `paste_safe_lines` gives them
 
     @property
     def remedy(self) -> tuple[str, ...]:
         """The lines of all steps but the checks."""
-        return paste_safe_lines(step for step in self.steps if step.purpose is not Purpose.VERIFY)
+        return self.lines_for(*_REMEDY_PURPOSES)
 
     def lines_for(self, *purposes: Purpose) -> tuple[str, ...]:
         """Return the lines of the steps that have one of the `purposes`."""
-        return paste_safe_lines(step for step in self.steps if step.purpose in purposes)
+        chosen = (lines for step, lines in zip(self.steps, self.lines, strict=True) if step.purpose in purposes)
+        return tuple(chain.from_iterable(chosen))
 
 
 def paste_safe_lines(steps: Iterable[Step]) -> tuple[str, ...]:
@@ -64,6 +68,7 @@ class PlanReferences:
 
     def __init__(self, answer: Answer) -> None:
         self._answer, self._plan = answer, answer.plan
+        self._lines_of = cache(paste_safe_lines)  # many findings may share a step
         self._work = {number: set(_work_in(step)) for number, step in enumerate(answer.plan, 1)}
         self._blocks = {block.headline.finding.number: block for block in answer.blocks if block.headline.finding}
         self._clean_ups = {number for number, step in enumerate(answer.plan, 1) if step.is_clean_up}
@@ -84,11 +89,13 @@ class PlanReferences:
         """Return the plan's steps for `finding`, or else its advice.  A headline has the steps of its block."""
         if block := self._blocks.get(finding.number):
             own = set(block.steps)
-            return FindingSteps(tuple(number for number, step in enumerate(self._plan, 1) if step in own), block.steps)
-        numbers = tuple(sorted(self._numbers_for(finding)))
-        if not numbers:
-            return FindingSteps((), advice_of(finding))
-        return FindingSteps(numbers, tuple(self._share_of(finding, number) for number in numbers))
+            numbers = tuple(number for number, step in enumerate(self._plan, 1) if step in own)
+            steps = block.steps
+        elif numbers := tuple(sorted(self._numbers_for(finding))):
+            steps = tuple(self._share_of(finding, number) for number in numbers)
+        else:
+            steps = advice_of(finding)
+        return FindingSteps(numbers, steps, tuple(self._lines_of((step,)) for step in steps))
 
     def _share_of(self, finding: Finding, number: int) -> Step:
         """Return the plan's step `number`; of a clean-up of many resources, only the part that `finding` asks for."""

@@ -73,8 +73,11 @@ def report_blocks(
     report: Report, json_fields: dict[str, str] | None = None, embedded: Mapping[str, Collection[int]] | None = None
 ) -> list[DataBlock]:
     """Return the events for the scripts, and report.json for download, without the lines that the page lacks."""
-    findings = finding_entries(findable_findings(report, embedded or {}), report.answer)
-    fields = (json_fields or encoded_fields(report)) | {"findings": "".join(json_list(map(as_json, findings)))}
+    fields = json_fields or encoded_fields(report)
+    findings = findable_findings(report, embedded or {})
+    if findings != list(report.findings):
+        entries = finding_entries(findings, report.plan_references)
+        fields = fields | {"findings": "".join(json_list(map(as_json, entries)))}
     return [
         data_block("events-data", event_columns(report)),
         _json_block("report-data", json_parts(report.events, fields)),

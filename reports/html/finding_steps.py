@@ -1,6 +1,7 @@
 """The steps beside a folded finding: links to those of the plan, or else its advice."""
 
 from collections.abc import Sequence
+from functools import cache
 from typing import NamedTuple
 
 from ha_report.results.finding import Finding
@@ -23,6 +24,7 @@ class PageSteps:
     def __init__(self, report: Report, panels: Sequence[Panel]) -> None:
         self._report, self._panels = report, panels
         self._views = {each.number: panel.view for panel in reversed(panels) for each in panel.block.findings}
+        self.numbered = cache(numbered)  # several panels may have the same steps
 
     def view_of(self, finding: Finding) -> Report:
         """Return the report with the answer that tells `finding`."""

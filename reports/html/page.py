@@ -36,7 +36,7 @@ from reports.findings.step_layout import without_repeated_sentences
 from reports.html.embedded_data import report_blocks, text_block
 from reports.html.embedded_logs import PageLogs
 from reports.html.environment import environment, escaped, render_page
-from reports.html.exported_texts import exported_texts, with_marked_times
+from reports.html.exported_texts import FindingTexts, exported_texts
 from reports.html.failure_rows import latest_failures_first
 from reports.html.file_list import file_list
 from reports.html.finding_steps import PageSteps
@@ -55,7 +55,6 @@ from reports.html.rail import rail_of
 from reports.html.service_table import service_rows
 from reports.html.top_bar import top_bar
 from reports.incident_list.entry_texts import downtime_text, services_text
-from reports.markdown import ticket
 from reports.text.formatting import (
     clock_text,
     common_day,
@@ -193,13 +192,13 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "has_both_shells": _has_both_shells(panels, below, steps),
         "mark_kinds": MARK_PRIORITY,
         "hatchings": HATCHINGS,
-        "finding_markdown": lambda finding: finding_markdown(finding, steps.view_of(finding), say),
+        "finding_markdown": FindingTexts(steps, say).markdown_of,
         "sections_of": lambda finding: group_under_headings(steps.advice_of(finding)),
         "links_to_steps": steps.links_of,
-        "sections_of_plan": lambda plan: group_under_headings([*without_repeated_sentences(numbered(plan))]),
+        "sections_of_plan": lambda plan: group_under_headings([*without_repeated_sentences(steps.numbered(plan))]),
         "is_listed": lambda finding: finding.number in listed,
         "numbered": numbered,
-        "closing_line": closing_line,
+        "closing_line": lambda plan: closing_line(steps.numbered(plan)),
         "risky": findings_by_setting(report),
         "folder": folder,
         "most_rows": MAX_ROWS,
@@ -238,7 +237,7 @@ def findings_below(report: Report, *, has_overview: bool = False) -> FindingsBel
 
 def _has_both_shells(panels: Sequence[Panel], below: FindingsBelow, steps: PageSteps) -> bool:
     """Say whether the page needs the switch between crm and pcs."""
-    plans = [numbered(panel.block.steps) for panel in panels]
+    plans = [steps.numbered(panel.block.steps) for panel in panels]
     plans += map(steps.advice_of, (*below.shown, *below.past, *below.advice))
     return any(map(has_shell_alternatives, plans))
 
@@ -247,11 +246,6 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
     """Return the function that gives the element id of a finding; two findings with the same text have two ids."""
     places = {finding.number: place for place, finding in enumerate(report.findings, 1)}
     return lambda finding: f"finding-{places[finding.number]}"
-
-
-def finding_markdown(finding: Finding, report: Report, say: Language) -> Markup:
-    """Return one finding as Markdown, to be copied."""
-    return with_marked_times(lambda marking: "\n".join(ticket.finding_lines(finding, report, marking)), say)
 
 
 def findings_by_setting(report: Report) -> dict[Source, Finding]:

@@ -12,7 +12,6 @@ from ha_report.results.finding_wording import Aspect, Part
 from reports.content.report_data import Report
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, parts_not_in_account
-from reports.findings.plan_references import FindingSteps
 from reports.findings.remedy_steps import RemedyStep, group_under_headings, numbered, scripts_in
 from reports.findings.scripts import HOW_TO_GET_SCRIPTS
 from reports.findings.step_layout import StepItem, step_items
@@ -36,6 +35,20 @@ def finding_lines(
     """
     if printed is None:
         printed = set()
+    yield from lines_above_steps(finding, report, say, printed, is_short=is_short)
+    steps = report.plan_references.steps_for(finding)
+    if steps.numbers and is_short:
+        numbers = list_text([str(number) for number in steps.numbers])
+        yield from (prose(Phrase("Steps in the plan above: {numbers}.", numbers=numbers), say), "")
+    else:
+        yield from step_lines(numbered(steps.steps), say, printed)
+    yield from reference_lines(finding, say)
+
+
+def lines_above_steps(
+    finding: Finding, report: Report, say: Language, printed: set[Hashable], *, is_short: bool = False
+) -> Iterator[str]:
+    """Yield the title, explanation and proof of `finding`; the other arguments are those of `finding_lines`."""
     yield from (f"## {prose(finding.title, say)}", "")
     yield from (certainty_line(finding, say), "")
     for part in explanation_blocks(finding, say, printed):
@@ -43,8 +56,6 @@ def finding_lines(
     lines = report.proof(finding.evidence)
     shown = lines.first if is_short else (*lines.first, *lines.rest)
     yield from proof_block(shown)
-    yield from _step_lines(report.plan_references.steps_for(finding), say, printed, is_short=is_short)
-    yield from reference_lines(finding, say)
 
 
 def explanation_blocks(
@@ -116,12 +127,9 @@ def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashab
             yield [prose(HOW_TO_GET_SCRIPTS, say), ""]
 
 
-def _step_lines(steps: FindingSteps, say: Language, printed: set[Hashable], *, is_short: bool) -> Iterator[str]:
-    if steps.numbers and is_short:
-        numbers = list_text([str(number) for number in steps.numbers])
-        yield from (prose(Phrase("Steps in the plan above: {numbers}.", numbers=numbers), say), "")
-        return
-    new = [step for step in numbered(steps.steps) if _is_risky(step) or _step_key(step) not in printed]
+def step_lines(steps: Sequence[RemedyStep], say: Language, printed: set[Hashable]) -> Iterator[str]:
+    """Yield the `steps` that are risky or not yet in `printed`, numbered anew."""
+    new = [step for step in steps if _is_risky(step) or _step_key(step) not in printed]
     for block in remedy_blocks([step._replace(number=number) for number, step in enumerate(new, 1)], say, printed):
         yield from block
 

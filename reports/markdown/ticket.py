@@ -17,7 +17,6 @@ from reports.markdown.escaping import MarkdownSection, byte_size, code_block
 from reports.markdown.finding import (
     certainty_line,
     explanation_blocks,
-    finding_lines,
     proof_block,
     prose,
     reference_lines,
@@ -27,8 +26,6 @@ from reports.markdown.mermaid_gantt import gantt
 from reports.summary.answer_data import Block
 from reports.text.formatting import common_folder, window_text
 from reports.text.language import Language, language_of
-
-__all__ = ("finding_lines", "render")
 
 MAX_BYTES = 60_000  # bytes; GitHub refuses more than 65,536 ("Body is too long (maximum is 65536 characters)")
 MAX_TOP_LENGTH = 40_000  # characters of the answer, the explanation and the steps

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from datetime import date, datetime, timedelta, timezone, tzinfo
+from functools import partial
 from typing import Any, TypeVar
 
 from ha_report.common.times import TimeWord, instant
@@ -22,32 +23,34 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
     A row that occurs several times stays one object, as pages refer to it by identity.
     """
     rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
+    converted_word = partial(_word_in_zone, zone, day)
 
-    def converted_word(word: str) -> str:
-        return _dated(word, zone, day).in_zone(zone) if isinstance(word, TimeWord) else word
-
-    def converted_tuple(value: tuple[Any, ...]) -> Any:
-        return type(value)(*map(converted, value)) if hasattr(value, "_fields") else tuple(map(converted, value))
+    def converted_row(value: Any) -> Any:
+        if isinstance(value, str):
+            return with_words(value, converted_word)
+        if isinstance(value, tuple):
+            return type(value)(*map(converted, value)) if hasattr(value, "_fields") else tuple(map(converted, value))
+        names = [field.name for field in fields(value) if field.init and field.name not in _UNCONVERTED_FIELDS]
+        return replace(value, **{name: converted(getattr(value, name)) for name in names})
 
     def converted(value: Any) -> Any:
         if type(value) in _TYPES_WITHOUT_TIMES:
             return value
         if isinstance(value, datetime):
             return _with_fixed_offset(value.astimezone(zone))
-        if isinstance(value, (str, tuple)):
+        if isinstance(value, (str, tuple)) or is_dataclass(type(value)):
             if id(value) not in rows:
-                rows[id(value)] = (
-                    with_words(value, converted_word) if isinstance(value, str) else converted_tuple(value)
-                )
+                rows[id(value)] = converted_row(value)
             return rows[id(value)]
         if isinstance(value, Mapping):
             return {converted(key): converted(item) for key, item in value.items()}
-        if is_dataclass(value) and not isinstance(value, type):
-            names = [field.name for field in fields(value) if field.init and field.name not in _UNCONVERTED_FIELDS]
-            return replace(value, **{name: converted(getattr(value, name)) for name in names})
         return value
 
     return data if zone is timezone.utc and day is None else converted(data)
+
+
+def _word_in_zone(zone: tzinfo, day: date | None, word: str) -> str:
+    return _dated(word, zone, day).in_zone(zone) if isinstance(word, TimeWord) else word
 
 
 def lacks_date(word: str, zone: tzinfo, day: date | None) -> bool:

@@ -1,5 +1,7 @@
 """A status in which very many resources failed to start, each with steps of its own."""
 
+import cProfile
+import pstats
 from pathlib import Path
 
 import pytest
@@ -10,6 +12,7 @@ from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
 from ha_report.reading import build
 from ha_report.views.build_report import build_report
+from reports.html import page
 from tests.scaling.line_counts import faster_than_linear, lines_run
 from tests.support.cluster_data import data_of
 
@@ -45,6 +48,17 @@ def test_the_steps_of_a_finding_are_not_searched_in_the_whole_plan(kind: str, tm
 
     few, many = work(40), work(160)
     assert [code for code in faster_than_linear(few, many, least=5000) if "/reports/" in code.co_filename] == []
+
+
+@pytest.mark.long
+def test_steps_that_many_panels_share_are_not_laid_out_for_each(tmp_path: Path) -> None:
+    with data_of(status(tmp_path, 60)) as data:
+        report = build_report(data, findings_of(data), version="0")
+    assert sum(len(block.steps) for block in report.answer.blocks) > 10 * len(report.answer.plan)
+    with cProfile.Profile() as profile:
+        page.render(report)
+    calls = {name: count for (_, _, name), (_, count, *_) in pstats.Stats(profile).stats.items()}
+    assert len(report.answer.plan) < calls["labelled_commands"] < 25 * len(report.answer.plan)
 
 
 @pytest.mark.parametrize(("count", "exit_code"), [(2, 0), (3, 1)])

@@ -12,7 +12,8 @@ from ha_report.results.command import Command
 from ha_report.results.step import Step
 from ha_report.views.build_report import build_report
 from reports.markdown.escaping import code, code_in_cell, escaped, row
-from reports.markdown.ticket import MAX_BYTES, finding_lines, render
+from reports.markdown.finding import finding_lines
+from reports.markdown.ticket import MAX_BYTES, render
 from reports.text.language import ENGLISH
 from tests.reports.sample_data import (
     NO_ROUTE,
