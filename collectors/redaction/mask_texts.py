@@ -66,8 +66,10 @@ def mask_lines(redactor: Redactor, lines: Sequence[bytes]) -> list[bytes]:
     return mask_known_values(redactor.known, lines)
 
 
-def mask_across_lines(lines: Sequence[bytes], secrets: Iterable[Secret]) -> list[bytes]:
+def mask_across_lines(lines: Sequence[bytes], secrets: Sequence[Secret]) -> list[bytes]:
     """Mask `secrets`, whose offsets refer to the lines joined by newlines."""
+    if not secrets:
+        return list(lines)
     begins = [0, *accumulate(len(line) + 1 for line in lines)]
     by_line = defaultdict(list)
     for secret in secrets:
@@ -139,6 +141,8 @@ def _mask_truncated(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tup
 
 def _text_indexes(texts: Sequence[bytes], offsets: Iterable[int]) -> list[int]:
     """Map byte offsets in the joined texts to the indexes of the texts."""
+    if not (offsets := list(offsets)):
+        return []
     ends = list(accumulate(len(text) + len(TEXT_SEPARATOR) for text in texts))
     return sorted({bisect_right(ends, offset) for offset in offsets})
 

@@ -1,7 +1,7 @@
 """Shortens what `lines` prints: repeats become one line with their count, and the kernel's lines appear once."""
 
 from collections import deque
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, RECURRENCE_PAUSE, SETTLED
@@ -46,20 +46,21 @@ def _continues(series: ShownMessage, shown: ShownMessage) -> bool:
     return shown.is_standing or pause_us <= (SETTLED if is_notice else RECURRENCE_PAUSE)
 
 
-def without_late_kernel_lines(messages: Iterable[ShownMessage]) -> Iterator[ShownMessage]:
+def without_late_kernel_lines(
+    messages: Iterable[LogMessage], is_cited: Callable[[LogMessage], bool]
+) -> Iterator[LogMessage]:
     """Drop a kernel's line that another log had shortly before.  At a boot, each logger dates these lines as it starts."""
     unpaired: dict[Hashable, deque[LogMessage]] = {}
-    for shown in messages:
-        message = shown.message
+    for message in messages:
         if message.program == "kernel":
             earlier = unpaired.setdefault(twin_key(message), deque())
             while earlier and message.time_us - earlier[0].time_us > LINES_OUT_OF_ORDER:
                 earlier.popleft()
-            if earlier and _files_of(earlier[0]).isdisjoint(_files_of(message)) and not shown.is_cited:
+            if earlier and _files_of(earlier[0]).isdisjoint(_files_of(message)) and not is_cited(message):
                 earlier.popleft()
                 continue
             earlier.append(message)
-        yield shown
+        yield message
 
 
 def _files_of(message: LogMessage) -> set[str]:

@@ -106,30 +106,28 @@ def chosen_messages(data: ClusterData, choice: LineChoice, mask: Mask) -> Iterat
     messages = reader.messages(choice.period, [_node_named(data, name) for name in choice.nodes], near_words=words)
     if choice.resources:
         messages = filter(_resource_filter(data, choice.resources), messages)
-    marked = without_late_kernel_lines(_marked(message, usual, choice) for message in messages)
-    wanted = (
-        shown for shown in marked if shown.is_unusual or shown.is_standing or shown.is_cited or not choice.only_unusual
-    )
+    messages = without_late_kernel_lines(messages, lambda message: _has_line(message, choice.cited))
+    wanted = _marked(messages, usual, choice)
     names = {name: short for name, short in zip(reader.logs, mask(list(reader.logs)), strict=True) if name != short}
+    is_renamed = bool(names or data.line_maps)
     while batch := list(islice(wanted, _BATCH)):
-        for shown, message in zip(
-            batch, masked_messages(reader, [shown.message for shown in batch], mask), strict=True
-        ):
+        masked = masked_messages(reader, [shown.message for shown in batch], mask)
+        for shown, message in zip(batch, masked, strict=True):
             if pattern is None or any(pattern.search(line.text) for line in message.lines):
-                cited = _renamed(in_original_lines(message, data.line_maps), names)
-                yield shown._replace(message=cited)
+                cited = _renamed(in_original_lines(message, data.line_maps), names) if is_renamed else message
+                yield shown if cited is shown.message else shown._replace(message=cited)
 
 
-def _marked(message: LogMessage, usual: UsualMessages, choice: LineChoice) -> ShownMessage:
-    is_unusual = not usual.is_routine(message)
-    is_standing = choice.only_unusual and not is_unusual and usual.is_standing_error(message)
-    return ShownMessage(
-        message,
-        is_unusual=is_unusual,
-        is_cited=_has_line(message, choice.cited),
-        is_trouble=is_standing or (is_unusual and usual.is_trouble(message)),
-        is_standing=is_standing,
-    )
+def _marked(messages: Iterable[LogMessage], usual: UsualMessages, choice: LineChoice) -> Iterator[ShownMessage]:
+    """Yield the `messages` with their marks, without the routine that `choice` hides."""
+    only_unusual, cited = choice.only_unusual, choice.cited
+    for message in messages:
+        is_unusual = not usual.is_routine(message)
+        is_standing = only_unusual and not is_unusual and usual.is_standing_error(message)
+        is_cited = cited is not None and _has_line(message, cited)
+        if not only_unusual or is_unusual or is_standing or is_cited:
+            is_trouble = is_standing or (is_unusual and usual.is_trouble(message))
+            yield ShownMessage(message, is_unusual, is_cited, is_trouble, is_standing)
 
 
 def landmarks_for(data: ClusterData, choice: LineChoice, mask: Mask) -> list[Landmark]:
@@ -145,8 +143,6 @@ def landmarks_for(data: ClusterData, choice: LineChoice, mask: Mask) -> list[Lan
 
 
 def _renamed(message: LogMessage, names: dict[str, str]) -> LogMessage:
-    if not names:
-        return message
     return message._replace(
         lines=tuple(Evidence(names.get(file, file), line, text) for file, line, text in message.lines),
         twins=tuple(Source(names.get(file, file), line) for file, line in message.twins),

@@ -54,6 +54,7 @@ _SYSTEM_START = lazy_compile(
 )
 _ACTION_FAILED = lazy_compile(r"\S+ (?!monitor)\w+ \(call \d+[^)]*\) exited with status [1-9]")  # at the level info
 _CONTROLLERS = ("pacemaker-controld", "crmd")
+_DETAIL_LEVELS = ("info", "debug")
 _TROUBLE_LEVELS = ("warning", "error", "crit")
 
 
@@ -114,21 +115,25 @@ class UsualMessages:
 
     def is_routine(self, message: LogMessage) -> bool:
         """Say whether a healthy cluster logs such a message.  Without a healthy period, the level decides."""
-        if message.is_from_cluster and _ACTION_FAILED.match(message.text, 0, MAX_QUOTE_LENGTH):
-            return False
-        if self._is_always_routine(message):
+        if message.is_from_cluster:
+            if " exited with status " in message.text and _ACTION_FAILED.match(message.text, 0, MAX_QUOTE_LENGTH):
+                return False
+            return self._is_routine_of_cluster(message) or self._keeps_coming(message)
+        if self._is_routine_of_system(message):
             return True
-        if message.is_from_cluster or _is_command(message):
-            return self._counts[message.shape] >= _REPEATED and not message.text.startswith("Result of ")
-        return self.has_seen(message)
+        return self._keeps_coming(message) if _is_command(message) else self.has_seen(message)
+
+    def _keeps_coming(self, message: LogMessage) -> bool:
+        return not message.text.startswith("Result of ") and self._counts[message.shape] >= _REPEATED
 
     def is_standing_error(self, message: LogMessage) -> bool:
         """Say whether a message reports trouble, and is routine only because it keeps coming."""
-        if self._counts[message.shape] < _REPEATED or not reports_trouble(message) or _is_command(message):
+        if not reports_trouble(message) or self._counts[message.shape] < _REPEATED or _is_command(message):
             return False
         if message.level is None and clarity(message.text[:MAX_QUOTE_LENGTH]) < Clarity.TROUBLE:
             return False  # a mere "no" or "not" is too little
-        return self.is_routine(message) and not self._is_always_routine(message)
+        is_always_routine = self._is_routine_of_cluster if message.is_from_cluster else self._is_routine_of_system
+        return self.is_routine(message) and not is_always_routine(message)
 
     def is_trouble(self, message: LogMessage) -> bool:
         """Like `reports_trouble`, but also true of a failed operation's result, which Pacemaker logs as a notice."""
@@ -139,20 +144,23 @@ class UsualMessages:
         count = self._counts[message.shape]
         return count >= _REPEATED or (count > 0 and not reports_trouble(message))
 
-    def _is_always_routine(self, message: LogMessage) -> bool:
+    def _is_routine_of_cluster(self, message: LogMessage) -> bool:
+        """Say whether the cluster's `message` is routine, whatever the sample has."""
+        if message.level in _DETAIL_LEVELS:
+            return True
         text = message.text[:MAX_QUOTE_LENGTH]
-        is_detail = message.level in ("info", "debug")
-        if message.is_from_cluster:
-            if _CLUSTER_START.match(text):
-                return True
-            if text.endswith("state is now member") and message.program not in _CONTROLLERS:
-                return True  # each daemon says so, and only the controller's line is kept
-            return is_detail or _BOOKKEEPING.match(text) is not None or self._data.is_harmless(text)
+        if text.endswith("state is now member") and message.program not in _CONTROLLERS:
+            return True  # each daemon says so, and only the controller's line is kept
+        return bool(_BOOKKEEPING.match(text) or _CLUSTER_START.match(text)) or self._data.is_harmless(text)
+
+    def _is_routine_of_system(self, message: LogMessage) -> bool:
+        """Say whether another program's `message` is routine, even if the sample lacks its shape."""
+        text = message.text[:MAX_QUOTE_LENGTH]
         if _is_command(message):
             return False
         if is_login(message) or _SYSTEM_START.match(f"{message.program}: {text}"):
             return True
-        if not is_detail or is_complaint(text):
+        if message.level not in _DETAIL_LEVELS or is_complaint(text):
             return False
         if message.resource:
             return True  # agents narrate each monitor, in words that vary with the roles of the nodes

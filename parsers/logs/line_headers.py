@@ -136,14 +136,7 @@ def fields_of(text: str) -> LineFields:
         return LineFields(message, level=_POSTGRESQL_LEVELS[header.program], has_time=second is not None)
     if header.program not in (None, "kernel") and not header.level:  # the kernel names its subsystem there
         message = _LEADING_LABEL.sub("", message)
-    return LineFields(
-        message,
-        node=header.host,
-        program=header.program,
-        resource=header.instance,
-        level=header.level,
-        has_time=second is not None,
-    )
+    return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 
 
 def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:

@@ -3,12 +3,13 @@
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta, timezone, tzinfo
+from functools import lru_cache
 from heapq import merge
 from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.times import instant, is_known
+from ha_report.common.times import SECOND, instant, is_known
 from ha_report.logs.reader.message import LogMessage
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible
@@ -48,21 +49,25 @@ def text_lines(
     messages: Iterable[ShownMessage], landmarks: Sequence[Landmark], zone: tzinfo, terminal: Terminal
 ) -> Iterator[str]:
     """Yield the messages, the landmarks between them, and a heading for each day.  Nothing is wrapped, for grep's sake."""
-    last_day = None
+    last_day, last_second, clock = None, None, ""
     rows: Iterable[Landmark | ShownMessage] = merge(landmarks, messages, key=attrgetter("time_us"))
     for row in rows:
-        time = _written_time(row.time_us, zone)
-        day = f"{time[:10]} UTC{time[23:]}" if is_known(zone) else time[:10]
-        if day != last_day:
-            legend = terminal.say("{day}; * marks unusual lines, ! those that report trouble", day=day)
-            yield terminal.paint(legend, "head")
-            if last_day is None:
-                yield from _first_trouble(landmarks, zone, terminal)
-            last_day = day
+        second, fraction_us = divmod(row.time_us, SECOND)
+        if second != last_second:
+            written = _written_time(row.time_us, zone)
+            last_second, clock = second, written[11:19]
+            day = f"{written[:10]} UTC{written[23:]}" if is_known(zone) else written[:10]
+            if day != last_day:
+                legend = terminal.say("{day}; * marks unusual lines, ! those that report trouble", day=day)
+                yield terminal.paint(legend, "head")
+                if last_day is None:
+                    yield from _first_trouble(landmarks, zone, terminal)
+                last_day = day
+        time = f"{clock}.{fraction_us // 1000:03}"
         if isinstance(row, Landmark):
-            yield terminal.paint(f"= {time[11:23]} == {_sentence_of(row, zone, terminal)} ==", "head")
+            yield terminal.paint(f"= {time} == {_sentence_of(row, zone, terminal)} ==", "head")
         else:
-            yield from _message_lines(row, time[11:23], zone, terminal)
+            yield from _message_lines(row, time, zone, terminal)
 
 
 def _written_time(time_us: int, zone: tzinfo) -> str:
@@ -80,7 +85,7 @@ def _first_trouble(landmarks: Sequence[Landmark], zone: tzinfo, terminal: Termin
         yield terminal.paint(terminal.say("The first trouble below is at {time}: {what}", time=time, what=what), "head")
 
 
-def _message_lines(shown: ShownMessage, time: str, zone: tzinfo, terminal: Terminal) -> Iterator[str]:
+def _message_lines(shown: ShownMessage, time: str, zone: tzinfo, terminal: Terminal) -> list[str]:
     message, sign, style = shown.message, " ", "soft"
     if shown.is_cited:
         sign, style = ">", "mark"
@@ -88,26 +93,28 @@ def _message_lines(shown: ShownMessage, time: str, zone: tzinfo, terminal: Termi
         sign, style = "!", _STYLES.get(str(message.level), "warning")
     elif shown.is_unusual:
         sign, style = "*", ""
-    first, *rest = visible(message.text).replace("\t", " ").split("\n")
-    head = f"{sign} {time} {_header(message)} {first}"
+    first, *rest = visible(message.text.replace("\t", " ")).split("\n")
+    level = message.level
+    adds_level = level in _STYLES and level[:4] not in message.text[:_LEVEL_COLUMNS].lower()
+    header = _header(message.node, message.program, message.resource, level if adds_level else None)
+    head = f"{sign} {time} {header} {first}"
     if shown.last_us is not None:
         last = _written_time(shown.last_us, zone)[:19].removeprefix(_written_time(shown.time_us, zone)[:11])
         head += "  " + terminal.say("[{count} like this, the last at {time}]", count=shown.repeats + 1, time=last)
-    place = one_line(f"{message.lines[0].file}:{message.lines[0].line}")
-    yield f"{terminal.paint(head, style)}  {terminal.paint(place, 'soft')}"
-    for line in rest:
-        yield _INDENT + terminal.paint(line, style)
+    file, number, _ = message.lines[0]
+    lines = [f"{terminal.paint(head, style)}  {terminal.paint(one_line(f'{file}:{number}'), 'soft')}"]
+    if rest:
+        lines += (_INDENT + terminal.paint(line, style) for line in rest)
+    return lines
 
 
-def _header(message: LogMessage) -> str:
-    header = message.node or "-"
-    if message.program:
-        if message.resource:
-            header += f" {message.program}({message.resource}):"
-        else:
-            header += f" {message.program}:"
-    if message.level in _STYLES and message.level[:4] not in message.text[:_LEVEL_COLUMNS].lower():
-        header += f" {message.level}:"
+@lru_cache(maxsize=1024)  # a log has few writers
+def _header(node: str | None, program: str | None, resource: str | None, level: str | None) -> str:
+    header = node or "-"
+    if program:
+        header += f" {program}({resource}):" if resource else f" {program}:"
+    if level:
+        header += f" {level}:"
     return one_line(header)
 
 

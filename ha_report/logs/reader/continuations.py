@@ -31,7 +31,7 @@ _INDENTED = lazy_compile(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also be
 
 def continues_behind_header(log: LineTimes, number: int, text: str) -> bool:
     """Say whether a line of a system log continues what the same process wrote in the line above."""
-    if number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
+    if "]: " not in text or number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
         return False
     tag = PROCESS_TAG.search(text, 0, MAX_QUOTE_LENGTH)
     if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] in _PADDING_PROGRAMS:

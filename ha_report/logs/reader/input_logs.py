@@ -107,7 +107,8 @@ def line_times_of(data: ClusterData, file: TextFile, name: str) -> LineTimes:
 
 def _nodes_by_host(data: ClusterData, file: TextFile, name: str) -> dict[str | None, str]:
     """Return the node behind each host name in a log's events.  The two names need not resemble each other."""
-    lines = {event.writer: event.line for event in _events_by_file(data)[name] if 0 < event.line <= file.length}
+    length = file.length
+    lines = {event.writer: event.line for event in _events_by_file(data)[name] if 0 < event.line <= length}
     hosts = {
         node: data.fields_of(file.line_of_event(line)[:MAX_QUOTE_LENGTH]).node for node, line in lines.items() if node
     }

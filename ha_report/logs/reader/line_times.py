@@ -3,7 +3,8 @@
 A time without a year or a zone takes them from the nearest event in its file, so it agrees with the report.
 """
 
-from bisect import bisect_right
+import re
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime, timedelta, timezone, tzinfo
 from functools import cache, cached_property, lru_cache, partial
@@ -26,6 +27,7 @@ MAX_CONTINUATION_LINES = 30  # lines without a time that belong to the line befo
 _HEAD_LENGTH = 60  # characters in which a line has its time
 _SAMPLE_LINES = 200  # lines that show whether a file is a log
 _FEW_PAGES = 16  # a file of up to so many may be several logs in one, in no order
+_MAX_KEPT_TIMES = 4096
 _TIME_WITH_ZONE = lazy_compile(
     r"(?<![\d:])(?P<hour>\d?\d):(?P<minute>\d\d):(?P<second>\d\d)(?!:?\d)(?:[.,](?P<fraction>\d{1,6})\d*)?"
     r"(?: ?(?P<zone>Z|UTC|GMT|[+-][01]\d:?[0-5]\d)\b)?"
@@ -60,6 +62,24 @@ class Trace(NamedTuple):
     entry_of: Callable[[Sequence[str]], tuple[str, str | None]]  # the text and the level in some lines
 
 
+class _KeptTimes(dict[int, int | None]):
+    """The times of the lines that were dated last, by their numbers.  Any other line is dated when it is asked for."""
+
+    def __init__(self, time_in_line: Callable[[int], int | None]) -> None:
+        self._time_in_line = time_in_line
+
+    def __missing__(self, number: int) -> int | None:
+        time_us = self._time_in_line(number)
+        self.keep([number], [time_us])
+        return time_us
+
+    def keep(self, numbers: Sequence[int], times: Sequence[int | None]) -> None:
+        """Remember the `times` of the lines `numbers`."""
+        if len(self) >= _MAX_KEPT_TIMES:
+            self.clear()
+        self.update(zip(numbers, times, strict=True))
+
+
 class LineTimes:
     """The times of the lines of one file."""
 
@@ -67,7 +87,8 @@ class LineTimes:
         """`events` are lines and their times, in order; a file without any is in `zone`, and ends by about `end_us`."""
         self.file, self._events, self._zone, self._end_us = file, events, zone, end_us
         self.shift_us = 0  # corrects the skew of its node's clock
-        self.written_time = lru_cache(maxsize=2048)(self._corrected_time)
+        self._kept_times = _KeptTimes(self._time_in_line)
+        self.written_time: Callable[[int], int | None] = self._kept_times.__getitem__
         self._edge_time = lru_cache(maxsize=4096)(self._first_time)
         self.is_of_one_service = lru_cache(maxsize=1024)(self._is_of_one_service)
         self._zone_at = lru_cache(maxsize=256)(self._zone_of_event)
@@ -169,28 +190,46 @@ class LineTimes:
     def _first_time(self, numbers: range) -> int | None:
         return next(filter(None, map(self.written_time, numbers[: MAX_CONTINUATION_LINES + 1])), None)
 
-    def _corrected_time(self, number: int) -> int | None:
-        time_us = self._written_time(number)
-        return time_us and time_us + self.shift_us
+    def written_times(self, numbers: range) -> list[int | None]:
+        """Return `written_time` of each of the lines `numbers`, in a third of the time that they take one by one."""
+        if not self._may_hold_traces and not all(map(self._kept_times.__contains__, numbers)):
+            self._kept_times.keep(numbers, self._times_in(self.file.lines(numbers), numbers.start))
+        return list(map(self.written_time, numbers))
 
-    def _written_time(self, number: int) -> int | None:
-        """Return the time that stands in a line; in a trace, it may stand above the line."""
+    def _time_in_line(self, number: int) -> int | None:
+        """Return the time that stands in the line `number`; in a trace, it may stand above the line."""
         if self._may_hold_traces and (trace := self.trace_at(number)):
-            return trace.time_of(number)
-        line = self.file.line(number)
-        clock = _SYSLOG_TIME.match(line, 0, _HEAD_LENGTH)
-        if clock is None:
-            head = _head(line)
-            if epoch := _EPOCH.match(head):
-                return round(float(epoch[1]) * SECOND)
-            clock = _TIME_WITH_ZONE.search(head)
-            if clock is None or (head[0] == " " and _UNIT_STATE.match(head)):
-                return None
-        hour, minute, second, fraction, written_zone = clock.groups("")
+            time_us = trace.time_of(number)
+            return time_us and time_us + self.shift_us
+        return self._times_in([self.file.line(number)], number)[0]
+
+    def _times_in(self, lines: Sequence[str], first: int) -> list[int | None]:
+        """Return the time that stands in each of `lines`, which begin with the line `first`."""
+        begin, end = bisect_left(self._event_lines, first), bisect_left(self._event_lines, first + len(lines))
+        second_of_event = {number: time_us // SECOND for number, time_us in self._events[begin:end]}
+        times: list[int | None] = []
+        known_second, event_s, second_us = None, None, None
+        for number, line in enumerate(lines, first):
+            clock = _SYSLOG_TIME.match(line, 0, _HEAD_LENGTH) or _clock_in(line)
+            if clock is None:
+                epoch = _EPOCH.match(_head(line))
+                times.append(round(float(epoch[1]) * SECOND) + self.shift_us if epoch else None)
+                known_second = None
+                continue
+            # A second is dated once, unless an event of another time brings another zone or year.
+            second = clock.string[: clock.end("second")], clock["zone"]
+            if second != known_second or second_of_event.get(number, event_s) != event_s:
+                known_second, event_s = second, second_of_event.get(number)
+                second_us = self._begin_of_second(clock, number)
+            times.append(second_us and second_us + _fraction_us(clock["fraction"]))
+        return times
+
+    def _begin_of_second(self, clock: re.Match[str], number: int) -> int | None:
+        """Return when the second began that `clock` has found in the line `number`."""
+        hour, minute, second, _, written_zone = clock.groups("")
         date = clock.string[: clock.start("hour")]
         hour_us = self._hour_at(date, hour, written_zone, bisect_right(self._event_lines, number))
-        fraction_us = int(fraction.ljust(6, "0")) if fraction else 0
-        return hour_us and hour_us + (int(minute) * 60 + int(second)) * SECOND + fraction_us
+        return hour_us and hour_us + (int(minute) * 60 + int(second)) * SECOND + self.shift_us
 
     def _hour_near_event(self, date: str, hour: str, written_zone: str, earlier_events: int) -> int | None:
         """Return when the hour of a line began, which has so many events up to it."""
@@ -207,10 +246,13 @@ class LineTimes:
         number, time_us = event
         if number > self.file.length:
             return self._zone
-        head = _head(self.file.line_of_event(number))
+        head, time_s = _head(self.file.line_of_event(number)), time_us // SECOND
         if (clock := _SYSLOG_TIME.match(head)) and not head.startswith(":", clock.end("second")):
             head = head[: clock.end("second")]  # the same for all events of a second
-        return _zone_of_head(head, time_us // SECOND) or self._zone
+            past_hour_s = int(clock["minute"]) * 60 + int(clock["second"])
+            if (time_s - past_hour_s) * SECOND % ZONE_STEP == 0:  # and of an hour, unless the clock was corrected
+                head, time_s = f"{head[: clock.end('hour')]}:00:00", time_s - past_hour_s
+        return _zone_of_head(head, time_s) or self._zone
 
 
 @lru_cache(maxsize=1024)
@@ -257,6 +299,18 @@ def _begin_of_hour(date: str, hour: str, zone: tzinfo, near_us: int) -> int | No
     if stamp is None or (stamp.day is None and len(date) > 1) or date.startswith(("-- ", "$ ", "==> ")):
         return None
     return _completed_time(stamp, int(year[1] or year[2]) if year else None, instant(near_us).astimezone(zone))
+
+
+def _clock_in(line: str) -> re.Match[str] | None:
+    """Find the time of day anywhere in the head of `line`, unless that begins with the seconds since 1970."""
+    head = _head(line)
+    is_state_of_unit = head.startswith(" ") and _UNIT_STATE.match(head)
+    return None if is_state_of_unit or _EPOCH.match(head) else _TIME_WITH_ZONE.search(head)
+
+
+@lru_cache(maxsize=1024)  # most logs have milliseconds
+def _fraction_us(digits: str | None) -> int:
+    return int(digits.ljust(6, "0")) if digits else 0
 
 
 def _head(line: str) -> str:

@@ -1,12 +1,15 @@
 """Reads whole messages from a range of lines of one log."""
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import lru_cache
 from itertools import compress
 from math import inf
 from pathlib import PurePosixPath
+from typing import NamedTuple
 
-from ha_report.cluster.cluster_data import Window
+from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.cluster.model.core import Evidence, LineFields
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.common.safe_regex import lazy_compile
@@ -19,10 +22,14 @@ LineFilter = Callable[[str], object]  # says whether a message is wanted, given 
 MAX_MESSAGE_LINES = 500  # further lines make another message
 _MAX_SEARCHED_LINES = 4096
 _MAX_KEPT_MESSAGES = 8192
+_MAX_KEPT_RANGE = 64  # lines; who reads more at once passes through a log, and does not come back
 # Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
 _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
     r"(?:(?<=\))(?:\[\d+\])?: |\[\d+\]: (?![\s<]|[A-Za-z]+ ?:|\[\d*\]:))"
+)
+_CLOCK_OF_SYSTEM_LOG = lazy_compile(
+    r"(?P<date>[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d(?:\.\d{1,9})?(?=(?:Z|[+-][\d:]+)? )"
 )
 _LOCALHOST = "localhost"
 
@@ -50,6 +57,27 @@ def few_repeats(most: int) -> LineFilter:
     return is_wanted
 
 
+@dataclass(frozen=True, eq=False)
+class _Section:
+    """What holds for all lines between two headings of a file."""
+
+    log: LineTimes
+    origin: str | None
+    trace: Trace | None
+    is_of_one_service: bool
+
+
+class _Content(NamedTuple):
+    """What the first line of a message says, apart from the time."""
+
+    node: str | None
+    program: str | None
+    resource: str | None
+    level: str | None
+    text: str
+    origin: str | None
+
+
 class MessageParser:
     """Makes messages of the lines of a cluster's logs."""
 
@@ -57,8 +85,11 @@ class MessageParser:
         self.fields_of = fields_of
         self.nodes = nodes  # by `short_host`
         # Many questions are asked about one period.
-        self._times_in = lru_cache(maxsize=1024)(_times_in)
-        self._short_messages: dict[tuple[LineTimes, int], list[LogMessage]] = {}
+        self._times_in = lru_cache(maxsize=1024)(LineTimes.written_times)
+        self._short_messages: defaultdict[LineTimes, dict[int, LogMessage]] = defaultdict(dict)
+        self._section = lru_cache(maxsize=256)(_Section)  # one object for each, as a quick key
+        # Half of the lines of a busy log differ from an earlier one only in their time.
+        self._kept_content = lru_cache(maxsize=1024)(self._read_content)
 
     def messages_in(
         self,
@@ -68,18 +99,18 @@ class MessageParser:
         direction: int,
         wanted: LineFilter | None,
         also_wanted: LineFilter | None,
-    ) -> Iterator[LogMessage]:
-        """Yield the messages of a period that begin in some lines; they may end after them."""
+    ) -> list[LogMessage]:
+        """Return the messages of a period that begin in some lines of one section; they may end after them."""
         # Dating a line costs more than a filter, but a filter that counts must not see other periods.
         lines = self._lines_of_period(log, numbers, period)[::direction]
         if wanted and lines and not log.is_of_one_service(numbers.start):
             lines = [line for line in lines if wanted(line[1])]
         if also_wanted:
             lines = [line for line in lines if also_wanted(line[1])]
-        for number, text in lines:
-            for message in self._short_messages.get((log, number)) or self._messages_at(log, number, text):
-                if period.holds(message.time_us):
-                    yield message
+        if not lines:
+            return []
+        messages = self._messages_at(log, numbers, lines)
+        return messages if period == ALL_TIMES else [message for message in messages if period.holds(message.time_us)]
 
     def _lines_of_period(self, log: LineTimes, numbers: range, period: Window) -> list[tuple[int, str]]:
         """Return the numbers and texts of those lines that may be of a period."""
@@ -90,19 +121,36 @@ class MessageParser:
         are_inside = [time_us is None or begin_us <= time_us <= end_us for time_us in self._times_in(log, numbers)]
         return list(compress(lines, are_inside))
 
-    def _messages_at(self, log: LineTimes, number: int, text: str) -> list[LogMessage]:
-        """Return the messages that have the time of a line; keep them if they are only that line."""
-        time_us = log.written_time(number)
-        if time_us is None or continues_behind_header(log, number, text):
-            return []
-        parts = self._lines_from(log, Evidence(log.file.name, number, text))
-        parsed = (self.message_of(log, time_us, lines) for lines in parts)
-        messages = [message for message in parsed if message.text or not log.trace_at(number)]
-        if len(messages) == 1 and len(messages[0].lines) == 1 and len(text) <= MAX_QUOTE_LENGTH:
-            if len(self._short_messages) >= _MAX_KEPT_MESSAGES:
-                self._short_messages.clear()
-            self._short_messages[log, number] = messages
+    def _messages_at(self, log: LineTimes, numbers: range, lines: Sequence[tuple[int, str]]) -> list[LogMessage]:
+        """Return the messages that have the times of `lines`, which are among `numbers`."""
+        section, name, kept = self._section_at(log, numbers.start), log.file.name, self._short_messages_of(log)
+        if 2 * len(lines) > len(numbers) and lines[0][0] not in kept:
+            log.written_times(numbers)  # cheaper together
+        beginnings = {
+            number: text
+            for number, text in lines
+            if number in kept or not (log.written_time(number) is None or continues_behind_header(log, number, text))
+        }
+        keeps, messages = len(numbers) <= _MAX_KEPT_RANGE, []
+        for number, text in beginnings.items():
+            if number in kept:
+                messages.append(kept[number])
+                continue
+            first, time_us = Evidence(name, number, text), log.written_time(number) or 0
+            parts = [[first]] if number + 1 in beginnings else list(self._lines_from(log, first))
+            for part in parts:
+                message = self._message_in(section, time_us, part)
+                if message.text or not section.trace:
+                    messages.append(message)
+                    if keeps and parts == [[first]] and len(text) <= MAX_QUOTE_LENGTH:
+                        kept[number] = message
         return messages
+
+    def _short_messages_of(self, log: LineTimes) -> dict[int, LogMessage]:
+        """Return the messages of one short line that were read from `log` lately, by the numbers of these lines."""
+        if sum(map(len, self._short_messages.values())) >= _MAX_KEPT_MESSAGES:
+            self._short_messages.clear()
+        return self._short_messages[log]
 
     def _lines_from(self, log: LineTimes, first: Evidence) -> Iterator[list[Evidence]]:
         """Yield the lines of a message, and of those after it that have no time of their own."""
@@ -124,34 +172,41 @@ class MessageParser:
 
     def message_of(self, log: LineTimes, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
         """Return the message in some lines of a log."""
-        if trace := log.trace_at(lines[0].line):
-            return _message_of_trace(log, trace, time_us, lines)
-        first, origin = lines[0].text, log.section_at(lines[0].line).origin
-        fields = self._fields_in(first)
+        return self._message_in(self._section_at(log, lines[0].line), time_us, lines)
+
+    def _section_at(self, log: LineTimes, number: int) -> _Section:
+        return self._section(log, log.section_at(number).origin, log.trace_at(number), log.is_of_one_service(number))
+
+    def _message_in(self, section: _Section, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
+        if section.trace:
+            return _message_of_trace(section.log, section.trace, time_us, lines)
+        first = lines[0].text
+        is_short_system_line = not section.is_of_one_service and len(first) <= MAX_QUOTE_LENGTH
+        if is_short_system_line and (clock := _CLOCK_OF_SYSTEM_LOG.match(first)):
+            content = self._kept_content(section, f"{clock['date']}00:00:00{first[clock.end() :]}")
+        else:
+            content = self._read_content(section, first)
+        node, program, resource, level, text, origin = content
+        if len(lines) > 1:
+            text = "\n".join((text, *(_continuation(line.text) for line in lines[1:])))
+        return LogMessage(time_us, node, program, resource, level, text, tuple(lines), (), origin)
+
+    def _read_content(self, section: _Section, line: str) -> _Content:
+        log, origin = section.log, section.origin
+        fields = self._fields_in(line)
         node = self._node_of(log, fields.node)
-        if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
+        if not section.is_of_one_service or node in self.nodes.values():
             program, text = fields.program, fields.message
         else:  # a service's own log, whose first words only look like a host and a program
             origin = origin or log.file.name
-            node, program, text = None, PurePosixPath(origin).name, first
+            node, program, text = None, PurePosixPath(origin).name, line
         level = None
         if not is_cluster_program(program):
             text, level = text_and_level(text)
-        if len(lines) > 1:
-            text = "\n".join((text, *(_continuation(line.text) for line in lines[1:])))
-        return LogMessage(
-            time_us=time_us,
-            node=node or log.file.node,
-            program=program,
-            resource=fields.resource,
-            level=fields.level or level,
-            text=text,
-            lines=tuple(lines),
-            origin=origin,
-        )
+        return _Content(node or log.file.node, program, fields.resource, fields.level or level, text, origin)
 
     def _fields_in(self, line: str) -> LineFields:
-        if plain := _PLAIN_LINE.match(line):
+        if ("]: " in line or "): " in line) and (plain := _PLAIN_LINE.match(line)):
             return LineFields(line[plain.end() :].rstrip(), plain["host"], plain["program"])
         fields = self.fields_of(line[:MAX_QUOTE_LENGTH])
         message = after_header(line, fields)
@@ -164,10 +219,6 @@ class MessageParser:
             return host
         name = short_host(host)
         return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
-
-
-def _times_in(log: LineTimes, numbers: range) -> list[int | None]:
-    return list(map(log.written_time, numbers))
 
 
 def _message_of_trace(log: LineTimes, trace: Trace, time_us: int, lines: Sequence[Evidence]) -> LogMessage:

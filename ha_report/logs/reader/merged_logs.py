@@ -1,14 +1,16 @@
 """Merges the logs of all nodes in order of time, and reads only the lines of the period that is asked for.
 
-One heap holds messages, and ranges of lines under the earliest time that they can contain.  A range that comes to the
-top is halved, or read if it is short.  So a period is found by bisection, also in a log whose clock was set back.
+One heap holds runs of messages, and ranges of lines, under the earliest time that they can contain.  A range that comes
+to the top is halved, or read if it is short.  So a period is found by bisection, also in a log whose clock was set back.
 """
 
+from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
@@ -23,12 +25,17 @@ from ha_report.logs.reader.stray_lines import WholeSpans
 from ha_report.logs.reader.twins import without_twins
 
 _SHORT_RANGE = 64  # lines that are read rather than halved
+_PAGE_RANGE = 1024  # the same, where all lines of a page have to be dated anyway
 _FIRST_RANGES = 16  # into which a log is cut before its order is relied on
 
 
 class _Range(NamedTuple):
     log: LineTimes
     numbers: range
+
+
+_Run = deque[LogMessage]  # of one range, in the order of the search
+_Heap = list[tuple[float, int, _Range | _Run]]  # with the earliest time, and a rank among equal times
 
 
 class _Search(NamedTuple):
@@ -106,8 +113,10 @@ class LogReader:
         skipped = self.partly_searched if skipped is None else skipped
         search = _Search(period, wanted, also_wanted, near_words, -1 if backwards else 1)
         messages = self._in_order(sections, search, most_lines, skipped)
-        of_nodes = (message for message in messages if not nodes or message.node in nodes)
-        return _first_messages(without_twins(of_nodes, backwards=backwards), most_messages, skipped)
+        if nodes:
+            messages = (message for message in messages if message.node in nodes)
+        messages = without_twins(messages, backwards=backwards)
+        return messages if most_messages == inf else _first_messages(messages, most_messages, skipped)
 
     def time_of(self, source: Source) -> int | None:
         """Return the time of a line; None if it is in no log, or has no time."""
@@ -140,8 +149,9 @@ class LogReader:
         self, sections: Iterable[_Range], search: _Search, lines_left: float, skipped: set[str]
     ) -> Iterator[LogMessage]:
         period, wanted, also_wanted, words, direction = search
-        heap: list[tuple[float, int, _Range | LogMessage]] = []
+        heap: _Heap = []
         serial = count()
+        longest = _PAGE_RANGE if self._disorder_us is None and not words else _SHORT_RANGE
 
         def add(log: LineTimes, numbers: range, parts: int) -> None:
             for part, span in self._parts_in(period, log, numbers, parts, words):
@@ -151,19 +161,19 @@ class LogReader:
         for section in sections:
             add(section.log, section.numbers, _FIRST_RANGES)
         while heap:
-            entry = heappop(heap)[2]
-            if isinstance(entry, LogMessage):
-                yield entry
+            _, rank, entry = heappop(heap)
+            if isinstance(entry, deque):
+                yield from _first_of_run(entry, heap[0][0] if heap else inf, direction)
+                _push_run(heap, entry, rank, direction)
             elif lines_left <= 0:
                 skipped.add(entry.log.file.name)
-            elif len(entry.numbers) > _SHORT_RANGE:
+            elif len(entry.numbers) > longest:
                 add(entry.log, entry.numbers, 2)
             else:
                 lines_left -= len(entry.numbers)
-                for message in self._parser.messages_in(
-                    entry.log, entry.numbers, period, direction, wanted, also_wanted
-                ):
-                    heappush(heap, (direction * message.time_us, next(serial), message))
+                messages = self._parser.messages_in(entry.log, entry.numbers, period, direction, wanted, also_wanted)
+                messages.sort(key=attrgetter("time_us"), reverse=direction < 0)
+                _push_run(heap, deque(messages), next(serial), direction)
 
     def _parts_in(
         self, period: Window, log: LineTimes, numbers: range, parts: int, words: Sequence[str]
@@ -178,6 +188,19 @@ class LogReader:
         if self._disorder_us is None:
             return [(part, self._whole_spans.span_of(log, part)) for part in log.file.cut(numbers, size)]
         return [(part, log.span_of(part, self._disorder_us)) for part in log.file.cut(numbers, size)]
+
+
+def _push_run(heap: _Heap, run: _Run, rank: int, direction: int) -> None:
+    if run:
+        heappush(heap, (direction * run[0].time_us, rank, run))
+
+
+def _first_of_run(run: _Run, next_entry_at: float, direction: int) -> list[LogMessage]:
+    """Take the first message from `run`, and all others that come before the next entry of the heap."""
+    messages = [run.popleft()]
+    while run and direction * run[0].time_us < next_entry_at:
+        messages.append(run.popleft())
+    return messages
 
 
 def _first_messages(messages: Iterable[LogMessage], most: float, skipped: set[str]) -> Iterator[LogMessage]:

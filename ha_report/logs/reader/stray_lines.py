@@ -24,7 +24,7 @@ class WholeSpans:
     def span_of(self, log: LineTimes, numbers: range) -> tuple[int, int] | None:
         """Return times between which all the lines `numbers` of `log` were written; None if none has a time."""
         if len(numbers) <= _FEW_LINES:
-            times = list(filter(None, map(log.written_time, numbers)))
+            times = list(filter(None, log.written_times(numbers)))
         else:
             pages = log.file.pages
             begin, end = (bisect_right(pages, each, key=attrgetter("first")) for each in (numbers[0], numbers[-1]))

@@ -1,8 +1,8 @@
 """Finds messages that stand in several logs of a node, such as syslog, the journal and pacemaker.log."""
 
-from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import groupby
+from operator import attrgetter
 
 from ha_report.cluster.time_tolerances import LOGGERS_APART
 from ha_report.common.safe_regex import lazy_compile
@@ -14,6 +14,8 @@ _UPTIME = lazy_compile(
 )  # with the thread or processor; the journal has neither
 _Key = tuple[str | None, str]
 _Copies = dict[tuple[_Key, int], list[LogMessage]]  # by key, and by how often a log has had that key in the second
+_LogOfNode = tuple[str | None, str, str | None]  # the node, the file, and the origin
+_ORDER = attrgetter("time_us", "lines")
 
 
 def twin_key(message: LogMessage) -> _Key:
@@ -29,34 +31,59 @@ def twin_key(message: LogMessage) -> _Key:
 
 def without_twins(messages: Iterable[LogMessage], *, backwards: bool) -> Iterator[LogMessage]:
     """Yield each of the ordered messages once.  What one log repeats is no twin."""
-    previous: _Copies = {}
+    previous = _Second([])
     for _, of_second in groupby(messages, lambda message: message.time_us // SECOND):
-        current: _Copies = {}
-        seen: Counter[tuple[_Key, str, str | None]] = Counter()
-        for message in of_second:
-            key = twin_key(message)
-            in_log = key, message.lines[0].file, message.origin
-            if (copies := previous.get((key, 0))) and _is_late_twin(message, copies):
-                copies.append(message)
-                if _best_copy(copies).source == message.source:
-                    current[key, -1] = previous.pop((key, 0))
-            else:
-                current.setdefault((key, seen[in_log]), []).append(message)
-                seen[in_log] += 1
-        yield from _merged(previous, backwards=backwards)
+        current = _Second(list(of_second))
+        logs = previous.logs | current.logs
+        if len(logs) > len({node for node, _, _ in logs}):  # only two logs of one node can have twins
+            current.pair_with(previous)
+        yield from previous.merged(backwards=backwards)
         previous = current
-    yield from _merged(previous, backwards=backwards)
+    yield from previous.merged(backwards=backwards)
+
+
+class _Second:
+    """The messages of one second."""
+
+    def __init__(self, messages: list[LogMessage]) -> None:
+        self.messages = messages
+        self.copies: _Copies | None = None  # None: the messages have not been compared
+        self.logs: set[_LogOfNode] = {(message.node, message.lines[0].file, message.origin) for message in messages}
+
+    def pair_with(self, previous: "_Second") -> None:
+        """Find the twins in this second, and in the `previous` one."""
+        if previous.copies is None:
+            previous.copies = _copies_in(previous.messages, {})
+        self.copies = _copies_in(self.messages, previous.copies)
+
+    def merged(self, *, backwards: bool) -> list[LogMessage]:
+        """Return one of each set of twins, in order of time or `backwards`."""
+        messages = self.messages if self.copies is None else map(_best_copy, self.copies.values())
+        return sorted(messages, key=_ORDER, reverse=backwards)
+
+
+def _copies_in(messages: Iterable[LogMessage], previous: _Copies) -> _Copies:
+    """Group the `messages` of one second.  A late twin joins the `previous` second, or takes its copies from there."""
+    current: _Copies = {}
+    seen: dict[tuple[_Key, str, str | None], int] = {}
+    for message in messages:
+        key = twin_key(message)
+        if (copies := previous.get((key, 0))) and _is_late_twin(message, copies):
+            copies.append(message)
+            if _best_copy(copies).source == message.source:
+                current[key, -1] = previous.pop((key, 0))
+        else:
+            in_log = key, message.lines[0].file, message.origin
+            repeats = seen.get(in_log, 0)
+            current.setdefault((key, repeats), []).append(message)
+            seen[in_log] = repeats + 1
+    return current
 
 
 def _is_late_twin(message: LogMessage, copies: list[LogMessage]) -> bool:
     """Say whether a new second began while a message was on its way to another log."""
     is_close = any(abs(message.time_us - copy.time_us) <= LOGGERS_APART for copy in copies)
     return is_close and all(copy.lines[0].file != message.lines[0].file for copy in copies)
-
-
-def _merged(copies: _Copies, *, backwards: bool) -> list[LogMessage]:
-    messages = map(_best_copy, copies.values())
-    return sorted(messages, key=lambda message: (message.time_us, message.lines[0]), reverse=backwards)
 
 
 def _best_copy(copies: list[LogMessage]) -> LogMessage:

@@ -91,3 +91,24 @@ def test_the_line_of_an_event_is_read_whole_from_its_offset(tmp_path, event, end
     file = file_of(tmp_path, f"one\ntwo\n{event}{end}")
     file.offsets = LineOffsets(checkpoints=[(0, 0)], lines=array("q", [3]), begins=array("q", [8]))
     assert [file.line_of_event(number) for number in (1, 2, 3)] == ["one", "two", event]
+
+
+def test_lines_that_are_dated_together_have_the_times_that_they_have_one_by_one(tmp_path):
+    """The event in the fourth line shows another zone, in the middle of a second."""
+    lines = [
+        "Jan  1 11:00:00.1 node01 crmd: an event in Tokyo",
+        "Jan  1 11:00:00.25 node01 shop: in the same second",
+        "Jan  1 11:00:01 node01 shop: in the next",
+        "Jan  1 11:00:01.5 node01 crmd: an event in UTC",
+        "Jan  1 11:00:01.75 node01 shop: after the event",
+        "  no time",
+        "1798768800.500 Squid",
+        "2027-01-01T11:00:01+01:00 node01 shop: one zone",
+        "2027-01-01T11:00:01+02:00 node01 shop: and another",
+    ]
+    events = [(1, at("2027-01-01 02:00:00.100")), (4, at("2027-01-01 11:00:01.500"))]
+    clocks = "02:00:00.100 02:00:00.250 02:00:01 11:00:01.500 11:00:01.750 - 02:00:00.500 10:00:01 09:00:01".split()
+    expected = [None if clock == "-" else at(f"2027-01-01 {clock}") for clock in clocks]
+    together, one_by_one = (times_of(tmp_path, "\n".join(lines), events) for _ in range(2))
+    assert together.written_times(range(1, 10)) == expected
+    assert [one_by_one.written_time(number) for number in range(1, 10)] == expected

@@ -9,6 +9,7 @@ from ha_report.evidence.routine import baseline
 from ha_report.logs.reader import input_texts
 from ha_report.logs.reader.merged_logs import log_reader, thorough_log_reader
 from ha_report.logs.reader.message import text_and_level
+from tests.scaling.line_counts import lines_run
 from tests.support.timed_logs import at, failed, line, logs, started
 
 
@@ -32,9 +33,9 @@ def test_any_period_has_the_lines_that_a_full_read_finds(tmp_path, backwards):
 def test_only_the_lines_near_a_period_are_dated(tmp_path):
     rows = [line(second, "shop[7]: order") for second in range(20_000)]
     with logs(tmp_path, {"node01/syslog": [*started(0), *rows]}) as data:
-        reader = log_reader(data)
-        assert len([*reader.messages(Window(at(9000), at(9009)))]) == 10
-        assert reader.logs["node01/syslog"].open().written_time.cache_info().misses < 300
+        with lines_run() as counts:
+            assert len([*log_reader(data).messages(Window(at(9000), at(9009)))]) == 10
+        assert 0 < sum(lines for code, lines in counts.items() if code.co_name == "_times_in") < 4000
 
 
 def test_duplicates_are_merged_but_repeats_and_other_nodes_stay(tmp_path):
