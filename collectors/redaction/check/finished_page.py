@@ -10,43 +10,42 @@ from pathlib import Path
 from collectors.redaction.check.finished_files import FinalCheck, finds_in_blocks, with_masks
 from collectors.redaction.check.searches import NameSearch, SecretSearch
 
-_ELEMENT = re.compile(rb"(?s)(<(script|style)\b[^>]*>)(.*?)(?=</\2>)")
+_START_OF_ELEMENT = re.compile(rb"<(script|style)\b[^>]*>")
 _TAG = re.compile(rb"<[^<>]*>")
 _FREE_VALUE = re.compile(rb'\s(?:title|alt|value|href|aria-label|data-[\w-]+)=("[^"]*")')
 _JSON_KEY = re.compile(rb'[{,]"(\w+)":')
 _WORD_WITHOUT_DIGITS = re.compile(rb"(?<![\w-])[A-Za-z_-]+(?![\w-])")
 
 
-def check_page(check: FinalCheck, path: Path, secrets: SecretSearch) -> None:
-    """Mask the `secrets` in a page, and note those that stay."""
-    pieces, line = [], 1
-    for tag, piece in _pieces(path.read_bytes()):
-        text = _unpacked(tag, piece)
-        if _is_code(tag) or not (spans := list(secrets.spans_in(text))):
-            pieces.append(piece)
-        else:
-            text = with_masks(text, spans)
-            check.masked[path.name] += len(spans)
-            for begin, _ in secrets.spans_in(text):
-                lines_before = text.count(b"\n", 0, begin)
-                check.staying_secrets.append(f"{path.name}:{line + lines_before}")
-            pieces.append(base64.b64encode(gzip.compress(text, mtime=0)) if _is_packed(tag) else text)
-        line += piece.count(b"\n")
-    if check.masked[path.name]:
-        path.write_bytes(b"".join(pieces))
+def check_page(
+    check: FinalCheck, page: Path, secrets: SecretSearch, names: NameSearch | None = None, texts: Iterable[Path] = ()
+) -> None:
+    """Mask the `secrets` in a `page` and in the `texts` of the same report, and note those that stay.
 
-
-def note_names_in_reports(check: FinalCheck, page: Path, texts: Iterable[Path], names: NameSearch) -> None:
-    """Note the `names` in a page and in the texts of the same report, except in words of the page's code and markup."""
+    Also note the `names`, except in words of the page's code and markup.
+    """
     pieces = list(_pieces(page.read_bytes()))
-    markup = _MarkupWords(pieces)
-    line = 1
+    markup, checked, line = _MarkupWords(pieces), [], 1
     for tag, piece in pieces:
+        masked = piece
         if not _is_code(tag):
-            check.note_words(page.name, finds_in_blocks([_unpacked(tag, piece)], names.spans_in, line), markup)
+            text = _unpacked(tag, piece)
+            if spans := list(secrets.spans_in(text)):
+                text = with_masks(text, spans)
+                check.masked[page.name] += len(spans)
+                staying = finds_in_blocks([text], secrets.spans_in, line)
+                check.staying_secrets += [f"{page.name}:{number}" for number, _ in staying]
+                masked = base64.b64encode(gzip.compress(text, mtime=0)) if _is_packed(tag) else text
+            if names:
+                check.note_words(page.name, finds_in_blocks([text], names.spans_in, line), markup)
+        checked.append(masked)
         line += piece.count(b"\n")
+    if check.masked[page.name]:
+        page.write_bytes(b"".join(checked))
     for path in texts:
-        check.note_names(path.name, path, names, markup)
+        check.check_texts({path.name: path}, secrets)
+        if names:
+            check.note_names(path.name, path, names, markup)
 
 
 class _MarkupWords:
@@ -86,9 +85,11 @@ def _unpacked(tag: bytes, piece: bytes) -> bytes:
 
 def _pieces(page: bytes) -> Iterator[tuple[bytes, bytes]]:
     """Yield all of a page: the content of each script or style with its start tag, and the rest with none."""
-    copied_to = 0
-    for element in _ELEMENT.finditer(page):
-        yield b"", page[copied_to : element.end(1)]
-        yield element[1], element[3]
-        copied_to = element.end()
+    copied_to = position = 0
+    while start := _START_OF_ELEMENT.search(page, position):
+        position = start.end()
+        if (end := page.find(b"</%b>" % start[1], position)) >= 0:
+            yield b"", page[copied_to:position]
+            yield start[0], page[position:end]
+            copied_to = position = end
     yield b"", page[copied_to:]

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 
 from collectors.redaction.check.finished_files import FinalCheck
-from collectors.redaction.check.finished_page import check_page, note_names_in_reports
+from collectors.redaction.check.finished_page import check_page
 from collectors.redaction.check.searches import SecretSearch
 from collectors.redaction.clean_bundle import RECORD, BundleCleaner
 from collectors.redaction.hidden_words import HiddenWords
@@ -100,11 +100,8 @@ def check_reports(cleaner: BundleCleaner, page: Path, *texts: Path) -> list[str]
         value for value in original_secrets(cleaner.redactor.known) if not re.fullmatch(rb"[A-Za-z _-]+", value)
     )
     check = FinalCheck()
-    check_page(check, page, secrets)
-    check.check_texts({path.name: path for path in texts}, secrets)
+    check_page(check, page, secrets, cleaner.real_names, texts)
     check.refuse_secrets()
-    if names := cleaner.real_names:
-        note_names_in_reports(check, page, texts, names)
     for word in cleaner.check.staying_names:
         check.staying_names.pop(word, None)
     return list(check.warnings())
