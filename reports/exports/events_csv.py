@@ -9,7 +9,6 @@ Tabs, at which they may do the same, become spaces.
 import csv
 import io
 from collections.abc import Iterable, Iterator, Sequence
-from functools import lru_cache
 from itertools import islice
 from typing import Any
 
@@ -21,7 +20,6 @@ from reports.text.formatting import LINES_AT_ONCE, iso_times
 # A Japanese spreadsheet takes full-width signs for the start of a formula, too.
 FORMULA = lazy_compile(r"\s*[=+\-@＝＋－＠]")
 FORMULA_IN_CELL = lazy_compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
-_MAX_CACHED_VALUES = 20_000
 COLUMNS = ("time", *Event._fields[1:])
 
 
@@ -31,11 +29,17 @@ def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
     This avoids pandas, which takes longer to load than writing tens of thousands of events.
     """
     times_us, *columns_after_time = events
-    safe = lru_cache(_MAX_CACHED_VALUES)(safe_value)
-    rows = zip(iso_times(times_us), *(map(safe, column) for column in columns_after_time), strict=True)
+    rows = zip(iso_times(times_us), *map(_safe_column, columns_after_time), strict=True)
     yield csv_text([COLUMNS])
     while text := csv_text(islice(rows, LINES_AT_ONCE)):
         yield text
+
+
+def _safe_column(column: Sequence[Any]) -> Iterable[Any]:
+    """Return `column` with the texts escaped; few of them change."""
+    texts = (value for value in set(column) if isinstance(value, str))
+    escaped = {text: safe for text in texts if (safe := formula_safe(text)) != text}
+    return map(escaped.get, column, column) if escaped else column
 
 
 def csv_text(rows: Iterable[Iterable[object]]) -> str:
