@@ -49,7 +49,7 @@ class DigestReplacer:
 
 def with_changed_parameters_marked(text: bytes) -> bytes:
     """Mark the failures in a CIB whose digests show that the parameters changed since; replaced digests cannot."""
-    if b"_last_failure_0" not in text or (root := parse_cib(text)) is None:
+    if b"_last_failure_0" not in text or b"-digest" not in text or (root := parse_cib(text)) is None:
         return text
     from ha_report.placement.schedule import outdated_failures  # noqa: PLC0415 - slow to import, and rarely needed
 

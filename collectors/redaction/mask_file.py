@@ -138,7 +138,18 @@ class Redactor:
         return self.settings.number_command_masks(text, secrets)
 
     def _find_in_cib(self, text: bytes) -> list[Secret]:
-        """Search a CIB once: each node has a copy, and a file is searched again when its masked copy is written."""
+        """Search the configuration in `text` apart from the rest, as most scheduler inputs have that of the one before."""
+        if span := _separable_configuration(text):
+            begin, end = span
+            inside, outside = self._find_once(text[begin:end]), self._find_once(text[:begin] + text[end:])
+            may_enter = any(secret.context_begin < begin for secret in outside)
+            may_leave = any(secret.end == end - begin for secret in inside)
+            if not may_enter and not may_leave:
+                return [secret.moved(begin) for secret in inside] + [secret.moved(end - begin) for secret in outside]
+        return self._find_once(text)
+
+    def _find_once(self, text: bytes) -> list[Secret]:
+        """Search `text` once: each node has a copy of a CIB, and a file is searched again when its masked copy is written."""
         key = hashlib.sha256(text).digest(), len(self.finder.cluster_names)
         if (secrets := self._secrets_of_cibs.get(key)) is None:
             self.known.learn_common(text)
@@ -258,6 +269,15 @@ class Redactor:
         counts: Counter[str] = Counter()
         data = apply_masks(data, self.find_and_remember(data), counts)
         return apply_masks(data, find_known(data, self.known.lookup()), counts).decode("utf-8", "replace")
+
+
+def _separable_configuration(text: bytes) -> tuple[int, int] | None:
+    """Return the span of the configuration in the CIB `text`; None if a comment or a reference may tie it to the rest."""
+    start_tag, end_tag = b"<configuration>", b"</configuration>"
+    if not text.startswith(b"<cib ") or any(sign in text for sign in (b"<!", b"<?", b"id-ref")):
+        return None
+    begin, end = text.find(start_tag), text.find(end_tag)
+    return (begin, end + len(end_tag)) if 0 < begin < end and text.count(b"<configuration") == 1 else None
 
 
 def _uncommented(name: str, text: bytes, counts: Counter[str]) -> bytes:
