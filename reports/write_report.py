@@ -15,6 +15,8 @@ from reports.markdown import ticket
 from reports.postmortem import as_markdown as postmortem
 from reports.report_folder import check_destination, fill_folder
 
+_CHARACTERS_AT_ONCE = 1 << 18
+
 
 class ReportContents(NamedTuple):
     """All that the files of a report show."""
@@ -34,11 +36,8 @@ def write_report(contents: ReportContents, dest: Path, *, force: bool = False, l
     return dest / "index.html"
 
 
-def write_files(contents: ReportContents, folder: Path, language: str, *, links_files: bool = True) -> None:
-    """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English.
-
-    `links_files` is False for a page that is passed on without the other files.
-    """
+def write_files(contents: ReportContents, folder: Path, language: str) -> None:
+    """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English."""
     report = contents.report
     json_fields = report_json.encoded_fields(report)
     write_private(folder / "events.csv", events_csv.render(contents.events))
@@ -46,5 +45,12 @@ def write_files(contents: ReportContents, folder: Path, language: str, *, links_
     write_private(folder / "report.md", ticket.render(report, language))
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
     with (folder / "events.csv").open(encoding="utf-8", newline="") as as_csv:
-        text = page.render(report, language, as_csv, json_fields, contents.logs, links_files=links_files)
+        parts = iter(partial(as_csv.read, _CHARACTERS_AT_ONCE), "")
+        text = page.render(report, language, parts, json_fields, contents.logs)
     write_private(folder / "index.html", text)
+
+
+def page_alone(contents: ReportContents, language: str) -> str:
+    """Return the page on `contents` in `language`, to be passed on without the other files."""
+    as_csv = events_csv.render(contents.events)
+    return page.render(contents.report, language, as_csv, logs=contents.logs, links_files=False)

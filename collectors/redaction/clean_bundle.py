@@ -29,10 +29,12 @@ from collectors.redaction.originals import original_names, original_secrets
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
 from collectors.redaction.patterns.typed_commands import TYPED_ARGUMENTS
 from collectors.redaction.pseudonyms import SCANNED_BYTES, Pseudonyms
+from collectors.redaction.repeated_cibs import RepeatedCibs
 from collectors.redaction.repeated_elements import RepeatedElements, is_scheduler_input
 from collectors.redaction.settings.sections import Sections, has_configuration
 from collectors.redaction.settings.shapes import KnownNames
 from collectors.redaction.shared_renaming import SharedRenaming, shared_renaming
+from collectors.redaction.source_files import UNREADABLE, Unreadable, files_of, head_of, raw_blocks, unreadable_reason
 from ha_report.common.workers import Workers
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, open_decompressed
@@ -41,8 +43,6 @@ from ha_report.files.destination import REPORT_FILES, write_private
 RECORD = "redaction.json"
 EARLIER_REPORT = "an earlier report: generate it again"  # why a file is left out
 SCHEMA = "ha-report-redaction/1"
-HEAD_BYTES = 16  # bytes needed to detect compression and archives
-UNREADABLE = "it could not be read"
 MAX_NESTING_DEPTH = 2  # archives inside one another
 UNSUPPORTED_ARCHIVES = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm
 
@@ -76,6 +76,8 @@ class BundleCleaner:
     _renaming: SharedRenaming | None = None
     _searched_elements: RepeatedElements = field(default_factory=RepeatedElements)  # of scheduler inputs, for names
     _meant_for_bzip2: set[Path] = field(default_factory=set)  # in an interim copy
+    _cibs: RepeatedCibs = field(default_factory=RepeatedCibs)
+    _repeats: dict[str, str] = field(default_factory=dict)  # file -> an earlier one with the same content
 
     def clean(self, source: Path, into: Path, before_writing: Callable[[], object] = lambda: None) -> None:
         """Copy `source`, a directory or a single file, into the directory `into` with secrets masked.
@@ -211,7 +213,7 @@ class BundleCleaner:
                 continue
             is_archive = False
             with self.recording_read_errors(path, file):
-                is_archive = not _head(path).startswith(UNSUPPORTED_ARCHIVES) and is_archive_file(path)
+                is_archive = not head_of(path).startswith(UNSUPPORTED_ARCHIVES) and is_archive_file(path)
             if is_archive:
                 self.learn_archive(path, file, depth)
             elif path not in self._unreadable:
@@ -221,8 +223,10 @@ class BundleCleaner:
         """Search a file, and also its plain text if it has another form."""
         form = None
         with self.recording_read_errors(path, file):
-            if not SECRET_FILES.fullmatch(path.name) and not _head(path).startswith(UNSUPPORTED_ARCHIVES):
+            if not SECRET_FILES.fullmatch(path.name) and not head_of(path).startswith(UNSUPPORTED_ARCHIVES):
                 form = self.read_form(path, self.scratch / f"text-{next(self._numbers)}")
+            if form is None and (first := self._cibs.first_like(path, file)):
+                self._repeats[file] = first
         if form and form.text and not form.is_opaque and has_configuration(file, b""):
             form = None  # the syntax of a configuration can be mistaken for another form
         if form:
@@ -233,7 +237,7 @@ class BundleCleaner:
         if plain_text:
             self.learn_names(plain_text, file)
             typed_in_text = self.learn_secrets(plain_text, file)[TYPED_ARGUMENTS]
-        if not is_opaque:
+        if not is_opaque and file not in self._repeats:
             self.learn_names(path, file)
         if is_opaque and not plain_text:
             return
@@ -346,10 +350,12 @@ class BundleCleaner:
         """Write the copy of a file or of its text, or note why there is none."""
         form = self._forms.get(file)
         try:
-            if not (form and form.is_opaque):
+            if (first := self._repeats.get(file)) and first in self._copies:
+                self._repeat_copy(first, target, file, path.stat().st_mtime)
+            elif not (form and form.is_opaque):
                 self.copy_file(path, target, file)
             elif form.text:
-                self.copy_file(form.text, target, file, compression_of(_head(path)))
+                self.copy_file(form.text, target, file, compression_of(head_of(path)))
                 if form.damage:
                     self.left_out[file] = f"a part: {form.damage}"
             else:
@@ -360,6 +366,13 @@ class BundleCleaner:
             self._finish_earlier_files()
             target.unlink(missing_ok=True)
             self.left_out[file] = str(problem)
+
+    def _repeat_copy(self, first: str, target: Path, file: str, mtime: float) -> None:
+        """Write the copy of the file `first` again, as the `target` of `file`."""
+        self._finish_earlier_files()
+        compressed_files.write(target, raw_blocks(self._copies[first][1]), mtime)
+        if first in self.redacted:
+            self.redacted[file] = self.redacted[first].copy()
 
     def warnings(self) -> list[str]:
         """Return what the user should know about the masking and the hidden words, once the copy is written."""
@@ -387,12 +400,12 @@ class BundleCleaner:
         clean = Path(tempfile.mkdtemp(dir=self.scratch), "clean")
         self.write(self._nested[path], clean, f"{file}/")
         target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        self._to_pack.append((clean, target, compression_of(_head(path))))
+        self._to_pack.append((clean, target, compression_of(head_of(path))))
 
     def copy_file(self, path: Path, target: Path, file: str, compression: str | None = None) -> None:
         """Write a file without its secrets, compressed as before or with `compression`; a damaged one up to the damage."""
         counts: Counter[str] = Counter()
-        blocks = _blocks(path)
+        blocks = raw_blocks(path)
         head = next(blocks, b"")
         if head.startswith(UNSUPPORTED_ARCHIVES):
             raise Unreadable("an archive in an unsupported format")
@@ -430,7 +443,7 @@ class BundleCleaner:
 
     def final_compression(self, copy: Path) -> str | None:
         """Return the compression that the file `copy`, which this cleaner has written, must have in the end."""
-        return "bzip2" if copy in self._meant_for_bzip2 else compression_of(_head(copy))
+        return "bzip2" if copy in self._meant_for_bzip2 else compression_of(head_of(copy))
 
     def _renaming_here(self) -> Callable[[bytes], bytes] | None:
         """Return the function that puts pseudonyms into a file in this process, rather than in the workers.
@@ -441,53 +454,6 @@ class BundleCleaner:
         return self.pseudonyms.pseudonymise_file if self.pseudonyms else None
 
 
-class Unreadable(Exception):  # the file is skipped and reported
-    """A file could not be read completely; the message gives the reason."""
-
-
-def unreadable_reason(error: OSError) -> str:
-    """Return why a file or a directory is left out."""
-    return f"{UNREADABLE}: {error.strerror or error}"
-
-
 def _renamed_later(text: bytes) -> bytes:
     """Stand in for `Pseudonyms.pseudonymise_file` where the workers will put in the pseudonyms."""
     return text
-
-
-def _blocks(path: Path) -> Iterator[bytes]:
-    """Yield the bytes of a file; raises Unreadable, so that errors of reading differ from errors of writing."""
-    try:
-        with path.open("rb") as file:
-            yield from iter(lambda: file.read(BLOCK), b"")
-    except OSError as error:
-        raise Unreadable(unreadable_reason(error)) from error
-
-
-def files_of(
-    source: Path, on_error: Callable[[str, str], object] = lambda _folder, _why: None
-) -> Iterator[tuple[Path, str]]:
-    """Yield the files and links under `source` with their relative names, in order; pipes and devices are skipped.
-
-    If `source` is a file, it is the only one.  `on_error` is called with each directory that cannot be listed, and the
-    reason.
-    """
-    if source.is_file():
-        yield source, source.name
-        return
-
-    def report_error(error: OSError) -> None:
-        on_error(os.path.relpath(error.filename, source), unreadable_reason(error))
-
-    for directory, folders, names in os.walk(source, onerror=report_error):
-        folders.sort()
-        links = [name for name in folders if Path(directory, name).is_symlink()]
-        for name in sorted([*names, *links]):
-            path = Path(directory, name)
-            if path.is_symlink() or path.is_file():
-                yield path, str(path.relative_to(source))
-
-
-def _head(path: Path) -> bytes:
-    with path.open("rb") as file:
-        return file.read(HEAD_BYTES)

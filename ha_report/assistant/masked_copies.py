@@ -8,10 +8,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from collectors.redaction.clean_bundle import BundleCleaner, Unreadable, files_of
+from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.detect import MASK, PRIVATE_KEY, Secret
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
+from collectors.redaction.source_files import Unreadable, files_of
 from ha_report.cluster.model.core import EMPTY_FILE, WRITTEN_BY_HA_REPORT, InputFile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed, open_decompressed
 from ha_report.files.destination import create_private_file

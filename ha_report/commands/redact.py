@@ -13,11 +13,12 @@ from collectors.archives import destination, pack
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
-from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleCleaner, files_of
+from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleCleaner
 from collectors.redaction.hidden_words import HiddenWords
 from collectors.redaction.mask_file import COMMENT, POSITIONAL_KINDS, Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from collectors.redaction.settings.masking import SERVICE_SETTING
+from collectors.redaction.source_files import files_of
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.source_path import SourcePath

@@ -45,7 +45,6 @@ from ha_report.reporting.sharing.deciding_input import replay_for
 from ha_report.reporting.sharing.name_order import reordered_names
 from ha_report.reporting.sharing.needed_words import quoted_words, words_for_cause
 from ha_report.reporting.sharing.public_copy import PublicNames, public_names, write_public_copy
-from ha_report.reporting.sharing.published_digests import publish_digests
 from ha_report.reporting.sharing.shortest_copy import (
     ReportSubject,
     cause_of,
@@ -56,12 +55,13 @@ from ha_report.reporting.sharing.shortest_copy import (
 )
 from reports.content.bug_details import BugDetails
 from reports.content.report_data import Report
+from reports.markdown import ticket
 from reports.terminal import bug_report
 from reports.terminal.brief_view import state_and_headline
 from reports.text.control_characters import one_line
 from reports.text.formatting import count_text
 from reports.text.language import language_of
-from reports.write_report import write_files
+from reports.write_report import page_alone
 
 _WITH_PSEUDONYMS = "pseudonyms"  # the copy that still has its unknown words
 _PAGE, _MARKDOWN = "index.html", "report.md"  # the other files of a report are large, and `analyze` makes them again
@@ -159,7 +159,7 @@ def share(
             )
             copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle)
         progress.writing()
-        analysed = _add_report(bundle, copy, zone, language, logs, scratch)
+        analysed = _add_report(bundle, copy, zone, language, logs)
         report, text = analysed.report, scratch / files.text.name
         command = _show_command(files.archive, analysed.incident)
         write_private(text, bug_report.render(report, analysed.details, language, files.archive.name, command))
@@ -214,8 +214,7 @@ def _anonymise(
         learn_from_originals(cleaner, files.files)
         write_anonymous_copy(data, cleaner, scratch / "copy", copy.shortened, scratch / _WITH_PSEUDONYMS)
         names = public_names(data, cleaner, scratch / _WITH_PSEUDONYMS, kept_words, subject.proof)
-        write_public_copy(scratch / _WITH_PSEUDONYMS, bundle, names)
-        unknown_digests = publish_digests(scratch / "copy", bundle, names.of_name, cleaner.jobs)
+        unknown_digests = write_public_copy(scratch / _WITH_PSEUDONYMS, bundle, names, originals=scratch / "copy")
         if cleaner.real_names:
             cleaner.check.check_names(regular_files(bundle), cleaner.real_names)
     except OSError as error:
@@ -256,25 +255,20 @@ def _left_out_notes(files: FileChoice) -> Iterator[str]:
         yield f"left out {count_text(files.unrelated_count, 'file')}: not about the cluster"
 
 
-def _add_report(
-    bundle: Path, copy: _Anonymised, zone: tzinfo | None, language: str, logs: str, scratch: Path
-) -> _Analysed:
+def _add_report(bundle: Path, copy: _Anonymised, zone: tzinfo | None, language: str, logs: str) -> _Analysed:
     """Write the report on the copy into it."""
-    written = scratch / "report"
-    written.mkdir()
     with read_cluster_data([str(bundle)], zone, lambda _: None) as (data, _):
         data.sources = [bundle.name]
         incident = incident_in_copy(data, copy.subject.renamed(copy.names.of_name))
         contents = report_on(data, question=Question(incident), logs=logs)
-        write_files(contents, written, language, links_files=False)
         report = contents.report
+        markdown, page = ticket.render(report, language), page_alone(contents, language)
         failure = failure_of(data, report.answer.main_finding)
         details = _details(data, report, failure, copy)
     say = language_of(language)
-    with (written / _MARKDOWN).open("a", encoding="utf-8") as markdown:
-        markdown.write("\n" + say("This archive has no report.json; index.html offers it as a download.") + "\n")
-    for name in (_PAGE, _MARKDOWN):
-        (written / name).rename(bundle / name)
+    markdown += "\n" + say("This archive has no report.json; index.html offers it as a download.") + "\n"
+    write_private(bundle / _MARKDOWN, markdown)
+    write_private(bundle / _PAGE, page)
     is_mistake = is_configuration_mistake(report.answer.main_finding, failure)
     return _Analysed(report, incident.number if incident else None, details, is_mistake)
 

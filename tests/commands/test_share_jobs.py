@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from collectors.redaction import clean_bundle, mask_file
+from collectors.redaction import clean_bundle, mask_file, source_files
 from collectors.redaction.settings import masking
 from ha_report.common import workers
 from tests.commands.sharing import FAILURE, members, run, written
@@ -34,7 +34,7 @@ def test_several_processes_give_the_files_map_and_messages_of_one(tmp_path, monk
     monkeypatch.setattr(masking, "SystemRandom", lambda: random.Random(1))  # noqa: S311
     monkeypatch.setattr(workers, "MIN_SHARED_BYTES", 0)
     monkeypatch.setattr(workers, "may_fork", lambda: True)
-    for module in (clean_bundle, mask_file):
+    for module in (clean_bundle, mask_file, source_files):
         monkeypatch.setattr(module, "BLOCK", 1 << 12)
     monkeypatch.setattr(mask_file, "OVERLAP_BYTES", 1 << 10)
     forks, fork = [], os.fork

@@ -25,6 +25,15 @@ def test_a_daemon_stays_named_after_its_resource(program, is_named_after_it):
     assert "another cause" not in printed
 
 
+def test_a_daemon_follows_a_resource_that_has_the_pseudonym_of_a_login():
+    login = "2026-05-04T09:00:00+00:00 kyoto7 sshd[70]: Accepted publickey for marigold from 192.0.2.7 port 22 ssh2\n"
+    written("in/messages", login + LOG.format(program="marigoldd"))
+    run("share", "in")
+    public = everything_public()
+    assert "user1d[2200]" in public
+    assert "marigold" not in public
+
+
 @pytest.mark.parametrize("letters", ["edsrwx", "esrw", "eSrw", "edx"])
 def test_the_tests_that_a_path_has_passed_stay(letters):
     written("in/kyoto7/messages", LOG.format(program="marigoldd"))

@@ -3,7 +3,7 @@
 import html
 import re
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import count, filterfalse
 from urllib.parse import unquote
@@ -123,16 +123,34 @@ class StandIns:
         return StandIns(self.finder, by_word, self._names, self._explained)
 
 
-def stand_ins_for(finder: WordFinder, found: FoundWords, taken: Iterable[str], own: Collection[str]) -> StandIns:
-    """Return stand-ins for all that `finder` has `found`.  None is one of the `taken`.
+@dataclass(frozen=True)
+class Likenesses:
+    """The words whose stand-ins must resemble other words, as the diagnosis goes by that likeness."""
+
+    misspellings: Mapping[str, str] = field(default_factory=dict)  # each with another one of the same word
+    resources: Mapping[str, str] = field(default_factory=dict)  # their real names, and the same with pseudonyms
+
+    def stand_in_for(self, word: str, numbered: Mapping[str, str], pseudonyms: Collection[str]) -> str:
+        """Return the stand-in of `word`, by default the `numbered` one.  portald is user1d if portal is user1."""
+        resource = self.resources.get(word.removesuffix("d")) if word.endswith("d") else None
+        if resource is not None and (resource in numbered or resource in pseudonyms):
+            return numbered.get(resource, resource) + "d"
+        return self.misspellings.get(word, numbered[word])
+
+
+def stand_ins_for(
+    finder: WordFinder, found: FoundWords, taken: Collection[str], own: Collection[str], likenesses: Likenesses
+) -> StandIns:
+    """Return stand-ins with the `likenesses` for all that `finder` has `found`.  None is one of the `taken`.
 
     A number stays if any line explains it, as a process has one ID in all lines.  The phrases of `own` words stay.
     """
     digits = {word for word, kind in found.kinds.items() if kind is not Kind.RESOURCE and _DIGITS.fullmatch(word)}
     words = {word: kind for word, kind in found.kinds.items() if word not in digits}
-    by_word = _of_words(words, {*taken, *found.like_stand_ins})
+    numbered = _of_words(words, {*taken, *found.like_stand_ins})
     unexplained = set(filterfalse(is_impersonal, found.numbers - found.measures))
-    by_word |= _of_numbers(digits | found.personal_numbers | unexplained, found.measures)
+    numbered |= _of_numbers(digits | found.personal_numbers | unexplained, found.measures)
+    by_word = {word: likenesses.stand_in_for(word, numbered, taken) for word in numbered}
     explained = found.personal_numbers & (found.measures | (found.numbers - unexplained))
     names = [word for word, kind in words.items() if kind in _NAMES and word.lower() not in own]
     return StandIns(finder.with_names(names), by_word, frozenset(names), frozenset(explained))

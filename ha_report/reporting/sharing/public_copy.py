@@ -1,20 +1,31 @@
 """Writes the copy that is published: of the one with pseudonyms, it keeps only the words of the software."""
 
 import os
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import chain
 from pathlib import Path
+from typing import NamedTuple
 
 from collectors.archives.pack import compressed
 from collectors.redaction.address_spellings import packed_ipv4
 from collectors.redaction.check.finished_files import blocks_of, regular_files
-from collectors.redaction.clean_bundle import BundleCleaner, files_of
+from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.compressed_files import new_file
 from collectors.redaction.node_names import host_and_domain
 from collectors.redaction.ordered_names import PrefixedNames
 from collectors.redaction.pseudonyms import Pseudonyms
-from collectors.redaction.vocabulary.stand_ins import FoundWords, StandIns, plain_form, stand_ins_for, words_found_in
+from collectors.redaction.repeated_cibs import RepeatedCibs
+from collectors.redaction.source_files import files_of
+from collectors.redaction.vocabulary.stand_ins import (
+    FoundWords,
+    Likenesses,
+    StandIns,
+    plain_form,
+    stand_ins_for,
+    words_found_in,
+)
 from collectors.redaction.vocabulary.tokens import words_in
 from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
 from collectors.redaction.vocabulary.words import software_words
@@ -25,6 +36,9 @@ from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.manifest_updates import note_changes
 from ha_report.reporting.sharing.misspellings import misspelt_stand_ins
 from ha_report.reporting.sharing.name_order import resource_prefixes
+from ha_report.reporting.sharing.published_digests import cib_with_digests, has_digests, with_matching_digests
+
+_COST_OF_DIGESTS = 4  # of a CIB that has them, compared with a log of its size
 
 
 @dataclass(frozen=True)
@@ -70,7 +84,8 @@ def public_names(
     The words in the lines of `proof` get the lowest numbers.
     """
     pseudonyms = _pseudonyms_of(cleaner)
-    resources = cleaner.pseudonymised("\n".join(sorted(_resources(data)))).split("\n")
+    real_resources = sorted(_resources(data))
+    resources = cleaner.pseudonymised("\n".join(real_resources)).split("\n")
     taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
     finder = WordFinder(software_words(), taken, _logins(pseudonyms), _own_names(data, pseudonyms, resources))
 
@@ -79,7 +94,9 @@ def public_names(
         found.add(word, Kind.RESOURCE)
     parts = dict.fromkeys(part for _, name in files_of(copy) for part in name.split("/"))
     found.update(words_found_in(finder, b"\n".join(os.fsencode(f"/{part}") for part in parts)))
-    blocks = (block for path in regular_files(copy).values() for block in blocks_of(path))
+    repeated = RepeatedCibs()
+    paths = (path for name, path in regular_files(copy).items() if not repeated.first_like(path, name))
+    blocks = chain.from_iterable(map(blocks_of, paths))
     # The workers of both passes inherit the compiled patterns, and the lines that this process has examined.
     found.update(words_found_in(finder, next(blocks, b"")))
     with Workers(partial(words_found_in, finder), cleaner.jobs, cleaner.searched_bytes) as workers:
@@ -87,25 +104,14 @@ def public_names(
             workers.put(block, len(block), found.update)
 
     found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
-    stand_ins = stand_ins_for(finder, found, taken, software_words().own)
-    stand_ins = replace(stand_ins, by_word=stand_ins.by_word | misspelt_stand_ins(data, stand_ins.by_word))
+    likenesses = Likenesses(misspelt_stand_ins(data, found.kinds), dict(zip(real_resources, resources, strict=False)))
+    stand_ins = stand_ins_for(finder, found, taken, software_words().own, likenesses)
     public = PublicNames(cleaner, stand_ins, PrefixedNames(), [])
-    daemons = _daemon_stand_ins(public, _resources(data))
-    public = replace(public, stand_ins=replace(stand_ins, by_word=stand_ins.by_word | daemons))
     if kept_words:
         replaced = set(map(plain_form, stand_ins.by_word))
         unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
         public = replace(public, unused_words=unused).keeping([*words_in("\n".join(kept_words))])
     return replace(public, prefixed=resource_prefixes(data, public.of_name))
-
-
-def _daemon_stand_ins(names: PublicNames, resources: Iterable[str]) -> dict[str, str]:
-    """Return stand-ins for the daemons that are named after `resources`: portald is rsc1d if portal is rsc1.
-
-    The diagnosis finds the messages of a service by that likeness.
-    """
-    renamed = {name: names.of_name(name) for name in resources if f"{name}d" in names.stand_ins.by_word}
-    return {f"{name}d": f"{public}d" for name, public in renamed.items() if public != name}
 
 
 def _pseudonyms_of(cleaner: BundleCleaner) -> Pseudonyms:
@@ -147,22 +153,51 @@ def _node_ids(pseudonyms: Pseudonyms) -> Iterator[str]:
                 yield from (str(number), str(number & 0x7FFFFFFF))
 
 
-def write_public_copy(copy: Path, into: Path, names: PublicNames) -> None:
-    """Write the files and links of `copy`, which has its pseudonyms, into the new directory `into` with the `names`."""
+class _Block(NamedTuple):
+    """A part of a file with pseudonyms."""
 
-    def published(task: tuple[bytes, str | None]) -> bytes:
-        block, compression = task
-        return compressed(names.applied_to(block), compression)
+    text: bytes
+    compression: str | None  # of the published file
+    original: Path | None  # the file with the real names, if it is a CIB with digests
 
-    with Workers(published, names.cleaner.jobs, names.cleaner.searched_bytes) as workers:
+
+def write_public_copy(copy: Path, into: Path, names: PublicNames, originals: Path | None = None) -> list[str]:
+    """Write the files and links of `copy`, which has its pseudonyms, into the new directory `into` with the `names`.
+
+    A CIB gets digests that match if those of its file below `originals` do.  Returns the resources whose digests an earlier
+    masking has made useless.
+    """
+    real_files = regular_files(originals) if originals else {}
+    by_public_name = {names.of_name(name): path for name, path in real_files.items()}
+    unknown_digests, repeated, copies = set[str](), RepeatedCibs(), []
+
+    def take(append: Callable[[bytes], None], result: tuple[bytes, set[str]]) -> None:
+        append(result[0])
+        unknown_digests.update(result[1])
+
+    with Workers(partial(_published, names), names.cleaner.jobs, names.cleaner.searched_bytes) as workers:
         for path, name in files_of(copy):
-            target = into / names.of_path(name)
+            public_name = names.of_path(name)
+            target, original = into / public_name, by_public_name.get(public_name)
             if path.is_symlink():
                 target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 target.symlink_to(names.of_path(str(path.readlink())))
-                continue
-            compression = names.cleaner.final_compression(path)
-            append = new_file(target, path.stat().st_mtime)
-            for block in blocks_of(path):  # all formats of compression allow several streams in a file
-                workers.put((block, compression), len(block), append)
+            elif original and (first := repeated.first_like(original, public_name)):
+                copies.append((into / first, target, path.stat().st_mtime))
+            else:
+                compression, append = names.cleaner.final_compression(path), new_file(target, path.stat().st_mtime)
+                for text in blocks_of(path):  # all formats of compression allow several streams in a file
+                    block = _Block(text, compression, original if has_digests(text) else None)
+                    workers.put(block, len(text) * (_COST_OF_DIGESTS if block.original else 1), partial(take, append))
+    for first_target, target, mtime in copies:
+        new_file(target, mtime)(first_target.read_bytes())
     note_changes(into)
+    return sorted(unknown_digests)
+
+
+def _published(names: PublicNames, block: _Block) -> tuple[bytes, set[str]]:
+    """Return `block` as it is published with the `names`, and the resources whose digests are useless."""
+    text, resources = names.applied_to(block.text), set[str]()
+    if block.original and (original := cib_with_digests(block.original)):
+        text, resources = with_matching_digests(original, text)
+    return compressed(text, block.compression), resources

@@ -5,70 +5,35 @@ anew from the copy's own values, so it reveals nothing.  The others keep their s
 """
 
 import re
-from collections.abc import Callable
-from functools import partial
 from itertools import islice
 from pathlib import Path
 
-from collectors.archives.pack import compressed
-from collectors.redaction.check.finished_files import blocks_of, regular_files
-from collectors.redaction.compressed_files import write
+from collectors.redaction.check.finished_files import blocks_of
 from collectors.redaction.structure.whole_cib import CibElement, parse_cib
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.workers import Workers
-from ha_report.files.compression import DECOMPRESSION_ERRORS, MAGIC_BYTES, compression_of, open_decompressed
+from ha_report.files.compression import DECOMPRESSION_ERRORS
 from ha_report.files.masked_values import REPLACED_DIGEST_PREFIX
 from ha_report.placement.cib.digest_sums import RecordedDigest, recorded_digests
 from ha_report.placement.cib.digests import has_mask
 from ha_report.placement.schedule import read_at_execution_date
-from ha_report.reporting.sharing.manifest_updates import note_changes
 
 _HEAD_BYTES = 4096  # in which a CIB begins
-_COST = 4  # of a CIB, compared with a log of its size
 _TAGS = ("lrm_rsc_op", "nvpair")
 _START_TAG = lazy_compile(rb"""<(?:lrm_rsc_op|nvpair)(?=[\s/>])(?:[^>"']+|"[^"]*"|'[^']*')*>""")
 
 
-def publish_digests(originals: Path, copy: Path, name_in_copy: Callable[[str], str], jobs: int) -> list[str]:
-    """Rewrite the CIBs below `copy`.  Return the resources whose digests an earlier masking has made useless."""
-    published_files, unknown = regular_files(copy), set[str]()
-
-    def rewrite(path: Path, result: tuple[bytes | None, set[str]]) -> None:
-        contents, resources = result
-        unknown.update(resources)
-        if contents:
-            mtime = path.stat().st_mtime
-            path.unlink()
-            write(path, iter([contents]), mtime)
-
-    with Workers(_renewed_file, jobs) as workers:
-        for name, original in regular_files(originals).items():
-            if (path := published_files.get(name_in_copy(name))) and (text := _cib_in(original)):
-                workers.put((text, path), len(text) * _COST, partial(rewrite, path))
-    note_changes(copy)
-    return sorted(unknown)
-
-
-def _cib_in(path: Path) -> bytes | None:
-    """Return the text of a file that seems to be a CIB with digests."""
+def cib_with_digests(path: Path) -> bytes | None:
+    """Return the text of the file `path`, if that seems to be a CIB with digests."""
     try:
-        with open_decompressed(path) as file:
-            head = file.read(_HEAD_BYTES)
-        text = next(blocks_of(path), b"") if b"<cib" in head else b""
+        text = next(blocks_of(path), b"")
     except DECOMPRESSION_ERRORS:  # Pacemaker cannot read it either
         return None
-    return text if b"digest" in text and text.rstrip().endswith(b"</cib>") else None
+    return text if has_digests(text) else None
 
 
-def _renewed_file(task: tuple[bytes, Path]) -> tuple[bytes | None, set[str]]:
-    """Like `with_matching_digests`, for an original and the file of its copy; the new contents are None if it stays."""
-    original, path = task
-    if (text := _cib_in(path)) is None:
-        return None, set()
-    renewed, resources = with_matching_digests(original, text)
-    with path.open("rb") as file:
-        compression = compression_of(file.read(MAGIC_BYTES))
-    return None if renewed == text else compressed(renewed, compression), resources
+def has_digests(text: bytes) -> bool:
+    """Say whether `text` seems to be a whole CIB with digests."""
+    return b"<cib" in text[:_HEAD_BYTES] and b"digest" in text and text.rstrip().endswith(b"</cib>")
 
 
 def with_matching_digests(original: bytes, published: bytes) -> tuple[bytes, set[str]]:

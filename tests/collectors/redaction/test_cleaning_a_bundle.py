@@ -11,7 +11,7 @@ from datetime import datetime, timezone
 import pytest
 from click.testing import CliRunner
 
-from collectors.redaction.clean_bundle import files_of
+from collectors.redaction.source_files import files_of
 from ha_report.commands.redact import redact
 from ha_report.files.bundle_format import OK, ItemRecord, Manifest, NodeRecord
 from tests.support.archives import member, tar_of

@@ -6,7 +6,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from collectors.redaction.vocabulary.stand_ins import stand_ins_for, words_found_in
+from collectors.redaction.vocabulary.stand_ins import Likenesses, stand_ins_for, words_found_in
 from collectors.redaction.vocabulary.unknown_words import WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from tests.support.each_row import for_each
@@ -17,7 +17,8 @@ from tools.vocabulary.package_texts import texts_of
 def published(text):
     data, vocabulary = text.encode("utf-8", "surrogateescape"), software_words()
     finder = WordFinder(vocabulary, frozenset({"host1"}), frozenset(), frozenset())
-    return stand_ins_for(finder, words_found_in(finder, data), {"host1"}, vocabulary.own).applied_to(data).decode()
+    stand_ins = stand_ins_for(finder, words_found_in(finder, data), {"host1"}, vocabulary.own, Likenesses())
+    return stand_ins.applied_to(data).decode()
 
 
 @for_each(
