@@ -9,7 +9,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
-from parsers.logs.anchor_search import Finder, finder
+from parsers.logs.anchor_search import Finder, deferred_finder
 from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, lines_with_hits
 
 BLOCK = 1 << 19  # bytes read at a time
@@ -22,7 +22,7 @@ class Scanner:
     """Scans files for `anchors`; a candidate names its anchors by their index in that list."""
 
     def __init__(self, anchors: list[bytes], find: Finder | None = None) -> None:
-        self._find = find or finder(anchors)
+        self._find = find or deferred_finder(anchors)
         self.lines = 0  # in the blocks that were scanned
         self.checkpoints: list[tuple[int, int]] = []  # checkpoints: byte offset, and the lines before it
 

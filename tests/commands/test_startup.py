@@ -72,6 +72,7 @@ LATE = {
     "email.parser",
     "publicsuffixlist",
     "chardet",
+    "hyperscan",
 }
 MOST_EXPRESSIONS = 650  # for a small report; each costs up to a millisecond
 COUNTED = """
