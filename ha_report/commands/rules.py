@@ -14,7 +14,7 @@ from pathlib import Path
 import click
 
 from ha_report.cluster.cluster_data import Readings
-from ha_report.commands import screen, validate_symptom_file
+from ha_report.commands import screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.common.safe_regex import lazy_compile
@@ -83,6 +83,8 @@ def _check_paths(names: Iterable[str]) -> int:
 
 def _check_file(name: str) -> int:
     """Print what the check of a file finds, and return the number of mistakes."""
+    from ha_report.commands import validate_symptom_file  # noqa: PLC0415 - it loads the parsers
+
     try:
         checked = validate_symptom_file.check(SymptomFile(name, Path(name).read_bytes()))
     except OSError as problem:

@@ -25,7 +25,6 @@ from ha_report.commands.why_text import WhyText
 from ha_report.common.phrases import listed
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
@@ -50,8 +49,6 @@ from ha_report.placement.moves import Move
 from ha_report.placement.moves import moves as moves_of
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
-from ha_report.plan.planner import plan_of
-from ha_report.plan.request import PlanRequest
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 
@@ -222,6 +219,14 @@ class _Question(NamedTuple):
             return f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
         if self.state is not None and (is_named or self._is_configured(resource)):
             return self.formatter.answers(self.state, self._answers(self.state, resource), self.node)
+        return self._text_from_findings(resource, is_named=is_named)
+
+    def _text_from_findings(self, resource: str, *, is_named: bool) -> str:
+        """Return the findings on a `resource` that no CIB has.  Other answers need neither the rules nor the planner."""
+        from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415
+        from ha_report.plan.planner import plan_of  # noqa: PLC0415
+        from ha_report.plan.request import PlanRequest  # noqa: PLC0415
+
         diagnosed = findings_of(self.data)
         findings = [finding for finding in diagnosed if resource in affected_resources(self.data, finding)]
         if findings:
