@@ -141,20 +141,24 @@ def activity_of_change(change: Change) -> Activity:
 
 def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
-    managed_units = {unit_name(resource.agent) for resource in configured_resources(data)}
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
     for message in _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - LONGEST_JOB), end_us)):
         finished = finished_unit_in(message)
         if finished and (job := latest_by_name.get(program_stem(finished))) and job.end_us is None:
             job.end_us = message.second_us
         elif activity := _activity_started_by(message):
-            if activity.name not in managed_units and not _ROUTINE_PROGRAM.match(activity.name):
+            if activity.name not in _managed_units(data) and not _ROUTINE_PROGRAM.match(activity.name):
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity
         elif message.program and (writer := _writer_of(message.program, message.second_us, latest_by_name)):
             writer.texts += [
                 ActivityText(clause_of(text), Source(line.file, line.line)) for line, text in message.line_texts
             ]
+
+
+@per_cluster
+def _managed_units(data: ClusterData) -> set[str | None]:
+    return {unit_name(resource.agent) for resource in configured_resources(data)}
 
 
 def _messages_of_jobs(data: ClusterData, node: str, period: TimeRange) -> list[LogMessage]:

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cached_property
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.placement.cib.elements import IndexedCib
@@ -43,6 +44,15 @@ class ClusterModel:
         if name is None:
             return None
         return self.by_id.get(name) or self.by_history_id.get(name)
+
+    @cached_property
+    def outermost_by_name(self) -> dict[str | None, list[Resource]]:
+        """The outermost resources, by the id and the configured id of each part.  Use only once the CIB is read."""
+        by_name: dict[str | None, list[Resource]] = {}
+        for top in self.resources:
+            for name in {name for part in top.walk() for name in (part.id, part.element.attrib.get("id"))}:
+                by_name.setdefault(name, []).append(top)
+        return by_name
 
     def add_score_on_all_nodes(self, resource: Resource, score: int) -> None:
         """Add a score for a resource on all nodes."""

@@ -13,7 +13,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL
@@ -25,7 +24,7 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.possible_stops import possible_stops
-from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster, primitives_of
+from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
 from ha_report.plan.starting_state import is_in_motion, starting_state
 from ha_report.plan.unpredicted import is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
@@ -90,8 +89,7 @@ def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
     """
     if is_capacity_limited(data):
         return True
-    apart = (each for top in state.resources for part in top.walk() for each in part.this_with if each.score < 0)
-    return any(service_of(data, base_name(part.id)) for each in apart for part in primitives_of(each.dependent))
+    return any(service_of(data, name) for name in state.kept_apart)
 
 
 def _without_lost_scores(data: ClusterData, before: SettledCluster, after: SettledCluster) -> SettledCluster:

@@ -3,8 +3,11 @@
 import pytest
 from click.testing import CliRunner
 
+from benchmarks import service_cluster
 from ha_report.commands.main import main
 from ha_report.diagnosis.engine import findings_of
+from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.placement.reasons.explain import Explainer
 from ha_report.views.build_report import build_report
 from reports.findings.plan_references import PlanReferences
 from tests.scaling.line_counts import faster_than_linear, lines_run
@@ -57,6 +60,20 @@ def test_failed_resources_are_not_compared_each_with_all(failure, tmp_path):
 
     work(2)  # fills the caches of the process
     assert faster_than_linear(work(30), work(120), least=5000) == {}
+
+
+@pytest.mark.long
+def test_a_resource_is_explained_without_a_search_through_all(tmp_path):
+    def work(count):
+        service_cluster.make("resources", count, tmp_path / str(count))
+        with data_of(tmp_path / str(count)) as data:
+            placement = latest_evaluation(data).placement
+        explainer = Explainer(placement)
+        with lines_run() as counts:
+            assert all(explainer.answers(top.id) for top in placement.cluster.resources)
+        return counts
+
+    assert faster_than_linear(work(30), work(120)) == {}
 
 
 def test_of_many_resources_that_failed_within_a_minute_the_first_are_named_and_the_others_counted(tmp_path):

@@ -66,7 +66,7 @@ class Explainer:
 
     def answers(self, name: str) -> list[PlacementAnswer]:
         """Return the answer for a resource on each node where it may be."""
-        units = units_of(self._placement.cluster.resources, name)
+        units = units_of(self._placement.cluster.outermost_by_name.get(name, ()), name)
         units = [unit for unit in units if not unit[0].removed or unit[0].active_on]
         nodes = [node for node in self._placement.cluster.nodes if _is_relevant_node(units, node)]
         return [self.answer(name, units, node) for node in nodes if units]

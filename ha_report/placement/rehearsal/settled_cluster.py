@@ -125,6 +125,12 @@ class SettledCluster:
         cluster = self.known_parts.with_all_histories(self.last_run, self.root) if self.known_parts else self.cluster
         return tuple(dict.fromkeys(recorded_failures(cluster)))
 
+    @cached_property
+    def kept_apart(self) -> frozenset[str]:
+        """The primitives that a negative colocation keeps away from another resource."""
+        apart = (each for top in self.resources for part in top.walk() for each in part.this_with if each.score < 0)
+        return frozenset(base_name(part.id) for each in apart for part in primitives_of(each.dependent))
+
     def serves(self, name: str) -> bool:
         """Say whether a primitive runs, with a promoted instance if it is promotable."""
         resource, nodes = self.resource(name), self.places.get(name, {})
