@@ -24,7 +24,6 @@ from ha_report.logs.reader.merged_logs import complete_log_reader, nodes_of
 from ha_report.logs.reader.message import LogMessage
 from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
-from ha_report.reporting.page_logs.packed_files import MAX_FILE_BYTES, masked_files
 from reports.terminal.merged_messages import Landmark, ShownMessage
 from reports.text.control_characters import one_line
 
@@ -81,6 +80,8 @@ def moment_of(data: ClusterData, text: str, zone: tzinfo) -> tuple[int | None, S
 
 def neighbours_of(data: ClusterData, place: Source, mask: Mask, pattern: re.Pattern[str] | None) -> list[Evidence]:
     """Return the masked lines around one that has no time; with a pattern, those of its whole file that match."""
+    from ha_report.reporting.page_logs.packed_files import MAX_FILE_BYTES, masked_files  # noqa: PLC0415 - loads the page
+
     entries = [entry for entry in data.inputs if entry.path == place.file and entry.skipped is None]
     names = {place.file: mask([place.file])[0]}
     files = masked_files(data, entries, mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True)

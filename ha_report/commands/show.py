@@ -23,13 +23,11 @@ from ha_report.commands.next_command import source_arguments
 from ha_report.commands.progress import progress_bar
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
-from ha_report.diagnosis.trace import grouping_trace_of, trace_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
-from ha_report.reading.read_sources import read_cluster_data
 from ha_report.reporting.screen_findings import findings_for_screen
 from ha_report.results.finding import Finding
 from ha_report.views.build_summary import build_summary
@@ -145,6 +143,8 @@ def show(
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click needs a literal backspace
+    from ha_report.reading.read_sources import read_cluster_data  # noqa: PLC0415 - --help needs no parser
+
     view = ViewOptions(
         form,
         language,
@@ -283,6 +283,7 @@ def _full_report(
 
 
 def _trace_text(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> str:
+    from ha_report.diagnosis.trace import grouping_trace_of, trace_of  # noqa: PLC0415
     from ha_report.reporting.plan_trace import plan_trace_of  # noqa: PLC0415 - a plugin needs no planner
 
     encoding = sys.stdout.encoding or "ascii"

@@ -25,7 +25,6 @@ from ha_report.commands.why_text import WhyText
 from ha_report.common.phrases import listed
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
 from ha_report.history.time_bounds import last_of
@@ -222,7 +221,7 @@ class _Question(NamedTuple):
         return self._text_from_findings(resource, is_named=is_named)
 
     def _text_from_findings(self, resource: str, *, is_named: bool) -> str:
-        """Return the findings on a `resource` that no CIB has.  Other answers need neither the rules nor the planner."""
+        """Return the findings on a `resource` that no CIB has.  The other answers do not load the planner."""
         from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415
         from ha_report.plan.planner import plan_of  # noqa: PLC0415
         from ha_report.plan.request import PlanRequest  # noqa: PLC0415
@@ -253,6 +252,8 @@ class _Question(NamedTuple):
         return self.state is not None and bool(Explainer(self.state.placement).answers(resource))
 
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
+        from ha_report.diagnosis.why.failure_causes import with_failure_causes  # noqa: PLC0415 - --moves needs no rule
+
         answers = _answers(state, resource, self.node)
         if self.at_us is None:
             return self.mask(with_failure_causes(self.data, up_to_date_answers(self.data, answers), None))

@@ -6,7 +6,6 @@ from ha_report.cluster.cluster_data import Readings, Window
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.errors import UserError
-from ha_report.incidents.service_state import service_state
 from ha_report.reading.build import build
 from ha_report.reading.multiple_clusters import (
     DetectedCluster,
@@ -71,6 +70,7 @@ def _only_cluster(readings: Readings) -> DetectedCluster:
 
 def _severity_of(readings: Readings, window: Window) -> _Severity:
     from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
+    from ha_report.incidents.service_state import service_state  # noqa: PLC0415
 
     data = build([], readings, window)
     state, findings = service_state(data), findings_of(data)

@@ -146,6 +146,24 @@ def test_a_view_loads_nothing_that_only_others_show(view, unused):
     assert not names & set(modules)
 
 
+@pytest.mark.parametrize(
+    ("arguments", "unused"),
+    [
+        (["show", "--help"], "parsers.read"),
+        (["rules"], "ha_report.commands.validate_symptom_file"),
+        (["why", demo.path("nic"), "--moves"], "ha_report.diagnosis.engine"),
+        (["lines", demo.path("nic")], "reports.html"),
+    ],
+    ids=["help", "rules", "moves", "lines"],
+)
+@pytest.mark.long
+def test_a_command_loads_nothing_that_only_its_other_uses_need(arguments, unused):
+    command = [sys.executable, "-c", COUNTED, *arguments]
+    modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
+    assert find_spec(unused)
+    assert unused not in modules
+
+
 LATE_WORK = """
 import atexit, sys, threading, time
 from ha_report.commands.main import main as commands
