@@ -20,6 +20,7 @@ from ha_report.incidents.their_findings import findings_by_number
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.claim import Basis, Topic
 from tests.support.exceptions import failed_cases, hold_to_list
+from tests.support.outputs import wide_list
 from tests.support.paths import SHARED
 from tests.support.sample import in_some_releases
 
@@ -180,6 +181,11 @@ def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
     views = [view_of(series, number) for number in numbers]
     found = list(differences(views, view_of(series, *reversed(numbers))))
     hold_to_list("together", series if name in WHOLE else name, found)
+
+
+def test_a_cause_from_an_earlier_bundle_keeps_the_author_of_the_edit():
+    sources = [next((SHARED / "field/third-night").glob(f"{number}-*/in/*.tar.xz")) for number in ("02", "05")]
+    assert "mkeller edited /etc/nginx/tls/www.crt on node01, node02 and node03, and web" in wide_list(*sources)
 
 
 def test_an_earlier_status_does_not_shorten_a_stop_in_maintenance_mode():
