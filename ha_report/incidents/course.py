@@ -32,6 +32,7 @@ from ha_report.incidents.outage_phases import (
     phase_weight_us,
     phases_of,
 )
+from ha_report.incidents.typed_requests import actions_of, clears_other_operation
 from ha_report.wording.statements import Statement, describe_end, describe_start
 from ha_report.wording.times import time_formatter
 
@@ -170,6 +171,8 @@ def _ending(
     actions = [*facts_during(data, span, FactKind.CLEANED_UP), *facts_during(data, span, FactKind.CHANGED)]
     repairs = [fact for fact in actions if _may_release(data, fact)]
     repairs = [fact for fact in repairs if can_have_repaired(data, fact, incident, outage.service)]
+    if lifted:
+        repairs = [fact for fact in repairs if not _spares_ban(data, fact, lifted)]
     if repairs:
         if lifted:
             # What is left is a ban for failures.  An action on a resource, such as a clean-up, is likelier to have
@@ -177,6 +180,11 @@ def _ending(
             repairs.sort(key=lambda fact: bool(fact.resource) or fact.change_kind == COMMAND)
         return describe_start(repairs[-1:], clock)
     return describe_end([lifted], clock) if lifted else None
+
+
+def _spares_ban(data: ClusterData, command: Fact, ban: Fact) -> bool:
+    """Say whether `command` cleans up only another operation than the one whose failure led to `ban`."""
+    return any(clears_other_operation(data, action, ban) for action in actions_of(data, command))
 
 
 def _lifted_obstacle(data: ClusterData, outage: ServiceOutage, wait: PhaseStretch) -> Fact | None:

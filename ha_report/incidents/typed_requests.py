@@ -5,6 +5,7 @@ from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.model.core import TRUE
 from ha_report.facts.model import Fact
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.of_failures import failures_by_fact
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.typed_commands import meaning_of
 
@@ -16,6 +17,17 @@ def actions_of(data: ClusterData, fact: Fact) -> list[Action]:
     """Return what the command in `fact` asks of the cluster; nothing for any other kind of fact."""
     meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
     return list(meaning.actions) if meaning else []
+
+
+def clears_other_operation(data: ClusterData, action: Action, ban: Fact) -> bool:
+    """Say whether `action` is a clean-up for only one operation, and the failure behind `ban` is of another.
+
+    A refresh ignores the option that names the operation.
+    """
+    failure = failures_by_fact(data).get(ban.follows or "")
+    if failure is None or action.verb is not Verb.CLEAR_FAILURES:
+        return False
+    return action.name not in (None, failure.operation)
 
 
 def node_put_in_standby(data: ClusterData, fact: Fact) -> str | None:

@@ -7,6 +7,7 @@ having been typed shortly before.
 import re
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
 from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED, SLOW_COMMAND
@@ -14,9 +15,10 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.history.final_status import last_status
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.settings.lineage import lineage_of
-from ha_report.incidents.typed_requests import actions_of
+from ha_report.incidents.typed_requests import actions_of, clears_other_operation
 from ha_report.knowledge.actions import Action, Verb
 
 _ANY_COMMAND = lazy_compile(r"\S")
@@ -75,9 +77,29 @@ def clearing_command(data: ClusterData, ban: Fact) -> Fact | None:
     return None
 
 
+def unconfirmed_clean_up(data: ClusterData, ban: Fact) -> Fact | None:
+    """Return the last command that should have ended the lasting `ban`, unless a later line or status shows that ban."""
+    for command in reversed(facts_during(data, (order_of(ban), END_OF_TIME), FactKind.CHANGED)):
+        if any(_clears(data, action, ban) for action in actions_of(data, command)):
+            return None if _is_shown_after(data, ban, order_of(command)) else command
+    return None
+
+
+def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
+    """Say whether a log line or the last status shows, well after `time_us`, the failures on which `ban` rests."""
+    since_us, status = time_us + SLOW_COMMAND, last_status(data)
+    is_counted = any((base_name(count.resource), count.node) == (ban.resource, ban.node) for count in data.fail_counts)
+    if status and is_counted and status.order_us > since_us:
+        return True
+    lines = events_about(data, [str(ban.resource)], "fail-count", "banned-by-failures")
+    return any(line.node == ban.node for line in between(lines, since_us, END_OF_TIME))
+
+
 def _clears(data: ClusterData, action: Action, ban: Fact) -> bool:
     """Say whether `action` clears the failures of the resource of `ban` on the node of `ban`."""
     if action.verb not in _CLEARING_VERBS or action.node not in (None, ban.node):
+        return False
+    if clears_other_operation(data, action, ban):
         return False
     if action.resource is None:
         return True

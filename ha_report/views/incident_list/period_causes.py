@@ -14,15 +14,15 @@ from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.time_bounds import Bounds
-from ha_report.incidents.account.circumstances import FaultyChange, Hindrance
-from ha_report.incidents.account.commands import starts_cluster
+from ha_report.incidents.account.circumstances import FaultyChange, Hindrance, HindranceKind
+from ha_report.incidents.account.commands import starts_cluster, unconfirmed_clean_up
 from ha_report.incidents.account.faulty_changes import can_alter
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.incidents.model import of_kind
 from ha_report.logs.lines.message_form import without_varying_numbers
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
-from ha_report.wording.statements import describe_end
+from ha_report.wording.statements import describe_end, describe_start
 from ha_report.wording.times import time_formatter, when_phrase
 from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, PeriodCause
@@ -103,6 +103,11 @@ def _key_of(finding: Finding | None) -> Hashable | None:
 
 
 def _state_of_hindrance(data: ClusterData, hindrance: Hindrance) -> _State:
+    if hindrance.lasts and hindrance.kind is HindranceKind.OLD_FAILURE:
+        command = unconfirmed_clean_up(data, fact_with_id(data, hindrance.facts[0]))
+        if command:
+            typed = _dated_text(data, describe_start([command], None).text, command.begin)
+            return _State(stands=None, text=Phrase("{what}, but the files do not show the result", what=typed))
     if hindrance.lasts:
         return _State(stands=True, text=Phrase("it is still in place"))
     if hindrance.end_us is None:

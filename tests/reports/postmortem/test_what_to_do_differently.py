@@ -28,6 +28,7 @@ STANDBY = sudo(500, "pcs node standby node02")
 UNSTANDBY = sudo(1198, "pcs node unstandby node02")
 BAN = sudo(500, "pcs resource ban shop node02")
 CLEAR = sudo(1198, "pcs resource clear shop")
+OLD_BAN = "Forcing shop away from node02 after 1000000 failures (max=1000000)"
 
 
 def test_a_lost_node_is_told_with_the_standby_of_its_spare(tmp_path):
@@ -99,11 +100,27 @@ def test_a_standby_in_sudos_log_counts_though_the_other_one_was_ended(tmp_path):
     assert title(folder).endswith("node02 was still in standby when node01 was put in standby")
 
 
-def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
-    ban = "Forcing shop away from node02 after 1000000 failures (max=1000000)"
-    old = *operation(2, "start", "node02", "error"), logged(4, ban, "schedulerd"), *operation(5, "stop", "node02")
+def stranded_by_old_failure(folder, *later):
+    old = *operation(2, "start", "node02", "error"), logged(4, OLD_BAN, "schedulerd"), *operation(5, "stop", "node02")
     outage = sudo(999, "pcs node standby node01"), *stranded(1000), sudo(1199, "pcs node unstandby node01")
-    folder = bundle(tmp_path, *old, *outage, *operation(1200, "start", "node01"))
+    return bundle(folder, *old, *outage, *operation(1200, "start", "node01"), *later)
+
+
+@pytest.mark.parametrize(
+    ("later", "state"),
+    [
+        ([sudo(1300, "pcs resource cleanup shop")], "but the files do not show the result"),
+        ([sudo(1300, "pcs resource cleanup shop node=node01")], "Still stands"),
+        ([sudo(1300, "pcs resource cleanup shop"), logged(1400, OLD_BAN, "schedulerd")], "Still stands"),
+    ],
+)
+def test_an_old_failure_is_not_said_to_stand_after_a_clean_up_that_only_sudo_shows(tmp_path, later, state):
+    [row] = [row for row in review(stranded_by_old_failure(tmp_path, *later)) if row.startswith("| An earlier failure")]
+    assert state in row
+
+
+def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
+    folder = stranded_by_old_failure(tmp_path)
     assert "An earlier failure that had not been cleaned up kept shop off node02 when" in title(folder)
     assert "Clean up each failure" in postmortem(folder)
     assert any("An earlier failure" in row and "Still stands" in row for row in review(folder))
