@@ -62,17 +62,25 @@ class IncidentEntry(NamedTuple):
     @property
     def title(self) -> str:
         """The title for a row.  It is shortened only here, after masking."""
+        return self.title_from(self.fault_title)
+
+    @property
+    def fault_title(self) -> str:
+        """The part of the title that is about the first fault."""
+        title = short_title(self.full_title) if self.proof else self.full_title
+        return self.circumstances.without_second_failures.around(title)
+
+    def title_from(self, beginning: str) -> str:
+        """Return `beginning`, followed by the setback and the other failures."""
+        title = self._with_setback(beginning)
         if not self.other_failures:
-            return self._faults_title
+            return title
         others = list(self.other_failures[:_MAX_OTHER_FAILURES])
         if omitted := len(self.other_failures) - len(others):
             others.append(Phrase.counted("{count} more failure", "{count} more failures", omitted))
-        return Phrase("{title}. Also: {failures}", title=self._faults_title, failures=Phrase.joined(others, "; "))
+        return Phrase("{title}. Also: {failures}", title=title, failures=Phrase.joined(others, "; "))
 
-    @property
-    def _faults_title(self) -> str:
-        title = short_title(self.full_title) if self.proof else self.full_title
-        title = self.circumstances.without_second_failures.around(title)
+    def _with_setback(self, title: str) -> str:
         if self.setback and self.setback[0].isupper():
             return Phrase.joined([Phrase("{sentence}.", sentence=title), short_title(self.setback)])
         if self.setback:

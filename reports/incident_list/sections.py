@@ -1,7 +1,8 @@
 """The tables of `ha-report list`, for the terminal and for Markdown."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import tzinfo
+from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
@@ -9,7 +10,7 @@ from ha_report.common.times import TimeWord, local
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, within
-from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.wording.times import for_how_long, is_vague, length_text, when_phrase
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
@@ -84,12 +85,23 @@ def _series_title(series: IncidentSeries, zone: tzinfo) -> str:
 
 def _title_with_fencing(entry: IncidentEntry) -> str:
     """Return the title, and whom the cluster fenced in response unless the recovery says so."""
-    responses = (link for link in entry.account if link.role is LinkRole.RESPONSE)
-    fenced = [link.node for link in responses if link.kind is FactKind.FENCED and link.node]
+    fenced = _fenced_nodes(entry.account)
     is_in_recovery = entry.recovery is not None and not entry.recovery.is_by_hand
     if is_in_recovery or not fenced:
         return entry.title
-    return Phrase("{title}; the cluster fenced {nodes}", title=entry.title, nodes=list_text(fenced))
+    before_setback = takewhile(lambda link: not link.is_setback, entry.account)
+    if entry.setback and _fenced_nodes(before_setback) == fenced:
+        return entry.title_from(_with_fenced(entry.fault_title, fenced))
+    return _with_fenced(entry.title, fenced)
+
+
+def _fenced_nodes(links: Iterable[AccountLink]) -> list[str]:
+    responses = (link for link in links if link.role is LinkRole.RESPONSE)
+    return [link.node for link in responses if link.kind is FactKind.FENCED and link.node]
+
+
+def _with_fenced(title: str, nodes: Sequence[str]) -> str:
+    return Phrase("{title}; the cluster fenced {nodes}", title=title, nodes=list_text(nodes))
 
 
 def _unnoticed_section(listing: IncidentList) -> ListSection:

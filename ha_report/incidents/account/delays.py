@@ -15,7 +15,7 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.model import BanCause
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, watchdog_statement
-from ha_report.incidents.model import Incident, ServiceOutage, first_of_kind
+from ha_report.incidents.model import Incident, ServiceOutage, first_of_kind, of_kind
 from ha_report.incidents.nowhere_to_run import obstacles_during
 from ha_report.incidents.outage_phases import PhaseStretch, phases_of
 from ha_report.wording.statements import Statement, statement_of
@@ -29,11 +29,35 @@ def recorded_delays(data: ClusterData, incident: Incident) -> Iterator[Statement
     outage = incident.main_outage
     if outage is None or not outage.has_logged_end:
         return
+    delays: dict[PhaseKind, list[Statement]] = {}
     for phase in phases_of(data, incident, outage):
         if phase.kind is PhaseKind.FENCING:
-            yield from _fencing_delays(data, incident, outage)
+            delays[phase.kind] = list(_fencing_delays(data, incident, outage))
         elif phase.kind is PhaseKind.NOWHERE_TO_RUN:
-            yield from _wait_for_a_node(data, incident, outage, phase.longest)
+            delays[phase.kind] = list(_wait_for_a_node(data, incident, outage, phase.longest))
+    # An ordinary fencing is no news by itself, but another wait must not seem to be the whole explanation.
+    if delays.get(PhaseKind.NOWHERE_TO_RUN) and not delays.get(PhaseKind.FENCING):
+        yield from _waits_for_lost_nodes(incident, outage)
+    for statements in delays.values():
+        yield from statements
+
+
+def _waits_for_lost_nodes(incident: Incident, outage: ServiceOutage) -> Iterator[Statement]:
+    """Yield each notable time in `incident` from the loss of a node that had run the service of `outage` to the fencing."""
+    losses = {fact.follows for fact in outage.facts}
+    absences = {fact.id: fact for fact in of_kind(incident.troubles, FactKind.ABSENT) if fact.id in losses}
+    for fencing in of_kind(incident.troubles, FactKind.FENCED):
+        loss = absences.pop(fencing.follows or "", None)
+        if loss is None or loss.begin.latest_us is None or fencing.time_us is None:
+            continue
+        wait_us = outage.stopwatch.least_us(loss.begin.latest_us, fencing.time_us)
+        if _is_notable(wait_us, outage):
+            text = Phrase(
+                "The cluster took at least {length} to declare {node} lost and fence it",
+                node=loss.node,
+                length=duration_text(wait_us / SECOND, math.floor),
+            )
+            yield statement_of(text, [loss, fencing])
 
 
 def _is_notable(wait_us: float, outage: ServiceOutage) -> bool:
