@@ -9,16 +9,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from ha_report.answer.causes import Causes
 from ha_report.answer.unread_failures import unread_log_failures
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CAUSE_TO_EFFECT
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CAUSE_TO_EFFECT, SETTLED
 from ha_report.common.phrases import listed
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.evidence.said import partly_searched_logs
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident
+from ha_report.incidents.trouble_pieces import is_sign_of_outage
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
+from ha_report.wording.times import is_vague, time_formatter
 
 
 def gaps_for(
@@ -40,6 +46,39 @@ def gaps_for(
             continue
         if bears_on(gap, incidents, causes.findings):
             yield gap.title
+    if incident:
+        yield from _later_unseen_stop(data, incident)
+
+
+def _later_unseen_stop(data: ClusterData, incident: Incident) -> Iterator[str]:
+    """Yield a sentence on the last stop since `incident` that may have been an outage, if no later incident is known.
+
+    The log of a node that was not the DC shows a stop and a later start alike for an outage and for a move and back.
+    """
+    if incident.lasts or incident.number != len(incidents_of(data)):
+        return
+    for stop in reversed(facts_of(data, FactKind.UNSEEN)):
+        if order_of(stop) <= incident.span[0]:
+            return
+        service = service_of(data, str(stop.resource))
+        if service and _is_unexplained_pause(data, stop):
+            clock = time_formatter(data)
+            yield Phrase(
+                "{service} also stopped on {node} at {begin}, and was back by {end}. The files do not show whether it"
+                " ran elsewhere in between",
+                service=service.name,
+                node=stop.node,
+                begin=clock(order_of(stop)),
+                end=clock(stop.span[1]),
+            )
+            return
+
+
+def _is_unexplained_pause(data: ClusterData, unseen: Fact) -> bool:
+    """Say whether `unseen` reaches from a logged stop to a logged start well after that, and is part of no incident."""
+    if unseen.node is None or unseen.end is None or is_vague(unseen.begin) or is_vague(unseen.end):
+        return False
+    return unseen.span[1] - order_of(unseen) > SETTLED and not is_sign_of_outage(data, unseen)
 
 
 def _skipped_lines(data: ClusterData, findings: Sequence[Finding]) -> Iterator[str]:

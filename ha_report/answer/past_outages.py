@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.translation import Phrase
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, outermost, total_length
@@ -53,14 +54,15 @@ def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[
         for outage in incident.outages:
             outages.append(with_planned_stop(data, outage))
     still_down = {outage.service for outage in outages if outage.end is None}
-    ended = [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]
+    ended = [outage for outage in outages if outage.service not in still_down and _is_proven(data, outage)]
     return outermost(ended)
 
 
-def _is_proven(outage: ServiceOutage) -> bool:
+def _is_proven(data: ClusterData, outage: ServiceOutage) -> bool:
     """Say whether the files show that the service of `outage` had been running, and then was not."""
     for fact in outage.facts:
-        never_ran = fact.follows and not fact.node  # the resource failed its very first start
+        follows_failure = fact.follows and fact_with_id(data, fact.follows).kind is FactKind.FAILED
+        never_ran = follows_failure and not fact.node  # the resource failed its very first start
         if fact.kind is not FactKind.UNSEEN and not never_ran:
             return True
     return False

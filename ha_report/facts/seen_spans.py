@@ -74,14 +74,23 @@ def _doubt_before_present(data: ClusterData, resource: str | None) -> Fact | Non
 def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     """Say whether a resource that is down now may be so for another reason than the one for which it last stopped.
 
-    The record of a failure bridges a gap.  Without a failure, the logs of the other nodes do.
+    The record of a failure bridges a gap.  Without a failure, the logs of the other nodes do.  The loss of a node does
+    so only until that node is back.
     """
     stop = _doubt_before_present(data, resource)
     if stop is None:
         return False
     if failure := failures_by_fact(data).get(stop.follows or _first_failure_during(data, stop)):
         return is_cleaned_up(data, failure)
-    return coverage_of(data).has_long_gap(order_of(stop), stop.span[1])
+    return coverage_of(data).has_long_gap(order_of(stop), stop.span[1]) or _is_unseen_after_return(data, stop)
+
+
+def _is_unseen_after_return(data: ClusterData, doubt: Fact) -> bool:
+    """Say whether `doubt` began with the loss of a node, and has a long gap in the logs after that node's return."""
+    if doubt.stop_cause is not StopCause.LOST_NODE or doubt.follows is None:
+        return False
+    back_us = fact_with_id(data, doubt.follows).span[1]
+    return back_us < doubt.span[1] and bool(long_gaps_of(data, str(doubt.resource), back_us, doubt.span[1]))
 
 
 def _first_failure_during(data: ClusterData, doubt: Fact) -> str:

@@ -21,6 +21,7 @@ from ha_report.common.times import microseconds
 from ha_report.common.translation import values_in, without_wording
 from ha_report.evidence.harmless_changes import failures_up_to
 from ha_report.evidence.stated_waits import says_it_waits
+from ha_report.evidence.survived_edits import has_run_with_same_edit
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unusual import speaks_for_machine
 from ha_report.evidence.used_things import UsedThings, concerns_network, used_things
@@ -178,7 +179,7 @@ class CauseObjects:
 
         It may if it names an object, a path within one, or its package, or if both concern the network.  If the whole
         machine is at fault, any action counts that is not minor.  Otherwise, an action on the service's own files or
-        programs counts if it is recent or was a person's.
+        programs counts if it is recent, or was a person's and has not proved harmless on another node.
         """
         if self._names_object(clue.text) or self._is_within_path(clue.text):
             return True
@@ -190,7 +191,9 @@ class CauseObjects:
         period = self._trouble.period
         # A job that the service has survived since is not to blame.
         is_recent = bool(clue.time and period and microseconds(clue.time) >= period.begin_us)
-        may_have_harmed = clue.is_by_person or is_recent
+        may_have_harmed = is_recent or (
+            clue.is_by_person and not has_run_with_same_edit(self._data, self._trouble, clue)
+        )
         return may_have_harmed and self._names_what_service_uses(clue.text)
 
     def _shares_setting(self, change: Change) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
@@ -21,8 +22,10 @@ from ha_report.facts.specifics import Operation
 from ha_report.history.last_state import is_node_up
 from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures_at
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import next_start
+from ha_report.history.unobserved_runs import unobserved_times
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
@@ -118,13 +121,22 @@ def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether `resource` has a failure on `node` that speaks against starting there.
 
     Any failure does until it is cleaned up. One that is not a monitor, such as a failed start, also does so after a
-    clean-up while its trouble lasts, since the operation would fail again.
+    clean-up while its trouble lasts, since the operation would fail again. But see `is_outdated_stop`.
     """
     for failure in failures_at(data, resource, node):
         would_recur = failure.operation != "monitor" and trouble_of_failure(data, failure).lasts
-        if would_recur or not is_cleaned_up(data, failure):
+        if not is_cleaned_up(data, failure) or (would_recur and not is_outdated_stop(data, failure)):
             return True
     return False
+
+
+def is_outdated_stop(data: ClusterData, failure: Failure) -> bool:
+    """Say whether `failure` is a failed stop that is off the record, and no log would show a later run on that node."""
+    end_us = data.window_us[1]
+    if failure.operation != "stop" or not (failure.node and failure.time_us and end_us):
+        return False
+    unobserved = unobserved_times(data, failure.resource, failure.node, failure.time_us, end_us)
+    return is_cleaned_up(data, failure) and any(last_us - first_us > SETTLED for first_us, last_us in unobserved)
 
 
 def nodes_banned_by_failures(data: ClusterData, resource: str) -> list[str]:

@@ -93,6 +93,11 @@ def _inferred_operations(data: ClusterData) -> list[FailedOperation]:
     return list(inferred_failed_operations(data))
 
 
+def proven_inferred_operations(data: ClusterData) -> list[FailedOperation]:
+    """Return the failed executions that no result line has, but that an exit, a timeout or a fail count proves."""
+    return [operation for operation in _inferred_operations(data) if is_proven_failure(data, operation)]
+
+
 @per_window
 def all_failed_operations(data: ClusterData) -> list[FailedOperation]:
     """Return the failed executions for the outputs, including any that only an exit, a timeout or a fail count proves.
@@ -101,8 +106,8 @@ def all_failed_operations(data: ClusterData) -> list[FailedOperation]:
     """
     inferred = [
         operation._replace(agent=agent_of(data, operation.resource))
-        for operation in _inferred_operations(data)
-        if is_proven_failure(data, operation) and (not operation.time or data.asked.holds(microseconds(operation.time)))
+        for operation in proven_inferred_operations(data)
+        if not operation.time or data.asked.holds(microseconds(operation.time))
     ]
     return sorted([*data.failed_operations, *inferred], key=lambda operation: (operation.time is None, operation.time))
 

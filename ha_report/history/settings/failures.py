@@ -17,6 +17,7 @@ from ha_report.common.times import microseconds
 from ha_report.history.model import Membership
 from ha_report.history.nodes.absences import Onset, absences_of
 from ha_report.history.nodes.fencing import fencings
+from ha_report.history.operations.folded_failures import proven_inferred_operations
 from ha_report.history.settings.fold import Fold
 from ha_report.history.settings.from_commands import requests_of
 from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
@@ -31,7 +32,8 @@ _ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may c
 @per_cluster
 def failure_fold(data: ClusterData) -> Fold:
     """Return the failures that the cluster in `data` has had on record."""
-    failed = [record for operation in data.failed_operations for record in records_of_failure(data, operation)]
+    operations = [*data.failed_operations, *proven_inferred_operations(data)]
+    failed = [record for operation in operations for record in records_of_failure(data, operation)]
     failed += _fail_count_records(data)
     if not failed:
         return Fold([])

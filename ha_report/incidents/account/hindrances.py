@@ -260,6 +260,8 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
     later = [each for each in account.explained_links if each.link is not account.fault.link]
     for link, finding in later:
         if link.kind is FactKind.FENCING_FAILED and link.role is LinkRole.OBSTACLE:
+            if account.fault.finding and link.statement.facts[0] in account.fault.finding.claim.facts:
+                return []  # the fault's own headline says why the node cannot be fenced
             clause: str = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
                 clause = finding.wording.gist.with_failure or finding.headline

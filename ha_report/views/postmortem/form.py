@@ -17,7 +17,7 @@ from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
-from ha_report.results.untested_repair import nodes_awaiting_test
+from ha_report.results.untested_repair import nodes_awaiting_repair, nodes_awaiting_test
 from ha_report.views.postmortem.cause_row import cause_row, explanation
 from ha_report.views.postmortem.downtimes import shared_length
 from ha_report.views.postmortem.paragraphs import labelled, paragraph
@@ -147,7 +147,7 @@ def _response_texts(review: Review, entry: IncidentEntry) -> Iterator[str]:
     actions = entry.response.parts if isinstance(entry.response, Phrase) else ()
     yield from (Phrase("The cluster {action}", action=each) for each in actions if each not in arrivals)
     if not actions:
-        yield from (link.statement.text for link in review.links(LinkRole.RESPONSE) if link.kind not in _OF_NODES)
+        yield from (link.statement.text for link in review.links(LinkRole.RESPONSE) if _needs_own_sentence(link))
     if entry.lasts:
         yield from explanation(review.fault, Aspect.MEANING)
     obstacles = (link for link in review.links(LinkRole.OBSTACLE) if link.claim is None and not link.is_restated)
@@ -161,6 +161,12 @@ def _response_texts(review: Review, entry: IncidentEntry) -> Iterator[str]:
         else:
             yield Phrase("The cluster {action}", action=action)
     yield from (each.text for each in entry.course.replication)
+
+
+def _needs_own_sentence(response: AccountLink) -> bool:
+    """Say whether `response` is the cluster's own doing, unlike a clean-up, and is not in the summary of the moves."""
+    may_be_clean_up = response.kind is FactKind.BANNED and response.is_about_end
+    return response.kind not in _OF_NODES and not (may_be_clean_up or response.other_brief)
 
 
 def _is_in_another_row(obstacle: AccountLink) -> bool:
@@ -247,15 +253,17 @@ def _open_trouble(finding: Finding) -> str:
     """Return what is left of the trouble in `finding`."""
     if nodes := nodes_awaiting_test(finding):
         return Phrase("The repair of {resource} on {nodes} is untested", resource=finding.resource, nodes=listed(nodes))
+    if nodes := nodes_awaiting_repair(finding):
+        return Phrase("{resource} has not started on {node} since", resource=finding.resource, node=listed(nodes))
     return full_headline(finding)
 
 
 def _question_on_absent_nodes(review: Review) -> str:
     """Ask about the nodes that are down, unless the incident is about a lost node."""
     is_explained = review.fault is not None and review.fault.claim.topic is Topic.LOST_NODE
-    was_fenced = any(link.kind is FactKind.FENCED for link in review.account)
+    needed_fencing = any(link.kind in (FactKind.FENCED, FactKind.FENCING_FAILED) for link in review.account)
     down = [node.name for node in review.report.state.members.down]
-    if not (down and review.is_about_present) or is_explained or was_fenced:
+    if not (down and review.is_about_present) or is_explained or needed_fencing:
         return ""
     return Phrase("Was the cluster stopped on purpose on {nodes}?", nodes=abbreviated_list(down))
 

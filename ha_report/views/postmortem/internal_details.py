@@ -61,7 +61,8 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
     for name, word in text.words.items():
         follows_label = (text.template, name) == ("{label}: {text}", "text")
         is_subject = text.template.startswith("{" + name)
-        leads = follows_label or (is_first and is_subject)
+        follows_sentence = f". {word}" in text
+        leads = follows_label or follows_sentence or (is_first and is_subject)
         person = Phrase("An administrator") if leads else Phrase("an administrator")
         if name == "user" and word in accounts:
             words[name] = person

@@ -130,6 +130,7 @@ class Review:
         if self.incident.lasts or end_us is None:
             end_us = END_OF_TIME
         named = {downtime.service for downtime in self.downtimes}
+        own_services = self.entry.services if self.entry else []
         others = []
         for entry in self.report.incidents:
             is_over_before = not entry.lasts and (entry.end_us or 0) < (begin_us or END_OF_TIME)
@@ -138,7 +139,8 @@ class Review:
                 continue
             for downtime in downtimes_of(incidents_of(self.data)[entry.number - 1], entry):
                 has_ended_before = downtime.end and (downtime.end.time_us or 0) < (begin_us or END_OF_TIME)
-                if downtime.service not in named and not has_ended_before:
+                is_doubt_on_own_service = not downtime.is_certain and downtime.service in own_services
+                if downtime.service not in named and not (has_ended_before or is_doubt_on_own_service):
                     others.append((entry.number, downtime))
         return others
 
