@@ -9,7 +9,6 @@ from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_facts
-from ha_report.history.changes.all_changes import changes_of
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 
@@ -48,7 +47,7 @@ def _change_ids_with_twins(data: ClusterData, position: int) -> dict[Source, str
     """
     ids = {_identity(change): fact.id for change, fact in change_facts(data).items()}
     twins = {}
-    for change in changes_of(data.series.earlier[position].data):
+    for change in change_facts(data.series.earlier[position].data):
         if change.sources and _identity(change) in ids:
             twins[change.sources[0]] = ids[_identity(change)]
     return twins | _change_ids(data)
