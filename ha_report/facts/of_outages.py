@@ -1,4 +1,4 @@
-"""Facts on services that ran nowhere, or had no promoted instance."""
+"""Facts on services that ran nowhere."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
@@ -7,13 +7,13 @@ from itertools import accumulate, pairwise
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
-from ha_report.cluster.model.core import PROMOTED, base_name
-from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING, SETTLED
+from ha_report.cluster.model.core import base_name
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import failed_facts, last_failure
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
-from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us
+from ha_report.facts.of_runs import BoundedRun, killed_starts, stop_finished_us
 from ha_report.facts.outages_in_sessions import outages_in_session, stopped_since_us, until_last_status
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Operation, StopCause
@@ -27,7 +27,6 @@ from ha_report.history.model import PeriodCause, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
 from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.statuses import statuses
 from ha_report.history.time_bounds import (
     UNKNOWN_TIME,
     Bounds,
@@ -47,7 +46,6 @@ from ha_report.history.unlogged_operations import (
     unlogged_spans,
 )
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
-from ha_report.history.unseen_primaries import may_have_unseen_primary
 
 
 def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
@@ -91,7 +89,7 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
     has_lasting_gap = gaps and gaps[-1].end_us is None
     if is_down is False or has_lasting_gap:
         return
-    if name in may_have_started(data) and (shown_us := _last_state_us(data)):
+    if name in may_have_started(data) and (shown_us := last_state_us(data)):
         yield from until_last_status(_final_outage(data, name, runs, is_down=True), shown_us)
     else:
         fact = _final_outage(data, name, runs, is_down=bool(is_down))
@@ -100,7 +98,7 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
 
 def _split_at_unobserved(data: ClusterData, name: str, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
-    end_us = fact.end.earliest_us if fact.end else _last_state_us(data)
+    end_us = fact.end.earliest_us if fact.end else last_state_us(data)
     status = last_status(data)
     is_status_outdated = status is None or is_later(stopped_us, status.order_us) or bool(last_witness_left_us(data))
     is_unconfirmed = False  # whether nothing shows that the resource is still down at the end of the files
@@ -196,7 +194,7 @@ def _down_in_earlier_bundle_us(data: ClusterData, unseen: Fact) -> int | None:
         return None
     for down in outages(bundle.data, FactKind.DOWN):
         if down.lasts and down.resource == unseen.resource and order_of(down) <= order_of(unseen) + ROUNDING:
-            return _last_state_us(bundle.data)
+            return last_state_us(bundle.data)
     return None
 
 
@@ -242,7 +240,7 @@ def _outages_ended_by_status(data: ClusterData, name: str) -> Iterator[Fact]:
             down_until_us = min(requested_us or logged_us, found_us)
             kind = FactKind.DOWN if is_observed(data, name, begin.latest_us, down_until_us) else FactKind.UNSEEN
             fact = Fact(kind, begin, Bounds(down_until_us, found_us), name, specifics=_stop_cause(stop.cause))
-            yield _with_cause(data, fact, before)
+            yield with_cause(data, fact, before)
 
 
 def _split_at_killed_starts(data: ClusterData, name: str, fact: Fact) -> Iterator[Fact]:
@@ -311,7 +309,7 @@ def _fact_of_gap(data: ClusterData, gap: RunGap, runs: _RunIndex, *, continues: 
     else:
         begin = Bounds(None, _first_stopped_us(data, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
-        begin = within(begin.earliest_us, _last_state_us(data))
+        begin = within(begin.earliest_us, last_state_us(data))
     # The resource may never have stopped if the gap lasts and is unsure, or if its end has no lower bound.
     if end is None:
         has_stopped = gap.kind != UNSURE
@@ -322,7 +320,7 @@ def _fact_of_gap(data: ClusterData, gap: RunGap, runs: _RunIndex, *, continues: 
     kind = FactKind.DOWN if is_certainly_down else FactKind.UNSEEN
     fact = Fact(kind, begin, end, gap.resource, specifics=cause, sources=distinct_sources(gap.ended_by))
     if ended:
-        return _with_cause(data, fact, ended[0])
+        return with_cause(data, fact, ended[0])
     if gap.cause == PeriodCause.FAILURE:
         return _with_first_failure(data, gap.resource, fact)
     return fact
@@ -341,7 +339,7 @@ def _first_stopped_us(data: ClusterData, gap: RunGap) -> int | None:
     return last_of(gap.begin_us, *(stop_finished_us(data, period) for period in first if period.operation == "stop"))
 
 
-def _with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
+def with_cause(data: ClusterData, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
     node = run.first.node
     ended_by = run.ended_by
@@ -396,17 +394,17 @@ def _with_first_failure(data: ClusterData, name: str, fact: Fact) -> Fact:
 def _final_outage(data: ClusterData, name: str, runs: _RunIndex, *, is_down: bool) -> Fact:
     """Return the DOWN or UNSEEN fact at the end of the files, for a resource whose stop no line shows."""
     last_run, stopped = runs.ended_by(END_OF_TIME) or (None, UNKNOWN_TIME)
-    begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(data)))
+    begin = within(stopped.earliest_us, first_of(stopped.latest_us, last_state_us(data)))
     if not is_down:
         begin = at(begin.earliest_us)
     intent = history_of(data).disabled_or_removed(name)
     sources = final_resources(data).location(name).sources[:1]
     kind = FactKind.DOWN if is_down else FactKind.UNSEEN
     fact = Fact(kind, begin, None, name, specifics=StopCause(intent) if intent else None, sources=sources)
-    return _with_cause(data, fact, last_run) if last_run else fact
+    return with_cause(data, fact, last_run) if last_run else fact
 
 
-def _last_state_us(data: ClusterData) -> int | None:
+def last_state_us(data: ClusterData) -> int | None:
     """Return the time of the last status, or without one the end of the files; None if the status has no time."""
     status = last_status(data)
     if status is None:
@@ -417,109 +415,3 @@ def _last_state_us(data: ClusterData) -> int | None:
 @per_cluster
 def _quorum_losses(data: ClusterData) -> TimeIndex[Fact]:
     return TimeIndex(quorum_loss_facts(data), lambda fact: fact.span)
-
-
-def unpromoted_facts(data: ClusterData) -> list[Fact]:
-    """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
-    promoted = runs_of(data, FactKind.PROMOTED)
-    names = dict.fromkeys([*promoted, *sorted(final_resources(data).promoted_nowhere)])
-    return sorted_with_ids(fact for name in names for fact in _unpromoted_periods(data, name))
-
-
-def _unpromoted_periods(data: ClusterData, name: str) -> Iterator[Fact]:
-    last: BoundedRun | None = None  # the run so far that ends last
-    for run in with_run_before_logs(data, FactKind.PROMOTED, name):
-        end = last.fact.end if last else None
-        if last and end and _was_unpromoted_before(data, run, end.latest_us):
-            gap = Fact(
-                FactKind.NOT_PROMOTED,
-                _since_failure_of_peer(data, last, end),
-                run.fact.begin,
-                name,
-                sources=run.fact.sources[:1],
-            )
-            yield _with_cause(data, gap, last)
-        elif last and end:
-            yield from _unpromoted_until_logs_end(data, last, end, run.fact.time_us)
-        if last is None or run_end_us(run) >= run_end_us(last):
-            last = run
-    is_still_promoted = last is not None and last.fact.end is None
-    if _ends_unpromoted(data, name) and not is_still_promoted:
-        yield from _unpromoted_at_end(data, name, last)
-
-
-def _unpromoted_at_end(data: ClusterData, name: str, last: BoundedRun | None) -> Iterator[Fact]:
-    """Yield the time without a promoted instance since the `last` one, in two parts if the logs break off during it."""
-    end = last.fact.end if last else None
-    begin = _since_failure_of_peer(data, last, end) if last and end else UNKNOWN_TIME
-    shown_us = _last_state_us(data)
-    is_logged = begin.latest_us and (shown_us is None or is_observed(data, name, begin.latest_us, shown_us))
-    if not is_logged:
-        before = list(_unpromoted_until_logs_end(data, last, end, shown_us)) if last and end else []
-        yield from before
-        begin = within(last_of(begin.earliest_us, *(fact.end.earliest_us for fact in before if fact.end)), shown_us)
-    fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=final_resources(data).location(name).sources[:1])
-    yield _with_cause(data, fact, last) if last else fact
-
-
-def _unpromoted_until_logs_end(
-    data: ClusterData, last: BoundedRun, end: Bounds, until_us: int | None
-) -> Iterator[Fact]:
-    """Yield the time without a promoted instance that the logs show before they all break off, as at the end of a bundle."""
-    name, demoted_us = last.first.resource, end.latest_us
-    if not (demoted_us and until_us) or may_have_unseen_primary(data, name, demoted_us):
-        return
-    gap_us = coverage_of(data).first_long_gap_us(demoted_us, until_us)
-    if gap_us and gap_us > demoted_us and is_observed(data, name, demoted_us, gap_us):
-        begin = _since_failure_of_peer(data, last, end)
-        yield _with_cause(data, Fact(FactKind.NOT_PROMOTED, begin, Bounds(gap_us, until_us), name), last)
-
-
-def _since_failure_of_peer(data: ClusterData, last: BoundedRun, end: Bounds) -> Bounds:
-    """Return when the last of several promoted instances stopped serving, if it failed.
-
-    It may have done so as soon as a peer failed just before: Galera's instances need a majority.
-    """
-    if end.earliest_us is None or last.ended_by is None or last.ended_by.cause != PeriodCause.FAILURE:
-        return end
-    since_us = last_of(end.earliest_us - SETTLED, last.fact.begin.latest_us)
-    peers = _failed_promotions(data, last.first.resource).overlapping(since_us + 1, end.latest_us or end.earliest_us)
-    return Bounds(first_of(end.earliest_us, *(peer.earliest_us for peer in peers)), end.latest_us)
-
-
-@per_cluster
-def _failed_promotions(data: ClusterData, name: str) -> TimeIndex[Bounds]:
-    """Return when promoted instances ended by a failure, indexed by the time at which that was certain."""
-    runs = runs_of(data, FactKind.PROMOTED).get(name, ())
-    failed = (run.fact.end for run in runs if run.ended_by and run.ended_by.cause == PeriodCause.FAILURE)
-    ends = (end for end in failed if end and end.latest_us)
-    return TimeIndex(ends, lambda end: (end.latest_us or START_OF_TIME, end.latest_us or START_OF_TIME))
-
-
-def _was_unpromoted_before(data: ClusterData, run: BoundedRun, demoted_us: int | None) -> bool:
-    """Say whether the logs show that no instance was promoted from a demotion until a run."""
-    promoted_us = run.fact.time_us
-    if not demoted_us or promoted_us is None or may_have_unseen_primary(data, run.first.resource, demoted_us):
-        return False
-    if not run.fact.was_started and (run.fact.begin.earliest_us or START_OF_TIME) <= demoted_us:
-        return False
-    return demoted_us <= promoted_us and is_observed(data, run.first.resource, demoted_us, promoted_us)
-
-
-def _is_promoted_despite_undated_status(data: ClusterData, name: str) -> bool:
-    """A status without a time comes last in the history, but may be older than one that shows a promoted instance."""
-    in_order = statuses(data)
-    if not in_order or in_order[-1].time_us is not None:
-        return False
-    return any(base_name(instance.id) == name and instance.role in PROMOTED for instance in data.resources)
-
-
-def _ends_unpromoted(data: ClusterData, name: str) -> bool:
-    """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
-    if _is_promoted_despite_undated_status(data, name):
-        return False
-    final = final_resources(data)
-    location = final.location(name)
-    is_location_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
-    is_promoted = any(period.role == "Promoted" for period in history_of(data).last(name).values())
-    return name in final.promoted_nowhere or (is_location_known and not is_promoted and last_status(data) is not None)
