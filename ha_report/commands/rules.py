@@ -31,7 +31,6 @@ from ha_report.knowledge.site import symptom_paths
 from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import rule_texts
 from ha_report.knowledge.tried_cures import tried_cures
-from ha_report.reading.build import build
 from ha_report.results.command import Command
 
 _PIPED_WIDTH = 100
@@ -237,6 +236,8 @@ def generic_steps(steps: Iterable[RowStep]) -> Iterator[str]:
 
 
 def _advice_lines(entry: Advice) -> Iterator[str]:
+    from ha_report.reading.build import build  # noqa: PLC0415 - only for advice
+
     arguments = tuple(command_synopsis(_OPTIONAL_ARGUMENT.sub("", argument)) for argument in entry.arguments)
     for step in expand_steps(build([], Readings()), [RowStep("", (entry._replace(arguments=arguments),))], {}):
         for choice in (step, *step.alternatives):

@@ -6,7 +6,7 @@ from itertools import chain
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations, properties_of
 from ha_report.cluster.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, VersionFacts
-from reports.content.report_data import ConfigurationRow
+from reports.content.configuration_row import ConfigurationRow
 from reports.text.formatting import operation_text
 
 

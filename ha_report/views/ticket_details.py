@@ -16,7 +16,8 @@ from ha_report.facts.specifics import DeviceAnswer
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.views.software_versions import software_versions
 from ha_report.views.story_steps import held_facts
-from reports.content.report_data import PARENT_KINDS, ConfigurationRow, Report, TicketDetails
+from reports.content.configuration_row import PARENT_KINDS, ConfigurationRow
+from reports.content.report_data import Report, TicketDetails
 
 MAX_CHANGES = 10
 _AUTOMATIC_PROPERTIES = (

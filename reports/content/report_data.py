@@ -25,6 +25,7 @@ from ha_report.facts.model import Fact
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import WordedFact
+from reports.content.configuration_row import ConfigurationRow
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
 from reports.findings.plan_references import PlanReferences
@@ -38,8 +39,6 @@ if TYPE_CHECKING:  # only the written files have these
     from ha_report.results.placement_answers import ClusterAnswers
     from reports.content.metric_charts import NodeCharts
     from reports.content.replication_data import CopyPeriod, GapEntry
-
-PARENT_KINDS = ("group", "clone", "master", "bundle")  # of the rows of the configuration that list members
 
 
 class MergedEvent(NamedTuple):
@@ -90,16 +89,6 @@ class LineContext(NamedTuple):
     time: datetime | None  # of the quoted line; None: its file is not a log
     node: str | None
     lines: tuple[ContextLine, ...]  # in order of time
-
-
-class ConfigurationRow(NamedTuple):
-    """One value in the configuration."""
-
-    kind: str  # "property", "default", "parameter", "meta", "operation", "location", "colocation", "order", "ticket"
-    subject: str | None  # the resource it is for; None: the cluster as a whole
-    name: str
-    value: str
-    source: Source
 
 
 class Placement(NamedTuple):

@@ -5,7 +5,8 @@ from itertools import groupby
 from operator import attrgetter
 
 from ha_report.common.translation import Phrase
-from reports.content.report_data import PARENT_KINDS, ConfigurationRow, SoftwareVersion
+from reports.content.configuration_row import PARENT_KINDS, ConfigurationRow
+from reports.content.report_data import SoftwareVersion
 from reports.text.formatting import list_text
 from reports.text.language import Language
 

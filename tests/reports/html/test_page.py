@@ -9,7 +9,7 @@ import pytest
 
 from ha_report.cluster.model.core import InputFile, Source
 from ha_report.views.build_report import build_report
-from reports.content.report_data import ConfigurationRow
+from reports.content.configuration_row import ConfigurationRow
 from reports.html.markup import breakable, highlight_words, message_html, phrase, prose, time_element, whole_options
 from reports.html.page import SCRIPTS, STYLES, render
 from tests.reports.html.parsed_page import Page

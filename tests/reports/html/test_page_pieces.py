@@ -10,7 +10,7 @@ from ha_report.cluster.model.core import Source
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.views.build_report import build_report
-from reports.content.report_data import ConfigurationRow
+from reports.content.configuration_row import ConfigurationRow
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
 from reports.html.markup import highlight_words, message_html, phrase, prose, time_element
