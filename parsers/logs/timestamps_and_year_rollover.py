@@ -68,6 +68,7 @@ class FileClock:
     last_month: int | None = None
     rollovers: int = 0  # how many year rollovers have passed since the first line
     _hours: dict[str, _Hour] = field(default_factory=dict)  # by their text
+    _last_second: tuple[str, int, int] | None = None  # its text, year and first microsecond; a busy log repeats it
 
     def read(self, stamp: LogTimestamp) -> LineTime:
         """Convert a timestamp, which may have no year and no zone, to a LineTime."""
@@ -77,15 +78,21 @@ class FileClock:
         """Parse the time fields of a split log line; None if the time is missing or invalid."""
         if not second:
             return None
-        minutes_us, seconds_us = _MINUTES.get(second[-5:-2]), _SECONDS.get(second[-2:])
+        known = self._last_second
+        if known is None or known[0] != second:
+            known = self._last_second = self._read_second(second)
+        if known is None:
+            return None
+        return self._line_time(known[1], known[2] + microseconds(fraction), offset_s)
+
+    def _read_second(self, text: str) -> tuple[str, int, int] | None:
+        minutes_us, seconds_us = _MINUTES.get(text[-5:-2]), _SECONDS.get(text[-2:])
         if minutes_us is None or seconds_us is None:
             return None
-        hour = self._hours.get(second[:-5])
+        hour = self._hours.get(text[:-5])
         if hour is None or not (hour[0] or hour[1] == self.last_month):
-            hour = self._read_hour(second[:-5])
-        if hour is None:
-            return None
-        return self._line_time(hour[0], hour[2] + minutes_us + seconds_us + microseconds(fraction), offset_s)
+            hour = self._read_hour(text[:-5])
+        return None if hour is None else (text, hour[0], hour[2] + minutes_us + seconds_us)
 
     def _read_hour(self, text: str) -> _Hour | None:
         stamp = parse_stamp(f"{text}00:00")
@@ -128,6 +135,7 @@ class FileClock:
         if position[1] != self.rollovers:
             self._hours.clear()  # they belong to another year
         self.last_month, self.rollovers = position
+        self._last_second = None
 
     def continue_from(self, previous: "FileClock") -> int:
         """Merge the state of the clock of the file's preceding part; return the year rollovers before this part."""

@@ -28,9 +28,12 @@ _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
     r"(?:(?<=\))(?:\[\d+\])?: |\[\d+\]: (?![\s<]|[A-Za-z]+ ?:|\[\d*\]:))"
 )
-_CLOCK_OF_SYSTEM_LOG = lazy_compile(
-    r"(?P<date>[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d(?:\.\d{1,9})?(?=(?:Z|[+-][\d:]+)? )"
+# The two forms of a system log's time.  What follows tells them apart: a blank, or a zone.
+_TIME_OF_SYSTEM_LOG = lazy_compile(
+    r"[A-Z][a-z][a-z] [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9}|)(?= )"
+    r"|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9}|)(?=(?:Z|[+-][\d:]+) )"
 )
+_ANY_BSD_TIME, _ANY_ISO_TIME = "Jan  1 00:00:00", "2000-01-01T00:00:00"
 _LOCALHOST = "localhost"
 
 
@@ -89,7 +92,7 @@ class MessageParser:
         self._short_messages: defaultdict[LineTimes, dict[int, LogMessage]] = defaultdict(dict)
         self._section = lru_cache(maxsize=256)(_Section)  # one object for each, as a quick key
         # Half of the lines of a busy log differ from an earlier one only in their time.
-        self._kept_content = lru_cache(maxsize=1024)(self._read_content)
+        self._kept_content = lru_cache(maxsize=1024)(self._content_after_time)
 
     def messages_in(
         self,
@@ -182,14 +185,18 @@ class MessageParser:
             return _message_of_trace(section.log, section.trace, time_us, lines)
         first = lines[0].text
         is_short_system_line = not section.is_of_one_service and len(first) <= MAX_QUOTE_LENGTH
-        if is_short_system_line and (clock := _CLOCK_OF_SYSTEM_LOG.match(first)):
-            content = self._kept_content(section, f"{clock['date']}00:00:00{first[clock.end() :]}")
+        if is_short_system_line and (time := _TIME_OF_SYSTEM_LOG.match(first)):
+            content = self._kept_content(section, first[time.end() :])
         else:
             content = self._read_content(section, first)
         node, program, resource, level, text, origin = content
         if len(lines) > 1:
             text = "\n".join((text, *(_continuation(line.text) for line in lines[1:])))
         return LogMessage(time_us, node, program, resource, level, text, tuple(lines), (), origin)
+
+    def _content_after_time(self, section: _Section, rest: str) -> _Content:
+        """Return the content of a line from the `rest` after its time."""
+        return self._read_content(section, (_ANY_BSD_TIME if rest[0] == " " else _ANY_ISO_TIME) + rest)
 
     def _read_content(self, section: _Section, line: str) -> _Content:
         log, origin = section.log, section.origin
