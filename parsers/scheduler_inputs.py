@@ -4,10 +4,12 @@ They are read in order of time, since each repeats most of the one before.
 """
 
 from collections.abc import Container, Iterable, Iterator, Sequence
+from contextlib import nullcontext
 from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Event, Snapshot
+from ha_report.common.garbage import frequent_collections
 from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration import cib_configuration, cib_sections, cib_snapshot
 from parsers.configuration.cib_series import CibSeries, read_settings
@@ -16,6 +18,7 @@ from parsers.file_kinds import BundleFile
 
 _EXECUTION_DATE = lazy_compile(r' execution-date="(\d{10})"')
 _NODE_STATE = lazy_compile(r'<node_state [^<>]*?\buname="([^"]*)"')
+_MANY_INPUTS = 200  # each leaves 100 kB of garbage, as XML trees and the scheduler's model have cycles
 
 
 class _Input(NamedTuple):
@@ -24,14 +27,15 @@ class _Input(NamedTuple):
     configuration: bytes  # its text, after a line end for each line above it
 
 
-def read_scheduler_inputs(files: Iterable[BundleFile], settings_only: Container[BundleFile] = ()) -> None:
+def read_scheduler_inputs(files: Sequence[BundleFile], settings_only: Container[BundleFile] = ()) -> None:
     """Set the `document` of each of the scheduler inputs `files`, unless it is damaged or has no time.
 
     Consecutive inputs with the same configuration share one `Configuration`, which cites the last of them.  The
     snapshots of `settings_only` show no state, but all that may hold a secret.
     """
-    for _, run in groupby(_inputs_by_time(files), lambda each: (each.file.found.folders, each.configuration)):
-        _read_run(run, settings_only)
+    with frequent_collections() if len(files) >= _MANY_INPUTS else nullcontext():
+        for _, run in groupby(_inputs_by_time(files), lambda each: (each.file.found.folders, each.configuration)):
+            _read_run(run, settings_only)
 
 
 def inputs_in_logs(files: Iterable[BundleFile], events: Sequence[Event]) -> set[BundleFile]:

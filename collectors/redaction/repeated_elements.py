@@ -7,8 +7,9 @@ from ha_report.common.safe_regex import lazy_compile
 
 # Such an element holds both a secret and whatever marks it as one.
 _START_TAG = lazy_compile(
-    rb'<(configuration|constraints|primitive|node_state|lrm_resources|lrm_resource)(?: [\w-]+="[^"<]*")*>'
+    rb'<(configuration|constraints|primitive|node_state|transient_attributes|lrm_resource)(?: [\w-]+="[^"<]*")*>'
 )
+_HISTORY_END = b"</lrm_resource>"
 _MAX_REMEMBERED_BYTES = 16 << 20
 _SCHEDULER_INPUT = lazy_compile(r"pe-(?:input|warn|error)-\d+(?:\.\w+)?")
 
@@ -25,15 +26,16 @@ class RepeatedElements:
         self._seen: set[bytes] = set()
         self._size = 0
 
-    def without_repeats(self, text: bytes) -> bytes:
+    def without_repeats(self, whole: bytes) -> bytes:
         """Return a CIB without the elements that were returned before.  A damaged one, or any other text, stays whole."""
-        if not text.startswith(b"<cib ") or b"<!" in text or b"<?" in text:  # else each "<" begins a tag
-            return text
+        if not whole.startswith(b"<cib ") or b"<!" in whole or b"<?" in whole:  # else each "<" begins a tag
+            return whole
+        text = self._without_following_histories(whole)
         parts, new_elements, kept_from, position = [], [], 0, 0
         while start := _START_TAG.search(text, position):
             position, end = start.end(), _end_of(start, text)
             if end is None:
-                return text
+                return whole
             element = text[start.start() : end]
             if element in self._seen:
                 parts.append(text[kept_from : start.start()])
@@ -42,12 +44,18 @@ class RepeatedElements:
                 new_elements.append(element)
         parts.append(text[kept_from:])
         if not _is_well_formed(b"<repeat/>".join(parts)):
-            return text
+            return whole
         self._remember(new_elements)
         rest = b"".join(parts)
         # A reference may give a secret name to a value elsewhere in the configuration, and either may be the repeated one.
         is_configuration_repeated = b"<configuration" in text and b"<configuration" not in rest
-        return text if b"id-ref" in (rest if is_configuration_repeated else text) else rest
+        return whole if b"id-ref" in (rest if is_configuration_repeated else whole) else rest
+
+    def _without_following_histories(self, text: bytes) -> bytes:
+        """Drop from `text` the repeated histories that follow another.  They are most of a CIB, and need no search."""
+        first, *others = text.split(_HISTORY_END)
+        new = [history for history in others[:-1] if history.lstrip() + _HISTORY_END not in self._seen]
+        return _HISTORY_END.join([first, *new, *others[-1:]])
 
     def _remember(self, elements: list[bytes]) -> None:
         size = sum(map(len, elements))

@@ -40,8 +40,8 @@ from ha_report.history.operations.monitor_durations import longest_logged_interv
 from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import cluster_maintenance
-from ha_report.history.statuses import recorded_operation_times
-from ha_report.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
+from ha_report.history.statuses import recorded_operation_time
+from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.history.unanswered_starts import REQUEST_KINDS
 from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times
@@ -265,8 +265,10 @@ def _last_monitored_us(data: ClusterData, running: ResourcePeriod, unreported_us
 
 def _recorded_time(data: ClusterData, period: ResourcePeriod) -> Bounds | None:
     """Return when the operation that began a period took effect, if only a CIB shows it."""
-    recorded = recorded_operation_times(data).get(period.source) if period.operation else None
-    return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
+    recorded = recorded_operation_time(data, period.source)
+    if not period.operation or recorded == UNKNOWN_TIME:
+        return None
+    return within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
 def last_healthy_us(data: ClusterData, failure: Fact) -> int | None:

@@ -28,7 +28,7 @@ from ha_report.history.period_recorder import PeriodRecorder, Removal, StateEvid
 from ha_report.history.results import result_observations
 from ha_report.history.scheduler_sightings import runs_seen_by_scheduler
 from ha_report.history.settings.spans import node_mode_spans
-from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
+from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_time, statuses
 from ha_report.history.stop_causes import StopCauses
 from ha_report.history.time_bounds import is_later
 
@@ -102,7 +102,7 @@ def _results_only_in_cib(data: ClusterData, results: Sequence[Observation], cove
     latest = {key: max(known_times(key_results), default=START_OF_TIME) for key, key_results in logged.items()}
     later = []
     for observation in recorded.values():
-        recorded_us = recorded_operation_times(data)[observation.source].earliest_us
+        recorded_us = recorded_operation_time(data, observation.source).earliest_us
         logged_us = latest.get((observation.resource, observation.node), START_OF_TIME)
         if is_later(recorded_us, logged_us + CLOCK_SKEW):
             later.append(observation)

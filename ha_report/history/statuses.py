@@ -39,7 +39,7 @@ from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
 from ha_report.history.nodes.node_views import View, last_views
 from ha_report.history.nodes.own_views import has_not_joined, without_lone_inputs
 from ha_report.history.results import STATE_AFTER_SUCCESS
-from ha_report.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
+from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, is_later, is_same_or_later, last_of
 from ha_report.history.transcripts import earlier_snapshots
 
 _FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")
@@ -332,11 +332,21 @@ def with_recorded_begin(status: ClusterStatus, observation: Observation, after_u
     )
 
 
+def recorded_operation_time(data: ClusterData, line: Source | None) -> Bounds:
+    """Return when the start, stop or change of role took effect that `line` records; unknown unless that is in a CIB."""
+    return _operation_times_in(data, line.file).get(line, UNKNOWN_TIME) if line else UNKNOWN_TIME
+
+
 @per_cluster
-def recorded_operation_times(data: ClusterData) -> dict[Source | None, Bounds]:
-    """Return when each start, stop or change of role took effect, by the CIB line that records the operation."""
-    actions = (action for status in statuses(data) for action in status.snapshot.last_actions.values())
+def _operation_times_in(data: ClusterData, file: str) -> dict[Source, Bounds]:
+    in_file = _statuses_by_file(data).get(file, ())
+    actions = (action for status in in_file for action in status.snapshot.last_actions.values())
     return {action.source: _time_of_effect(action) for action in actions if action}
+
+
+@per_cluster
+def _statuses_by_file(data: ClusterData) -> dict[str, list[ClusterStatus]]:
+    return grouped(statuses(data), lambda status: status.snapshot.file)
 
 
 def _time_of_effect(action: LastAction) -> Bounds:

@@ -44,7 +44,7 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
-from ha_report.history.statuses import ClusterStatus, recorded_operation_times, statuses
+from ha_report.history.statuses import ClusterStatus, recorded_operation_time, statuses
 from ha_report.history.time_bounds import last_of
 from ha_report.history.unlogged_operations import (
     absence_spans,
@@ -107,7 +107,7 @@ def unobserved_times(data: ClusterData, resource: str, node: str, begin_us: int,
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     # The CIB shows that the resource has not been restarted since this operation.
     if action and action.operation != "stop":
-        end_us = min(end_us, recorded_operation_times(data)[action.source].latest_us or end_us)
+        end_us = min(end_us, recorded_operation_time(data, action.source).latest_us or end_us)
     gaps = merge_spans([*blind_spans(data, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [span for span in times if span[1] - span[0] > ROUND_TRIP]

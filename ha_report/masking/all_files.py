@@ -6,7 +6,6 @@ from contextlib import suppress
 from itertools import chain
 from pathlib import Path, PurePath
 
-from collectors.redaction.block_reader import reader
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.repeated_elements import RepeatedElements, is_scheduler_input
 from collectors.redaction.settings.sections import has_configuration
@@ -14,6 +13,7 @@ from ha_report.cluster.cluster_data import SecretSource
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.masking.log_sieve import sift_file
 from parsers.logs.parallel import MIN_SIFTED_SIZE
+from parsers.text.file_head import read_beginning
 
 
 def learn_files(redactor: Redactor, sources: Iterable[SecretSource]) -> None:
@@ -49,9 +49,8 @@ def _learn_file(redactor: Redactor, source: SecretSource, passages: list[bytes],
     if source.path.stat().st_size >= MIN_SIFTED_SIZE and source.is_log and not source.has_sections:
         passages += sift_file(source.path, source.jobs)
         return
+    if is_scheduler_input(source.name) and len(text := read_beginning(source.path, BLOCK)[0]) < BLOCK:
+        redactor.learn(source.name, repeated.without_repeats(text))
+        return
     with open_decompressed(source.path) as file:
-        if is_scheduler_input(source.name):
-            first = repeated.without_repeats(file.read(BLOCK))
-            redactor.learn_file(source.name, reader(chain([first], iter(lambda: file.read(BLOCK), b""))))
-        else:
-            redactor.learn_file(source.name, file.read)
+        redactor.learn_file(source.name, file.read)

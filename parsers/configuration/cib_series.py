@@ -27,6 +27,7 @@ from parsers.text.xml_tree import XmlElement
 
 _LIST_START, _LIST_END, _HISTORY_END = b"<lrm_resources>", b"</lrm_resources>", b"</lrm_resource>"
 _SECTIONS_OF_MODEL = ("crm_config", "nodes", "resources", "rsc_defaults", "op_defaults")
+_SELDOM_CHANGED = ("cluster", "nodes", "node_ids", "resources", "agents", "fail_counts")  # fields of a snapshot
 
 
 class ParsedCib(NamedTuple):
@@ -79,6 +80,7 @@ class _Outcome(NamedTuple):
     """What is kept of a CIB for the next one."""
 
     layout: _Layout
+    snapshot: Snapshot
     nodes: tuple[object, ...]  # see `_state_of_nodes`
     histories: dict[str, list[tuple[int, bytes]]]  # by settled outermost resource
     rows: dict[str, ResourceRows]  # by outermost resource
@@ -104,12 +106,12 @@ class CibSeries:
         rows = [cib_snapshot.resource_rows(top) for top in model.resources]
         if self._is_first:
             self._is_first, self._layout = False, _layout_of(root, model)
-        self._previous = None
+        snapshot, self._previous = cib_snapshot.read(root, file, model, rows), None
         if self._layout and _are_nodes_plain(model) and (status := _taken_apart(data, len(_listed_nodes(root)))):
             by_id = {top.id: row for top, row in zip(model.resources, rows, strict=True) if not top.removed}
             histories = _settled_histories(status, self._layout)
-            self._previous = _Outcome(self._layout, _state_of_nodes(root, model), histories, by_id)
-        return ParsedCib(cib_snapshot.read(root, file, model, rows), root)
+            self._previous = _Outcome(self._layout, snapshot, _state_of_nodes(root, model), histories, by_id)
+        return ParsedCib(snapshot, root)
 
     def _read_changes(self, data: bytes, file: str) -> ParsedCib | None:
         """Read `data` without the resources that are as before; None if it has to be read whole."""
@@ -133,7 +135,8 @@ class CibSeries:
         rows += [cib_snapshot.resource_rows(top) for top in model.resources if top.removed]
         snapshot = cib_snapshot.read(root, file, model, rows)
         _set_operations(snapshot, status, nodes)
-        self._previous = previous._replace(histories=histories, rows=by_id)
+        _share_unchanged(snapshot, previous.snapshot)
+        self._previous = previous._replace(snapshot=snapshot, histories=histories, rows=by_id)
         return ParsedCib(snapshot, root)
 
 
@@ -277,6 +280,15 @@ def _model_without(tops: set[str], root: XmlElement, now: datetime) -> ClusterMo
             sections[index] = ImplicitElement("resources", {}, section.line, others)
     smaller = [ImplicitElement("configuration", {}, root.line, sections), status]
     return read_cluster(IndexedCib(ImplicitElement("cib", root.attrib, root.line, smaller)), now)
+
+
+def _share_unchanged(snapshot: Snapshot, previous: Snapshot) -> None:
+    """Let `snapshot` use the parts of `previous` that are equal to its own, which saves a third of its memory."""
+    for field in _SELDOM_CHANGED:
+        if getattr(snapshot, field) == getattr(previous, field):
+            setattr(snapshot, field, getattr(previous, field))
+    if list(snapshot.last_actions) == list(previous.last_actions):
+        snapshot.last_actions = dict(zip(previous.last_actions, snapshot.last_actions.values(), strict=True))
 
 
 def _set_operations(snapshot: Snapshot, status: _Status, nodes: list[tuple[str | None, str | None]]) -> None:

@@ -4,6 +4,7 @@
 `why` alike.  parsers.configuration.cib_configuration reads the configuration of the same document.
 """
 
+import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
@@ -207,7 +208,7 @@ def _node_state(node: Node) -> NodeState:
 def _attributes(node: Node) -> dict[str, str]:
     """Return the attributes of a node, without those that the scheduler derives, such as #uname."""
     return {
-        name: str(value)
+        sys.intern(name): sys.intern(str(value))  # thousands of scheduler inputs repeat them
         for name, value in node.attributes.items()
         if not name.startswith("#") or name.startswith("#health")
     }

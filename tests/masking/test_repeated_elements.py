@@ -19,6 +19,13 @@ def test_a_changed_element_stays_whole_and_an_unchanged_one_goes():
     assert repeated.without_repeats(cib(changed, HISTORY, b"<tickets/>")) == cib(changed, b"<tickets/>")
 
 
+def test_a_changed_history_stays_among_repeated_ones():
+    repeated, (disk, web) = RepeatedElements(), (HISTORY.replace(b"db", name) for name in (b"disk", b"web"))
+    changed = disk.replace(b"/>", b' password="quince"/>')
+    repeated.without_repeats(cib(HISTORY, disk, web))
+    assert repeated.without_repeats(cib(HISTORY, changed, b"\n", web)) == cib(changed)
+
+
 @pytest.mark.parametrize("first", [cib(b"<", DATABASE), cib(b"<!--", DATABASE, b"-->"), cib(DATABASE)[:-10]])
 def test_an_element_that_the_parser_did_not_reach_is_no_repeat(first):
     repeated = RepeatedElements()

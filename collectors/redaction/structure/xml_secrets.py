@@ -25,6 +25,7 @@ def xml_secrets(text: bytes, is_secret_name: Callable[[bytes], bool]) -> list[Se
     reader = _Reader(text[start:], is_secret_name)
     with suppress(expat.ExpatError, ValueError):
         reader.parser.Parse(reader.text, False)
+    del reader.parser  # its handlers refer to the reader, and that cycle would keep the text in memory
     reader.note_referenced_values()
     secrets = [secret.moved(start) for secret in reader.secrets]
     if cut := _CUT_BEFORE_NAME.fullmatch(text, text.rindex(b"<")):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.devices_in_logs import seems_fence_device
@@ -71,7 +72,8 @@ def _dated_configurations(data: ClusterData) -> list[tuple[int | None, Configura
             if configuration.source_format == "cib" and file.file not in unreliable:
                 config_files.insert(0, config_files.pop(index))
                 break
-    return [(file.time_us, configuration) for file, configuration in config_files]
+    runs = groupby(config_files, lambda row: id(row[1]))  # consecutive scheduler inputs share one
+    return [(file.time_us, configuration) for file, configuration in (next(run) for _, run in runs)]
 
 
 def _current_configurations(data: ClusterData) -> Iterator[Configuration]:

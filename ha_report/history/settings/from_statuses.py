@@ -90,8 +90,10 @@ def disabled_records(data: ClusterData) -> Iterator[SettingRecord]:
         has_flags = status.is_cib or _version_of(snapshot) >= _FLAGS_PRIMITIVES
         shown = shown_resources(status)
         disabled = {name for name, rows in shown.items() if any(row.disabled for row in rows)}
+        source = status.source
         for name, rows in shown.items():
-            record = _record(placed, SettingKey(Kind.DISABLED, name), value=name in disabled)._replace(time=time)
+            key = SettingKey(Kind.DISABLED, name)
+            record = SettingRecord(key, name in disabled, placed.position, Origin.OUTPUT, time, source)
             if name in disabled:
                 yield _with_disabling_holders(data, record, snapshot, name, disabled)
             elif has_flags and (status.is_cib or any(row.runs or row.managed is not None for row in rows)):

@@ -4,7 +4,7 @@ from dataclasses import asdict
 
 import pytest
 
-from ha_report.cluster.config.lookups import resource_of
+from ha_report.cluster.config.lookups import configurations, resource_of
 from ha_report.reading.read_sources import read_cluster_data
 from parsers.configuration import cib_snapshot
 from parsers.configuration.cib_series import CibSeries
@@ -79,6 +79,14 @@ def test_a_resource_is_cited_from_the_latest_input_that_has_it(tmp_path):
     texts.append(scheduler_input(primitive("db"), node("red"), node("blue"), after_s=4000))
     with data_of(write_inputs(tmp_path, texts)) as data:
         assert [resource_of(data, name).source.file for name in ("web", "db")] == ["pe-input-2.bz2", "pe-input-4.bz2"]
+
+
+def test_consecutive_inputs_share_what_has_not_changed(tmp_path):
+    texts = [scheduler_input(RESOURCES, RED, BLUE, after_s=after_s) for after_s in (1000, 2000)]
+    with data_of(write_inputs(tmp_path, texts)) as data:
+        first, second = data.snapshots
+        assert first.resources is second.resources
+        assert len(list(configurations(data))) == 1
 
 
 def logged_transitions(count, *other_nodes):
