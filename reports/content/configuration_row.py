@@ -2,9 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.cluster.model.core import (
-    Source,
-)
+from ha_report.cluster.model.core import Source
 
 PARENT_KINDS = ("group", "clone", "master", "bundle")  # of the rows of the configuration that list members
 
