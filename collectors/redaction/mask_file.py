@@ -5,7 +5,6 @@ all files are there: every remembered value is masked in all files.  A service's
 pass: the names that the bundle knows stay in it, and these must be the same for all nodes.
 """
 
-import hashlib
 from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
@@ -150,7 +149,9 @@ class Redactor:
 
     def _find_once(self, text: bytes) -> list[Secret]:
         """Search `text` once: each node has a copy of a CIB, and a file is searched again when its masked copy is written."""
-        key = hashlib.sha256(text).digest(), len(self.finder.cluster_names)
+        from hashlib import sha256  # noqa: PLC0415 - it loads OpenSSL, which a paste does not need
+
+        key = sha256(text).digest(), len(self.finder.cluster_names)
         if (secrets := self._secrets_of_cibs.get(key)) is None:
             self.known.learn_common(text)
             secrets = self._find(text)

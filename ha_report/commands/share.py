@@ -1,5 +1,6 @@
 """The command `share`: writes one anonymised archive and a plain text for a public bug report."""
 
+import gc
 import shlex
 from collections.abc import Iterator
 from datetime import tzinfo
@@ -158,6 +159,7 @@ def share(
                 is_interim=True,
             )
             copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle)
+        _spare_garbage_collection()
         progress.writing()
         analysed = _add_report(bundle, copy, zone, language, logs)
         report, text = analysed.report, scratch / files.text.name
@@ -174,6 +176,12 @@ def share(
         click.echo("\n".join([*state_and_headline(report, terminal), "", *summary]))
     print_problems(map(one_line, [*copy.notes, *warnings]))
     exit_with_problems([*problems, *copy.problems])
+
+
+def _spare_garbage_collection() -> None:
+    """Keep the collector off what was read so far, which stays in use; a scan of it takes a twentieth of a large run."""
+    gc.freeze()
+    click.get_current_context().call_on_close(gc.unfreeze)
 
 
 def _check_writable(archive: Path) -> None:
