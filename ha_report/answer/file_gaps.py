@@ -76,7 +76,9 @@ def _later_unseen_stop(data: ClusterData, incident: Incident) -> Iterator[str]:
 
 def _is_unexplained_pause(data: ClusterData, unseen: Fact) -> bool:
     """Say whether `unseen` reaches from a logged stop to a logged start well after that, and is part of no incident."""
-    if unseen.node is None or unseen.end is None or is_vague(unseen.begin) or is_vague(unseen.end):
+    if unseen.node is None or unseen.end is None:
+        return False
+    if is_vague(unseen.begin) or is_vague(unseen.end):
         return False
     return unseen.span[1] - order_of(unseen) > SETTLED and not is_sign_of_outage(data, unseen)
 

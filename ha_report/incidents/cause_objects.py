@@ -191,9 +191,8 @@ class CauseObjects:
         period = self._trouble.period
         # A job that the service has survived since is not to blame.
         is_recent = bool(clue.time and period and microseconds(clue.time) >= period.begin_us)
-        may_have_harmed = is_recent or (
-            clue.is_by_person and not has_run_with_same_edit(self._data, self._trouble, clue)
-        )
+        is_untried_by_person = clue.is_by_person and not has_run_with_same_edit(self._data, self._trouble, clue)
+        may_have_harmed = is_untried_by_person or is_recent
         return may_have_harmed and self._names_what_service_uses(clue.text)
 
     def _shares_setting(self, change: Change) -> bool:

@@ -62,7 +62,7 @@ class ClaimScope(NamedTuple):
 
     includes_quorum: bool = False  # it says that quorum is lost, or that the nodes ignore it
     is_about_replicas: bool = False  # the copies of replicated data are not as they should be
-    awaits_fencing: bool = False  # a daemon hangs until a peer is fenced, so it follows that peer's loss
+    awaits_fencing: bool = False  # a daemon or the recovery waits for a peer's fencing, so it follows that loss
     setting: str | None = None  # the name of the option or parameter that it objects to
     repeats_caveat: bool = False  # a caveat beside the answer already names this gap in the data
     gap_times_us: tuple[int, ...] = ()  # when lines are missing; empty if a gap is not limited to some times

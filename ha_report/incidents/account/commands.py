@@ -89,7 +89,8 @@ def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
     """Say whether a log line or the last status shows, well after `time_us`, the failures on which `ban` rests."""
     since_us, status = time_us + SLOW_COMMAND, last_status(data)
     is_counted = any((base_name(count.resource), count.node) == (ban.resource, ban.node) for count in data.fail_counts)
-    if status and is_counted and status.order_us > since_us:
+    is_status_later = status is not None and status.order_us > since_us
+    if is_counted and is_status_later:
         return True
     lines = events_about(data, [str(ban.resource)], "fail-count", "banned-by-failures")
     return any(line.node == ban.node for line in between(lines, since_us, END_OF_TIME))

@@ -48,9 +48,9 @@ def _waits_for_lost_nodes(incident: Incident, outage: ServiceOutage) -> Iterator
     absences = {fact.id: fact for fact in of_kind(incident.troubles, FactKind.ABSENT) if fact.id in losses}
     for fencing in of_kind(incident.troubles, FactKind.FENCED):
         loss = absences.pop(fencing.follows or "", None)
-        if loss is None or loss.begin.latest_us is None or fencing.time_us is None:
+        if loss is None or loss.begin.latest_us is None:
             continue
-        wait_us = outage.stopwatch.least_us(loss.begin.latest_us, fencing.time_us)
+        wait_us = outage.stopwatch.least_us(loss.begin.latest_us, fencing.time_us or 0)
         if _is_notable(wait_us, outage):
             text = Phrase(
                 "The cluster took at least {length} to declare {node} lost and fence it",

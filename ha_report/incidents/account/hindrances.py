@@ -11,6 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
@@ -260,8 +261,6 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
     later = [each for each in account.explained_links if each.link is not account.fault.link]
     for link, finding in later:
         if link.kind is FactKind.FENCING_FAILED and link.role is LinkRole.OBSTACLE:
-            if account.fault.finding and link.statement.facts[0] in account.fault.finding.claim.facts:
-                return []  # the fault's own headline says why the node cannot be fenced
             clause: str = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
                 clause = finding.wording.gist.with_failure or finding.headline
@@ -280,7 +279,9 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
 
 def _disabling_of_device(data: ClusterData, failed_fencing: Finding, failed_us: int | None) -> DatedStatement | None:
     """Return the edit for which the device of `failed_fencing` was disabled at `failed_us`."""
-    for span in history_of(data).disabled_spans.get(failed_fencing.resource or "", ()):
+    named = (name for name in values_in(failed_fencing.headline) if name in fence_devices(data))
+    device = failed_fencing.resource or next(named, "")
+    for span in history_of(data).disabled_spans.get(device, ()):
         if span.begin_us <= (failed_us or 0) < span.end_us and (edit := change_at(data, span.begin_us)):
             return dated(edit)
     return None

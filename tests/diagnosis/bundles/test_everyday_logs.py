@@ -40,11 +40,16 @@ def test_all_services_of_a_fenced_node_were_down(tmp_path):
     assert "g_files" in line
 
 
-def test_a_fencing_without_a_device_is_told_once_and_the_loss_is_no_shutdown(tmp_path):
+def test_a_fencing_without_a_device_follows_the_loss_which_is_no_shutdown(tmp_path):
     with log_view(tmp_path, "05", "node01") as case:
         text = postmortem(case)
-    assert text.splitlines()[0].endswith("node02 cannot be fenced: fence is disabled (target-role=Stopped)")
+    assert "lost power or its network; then node02 cannot be fenced: fence is disabled" in text.splitlines()[0]
     assert "on purpose" not in text
+
+
+@each_case(["everyday/05-power-loss-fence-device-disabled"])
+def test_the_disabling_of_the_fence_device_comes_just_before_the_loss(case):
+    assert "stopped fence at 13:49:35" in form_row(postmortem(case), "Just before")
 
 
 @each_case(["everyday/09-port-taken-on-spare"])

@@ -61,7 +61,7 @@ from ha_report.logs.reader.status_lines import (
     status_line_of,
     unclean_nodes,
 )
-from ha_report.results.claim import Claim
+from ha_report.results.claim import Claim, ClaimScope
 from ha_report.results.command import Blank
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import WHAT_LED_TO_IT, Aspect, FindingWording, Part
@@ -204,7 +204,7 @@ def _cannot_fence_finding(
     else:
         trouble = trouble_of_state(TroubleKind.FENCING, node=node, time_us=time_us, facts=facts)
     draft = Finding(
-        claim=Claim(resources=tuple(blocked)),
+        claim=Claim(resources=tuple(blocked), scope=ClaimScope(awaits_fencing=departure is not None)),
         wording=FindingWording(parts=tuple(parts)),
         node=node,
         time=utc(time_us),
