@@ -62,15 +62,19 @@ class NodeFlags(NamedTuple):
 
     @property
     def state(self) -> str:
-        """The state that crm_mon prints as text (lib/pengine/pe_output.c, node_text_status)."""
+        """The state that crm_mon prints as text (lib/pengine/pe_output.c, node_text_status), with one difference.
+
+        An offline node whose standby is that of on-fail is just "offline". "offline (standby)" would pass for a
+        standby on request, which outlasts the node's return.
+        """
         if self.unclean:
             if self.online:
                 return "UNCLEAN (online)"
             return "UNCLEAN (pending)" if self.pending else "UNCLEAN (offline)"
         if self.pending:
             return "pending"
-        if self.standby_on_fail and self.online:
-            return "standby (on-fail)"
+        if self.standby_on_fail:
+            return "standby (on-fail)" if self.online else "offline"
         if self.standby or self.maintenance:
             mode = "standby" if self.standby else "maintenance"
             return mode if self.online else f"offline ({mode})"

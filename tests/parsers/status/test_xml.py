@@ -190,3 +190,13 @@ def test_no_value_raises_an_exception(name, value):
             if name in element.attrib:
                 element.attrib[name] = value
         xml.read(root, "x", timezone.utc)
+
+
+@pytest.mark.parametrize(
+    ("online", "on_fail", "state"),
+    [("true", "true", "standby (on-fail)"), ("false", "true", "offline"), ("false", "false", "offline (standby)")],
+)
+def test_the_standby_of_on_fail_does_not_pass_for_one_on_request(online, on_fail, state):
+    node = f'<node name="node02" id="2" online="{online}" standby="true" standby_onfail="{on_fail}"/>'
+    status = snapshot(f'<crm_mon version="1.1.24"><summary/><nodes>{node}</nodes></crm_mon>')
+    assert [node.state for node in status.nodes] == [state]
