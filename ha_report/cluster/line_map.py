@@ -71,7 +71,7 @@ class _Renumberer:
     def renumbered(self, value: Any) -> Any:
         if value is None or isinstance(value, (str, int)):
             return value
-        if isinstance(value, tuple):
+        if isinstance(value, tuple) or is_dataclass(type(value)):
             if id(value) not in self._rows:
                 self._rows[id(value)] = self._renumbered_row(value)
             return self._rows[id(value)]
@@ -79,12 +79,12 @@ class _Renumberer:
             return [*map(self.renumbered, value)]
         if isinstance(value, dict):
             return {self.renumbered(key): self.renumbered(item) for key, item in value.items()}
-        if is_dataclass(value) and not isinstance(value, type):
-            names = [field.name for field in fields(value) if field.init]
-            return replace(value, **{name: self.renumbered(getattr(value, name)) for name in names})
         return value
 
     def _renumbered_row(self, value: Any) -> Any:
+        if is_dataclass(type(value)):
+            names = [field.name for field in fields(value) if field.init]
+            return replace(value, **{name: self.renumbered(getattr(value, name)) for name in names})
         if not hasattr(value, "_fields"):
             return tuple(map(self.renumbered, value))
         if isinstance(getattr(value, "file", None), tuple):  # a table, with a column in each field

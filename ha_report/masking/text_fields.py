@@ -231,13 +231,15 @@ class TextWalker:
         return _original_if_unchanged(values, new)
 
     def _walk_collections(self, kind: type, collections: Sequence[Any], text_kind: TextKind) -> Sequence[Any]:
-        is_column = kind is tuple and len(collections) == 1
-        old = collections[0] if is_column else list(chain.from_iterable(collections))
+        distinct = _each_once(collections)  # a thousand steps may share one list of a thousand resources
+        is_column = kind is tuple and len(distinct) == 1
+        old = distinct[0] if is_column else list(chain.from_iterable(distinct))
         if (new := self._walk_column(old, text_kind)) is old:
             return collections
         members = iter(new)
-        parts = ((collection, list(islice(members, len(collection)))) for collection in collections)
-        return [collection if all(map(is_, collection, part)) else kind(part) for collection, part in parts]
+        parts = ((collection, list(islice(members, len(collection)))) for collection in distinct)
+        changed = {id(collection): kind(part) for collection, part in parts if not all(map(is_, collection, part))}
+        return [changed.get(id(collection), collection) for collection in collections]
 
     def _walk_mappings(self, mappings: Sequence[Mapping[Any, Any]], text_kind: TextKind) -> Sequence[Any]:
         old = [tuple(mapping.items()) for mapping in mappings]
