@@ -51,10 +51,15 @@ _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Me
 def may_still_run(data: ClusterData, failure: Failure) -> bool:
     """Say whether the resource of `failure` may be left on that node: not seen running, stopped or fenced since."""
     location = final_resources(data).location(failure.resource)
-    periods = history_of(data).nodes.get(failure.node or "", ())
-    fenced_us = last_of(*(period.begin_us for period in periods if period.state is Membership.FENCED))
+    fenced_us = _last_fenced_us(data, failure.node or "")
     is_fenced_since = failure.node in location.unknown and is_later(fenced_us, failure.time_us or END_OF_TIME)
     return not is_fenced_since and failure.node not in (*location.running, *location.stopped)
+
+
+@per_cluster
+def _last_fenced_us(data: ClusterData, node: str) -> int | None:
+    periods = history_of(data).nodes.get(node, ())
+    return last_of(*(period.begin_us for period in periods if period.state is Membership.FENCED))
 
 
 @per_cluster
