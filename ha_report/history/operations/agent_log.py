@@ -18,6 +18,7 @@ from ha_report.cluster.model.core import Event, Evidence, FailedOperation, OcfRc
 from ha_report.cluster.time_tolerances import LOG_LAG, LONG_TIMEOUT
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.logs.lines.timestamps import PartialTimestamp, stamp_of
 from ha_report.logs.reader.positions import lines_from, lines_upwards
 
@@ -28,7 +29,10 @@ _LINE = attrgetter("line")
 
 
 def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> int | None:
-    """Return when the run that ended at `end_us` began; None if the last logged request already has an earlier result."""
+    """Return when the run that ended at `end_us` began.
+
+    The result is None if the last logged request already has an earlier result, or may have one in a gap of the logs.
+    """
     events = timed_between(
         events_about(data, [base_name(operation.resource)], *_RUN_EVENTS), end_us - LONG_TIMEOUT, end_us
     )
@@ -36,7 +40,7 @@ def begin_of_run(data: ClusterData, operation: FailedOperation, end_us: int) -> 
         if event.operation != operation.operation or operation.node not in (event.node, event.writer):
             continue
         if event.kind != "operation-result":
-            return event.time_us
+            return None if coverage_of(data).has_long_gap(event.time_us, end_us) else event.time_us
         if event.time_us < end_us - LOG_LAG:
             break
     return None
