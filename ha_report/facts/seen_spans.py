@@ -32,6 +32,8 @@ def seen_from_us(data: ClusterData, outage: Fact) -> int | None:
     if outage.lasts and not _is_present_apart(data, outage.resource):
         stop = _doubt_before_present(data, outage.resource)
         return seen_from_us(data, stop) if stop and not stop.lasts else None
+    if outage.lasts and (failed_us := _failure_after_gap_us(data, outage.resource)):
+        return failed_us  # its record bridges the rest of the gap
     if outage.node and outage.stop_cause is not StopCause.LOST_NODE:
         # Only the node itself logs its good monitors.
         is_unlogged = coverage_of(data).has_any_log and not coverage_of(data).covers(outage.node, first_us, last_us)
@@ -80,7 +82,7 @@ def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     stop = _doubt_before_present(data, resource)
     if stop is None:
         return False
-    if failure := failures_by_fact(data).get(stop.follows or _first_failure_during(data, stop)):
+    if failure := failures_by_fact(data).get(stop.follows or _failure_before_gap(data, stop)):
         return is_cleaned_up(data, failure)
     return coverage_of(data).has_long_gap(order_of(stop), stop.span[1]) or _is_unseen_after_return(data, stop)
 
@@ -93,7 +95,23 @@ def _is_unseen_after_return(data: ClusterData, doubt: Fact) -> bool:
     return back_us < doubt.span[1] and bool(long_gaps_of(data, str(doubt.resource), back_us, doubt.span[1]))
 
 
-def _first_failure_during(data: ClusterData, doubt: Fact) -> str:
-    """Return the id of the first failure of the resource of `doubt` in that time; empty if there is none."""
+def _failure_before_gap(data: ClusterData, doubt: Fact) -> str:
+    """Return the id of the first failure during `doubt`; empty if there is none before a long gap in all logs."""
+    first = _first_failure_during(data, doubt)
+    if first is None or coverage_of(data).has_long_gap(order_of(doubt), order_of(first)):
+        return ""
+    return first.id
+
+
+def _failure_after_gap_us(data: ClusterData, resource: str | None) -> int | None:
+    """Return when `resource`, which is down now, first failed while out of sight, if that is still on record."""
+    doubt = _doubt_before_present(data, resource)
+    first = _first_failure_during(data, doubt) if doubt else None
+    failure = failures_by_fact(data).get(first.id) if first else None
+    return failure.time_us if failure and not is_cleaned_up(data, failure) else None
+
+
+def _first_failure_during(data: ClusterData, doubt: Fact) -> Fact | None:
+    """Return the first failure of the resource of `doubt` in that time."""
     failures = facts_of_resource(data, str(doubt.resource), FactKind.FAILED)
-    return next((fact.id for fact in failures if order_of(doubt) <= order_of(fact) <= doubt.span[1]), "")
+    return next((fact for fact in failures if order_of(doubt) <= order_of(fact) <= doubt.span[1]), None)

@@ -11,6 +11,8 @@ from ha_report.commands.share import share
 from ha_report.common.times import SECOND
 from ha_report.files.cut_record import FILE_NAME, LogCut, parse_cut, record_cut
 from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.operations.agent_log import begin_of_run
+from ha_report.history.operations.folded_failures import failures
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.reporting.sharing.chosen_files import chosen_files
@@ -20,7 +22,7 @@ from ha_report.views.incident_list.entries import incident_entries
 from tests.incidents.hindsight.parts import real_names
 from tests.incidents.hindsight.row_judge import falsehoods, reference_of
 from tests.incidents.hindsight.rows import listing_in
-from tests.incidents.pacemaker_lines import idle, result
+from tests.incidents.pacemaker_lines import idle, result, said
 from tests.incidents.small_cluster import cluster
 from tests.lab.truth.forms import Form
 from tests.lab.truth.forms import unpack as unpack_run
@@ -50,6 +52,36 @@ def test_failures_on_both_sides_of_a_gap_are_two_incidents(tmp_path):
     recovery = result(410, "start", name="disk"), result(411, "start")
     with cluster(tmp_path, result(99, "stop"), *leaves_blue(100), *back, *recovery) as data:
         assert [[fact.resource for fact in each.troubles] for each in incidents_of(data)] == [["shop"], ["disk"]]
+
+
+def cut_during_a_start(folder, failed_at):
+    """The log ends at 00:01:45, as shop is started again.  A later status has a failed start at `failed_at`."""
+    request = said(105, "Requesting local execution of start operation for shop on blue")
+    log = [result(0, "start"), result(90, "stop"), result(100, "start", "error"), result(101, "stop"), request]
+    status = [
+        "Cluster Summary:",
+        "  * Current DC: blue (version 2.1.5) - partition with quorum",
+        "  * Last updated: Mon Nov 23 00:10:00 2026",
+        "Node List:",
+        "  * Online: [ blue ]",
+        "Full List of Resources:",
+        "  * shop\t(ocf:heartbeat:Dummy):\t Stopped",
+        "Failed Resource Actions:",
+        f"  * shop_start_0 on blue 'not installed' (5): call=9, last-rc-change='2026-11-23 {failed_at}Z'",
+    ]
+    return logs(folder, {"blue/messages": log, "blue/crm_mon.txt": status})
+
+
+@pytest.mark.parametrize(("end_s", "begin_us"), [(130, at(105)), (540, None)])
+def test_a_request_before_a_long_gap_does_not_begin_an_attempt_that_ended_after_it(tmp_path, end_s, begin_us):
+    with cut_during_a_start(tmp_path, "00:09:00") as data:
+        assert begin_of_run(data, failures(data)[-1].first, at(end_s)) == begin_us
+
+
+@pytest.mark.parametrize(("failed_at", "count"), [("00:02:10", 1), ("00:09:00", 2)])
+def test_a_failure_on_record_bridges_only_the_part_of_a_gap_after_it(tmp_path, failed_at, count):
+    with cut_during_a_start(tmp_path, failed_at) as data:
+        assert len(incidents_of(data)) == count
 
 
 @pytest.mark.parametrize(("older", "is_covered"), [("messages.1", True), ("messages.2.gz", False)])
