@@ -107,14 +107,14 @@ def alternating(folder, prefix, rounds, nodes):
     return took
 
 
-def tell(took, bar):
-    """Print the medians, and the ratio to crm report."""
+def tell(took, goals):
+    """Print the medians of `took`, and their ratios to crm report beside the `goals`."""
     medians = {name: statistics.median(seconds) for name, seconds in took.items()}
     words = ", ".join(f"{name} {seconds:.2f} s" for name, seconds in medians.items())
     there, here = (
         medians[name] / medians["crm report"] for name in ("ha-report collect", "ha-report collect from a workstation")
     )
-    print(f"{words}; ours takes {there:.2f} of crm report, {here:.2f} from a workstation (bar {bar:.2f})")
+    print(f"{words}; ours takes {there:.2f} of crm report, {here:.2f} from a workstation ({goals})")
 
 
 def huge(folder):
@@ -146,12 +146,12 @@ def beside_peers(folder):
         bring("node01")
         ours(folder, "first", ["-n", "node01 node02"])  # compiles what no installation compiled
         print("Two nodes:")
-        tell(alternating(folder, "two-", ROUNDS, ["-n", "node01 node02"]), 1 / 2)
+        tell(alternating(folder, "two-", ROUNDS, ["-n", "node01 node02"]), "goal 1.00, in the long term 0.50")
         huge(folder)
         print("One of them without power:")
         lab("power", "node02", "off")
         time.sleep(10)
-        tell(alternating(folder, "one-", OFF_ROUNDS, ["-n", "node01 node02"]), 1 / 3)
+        tell(alternating(folder, "one-", OFF_ROUNDS, ["-n", "node01 node02"]), "goal 0.33")
     finally:
         lab("down")
 
