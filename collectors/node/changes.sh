@@ -96,10 +96,17 @@ login_logs() {
 sudo_commands() {
     local sudo_types sudo_names sudo_folders
     ! hidden /var/log/auth.log && ! hidden /var/log/secure || echo 'only root may read the log of logins' >&2
-    sudo_types=" $(agents_in_use | cut -d ' ' -f 3 | tr '\n' ' ')"
+    sudo_types=' '
+    with_lines "$(agents_in_use)" note_sudo_types
     sudo_names=" $(names_in_cib)"
     sudo_folders="/etc /usr/lib/ocf /var/lib/pacemaker /var/lib/corosync /var/lib/heartbeat $(parameter_paths | sort -u | head -n 200)"
     recent_lines 'sudo.*COMMAND=' 2000 "$(login_logs)" notable_commands | once_per_message public_commands
+}
+
+# Sets sudo_types from the lines $@ of `agents_in_use`.
+note_sudo_types() {
+    local sudo_agent
+    for sudo_agent; do sudo_types="$sudo_types${sudo_agent##* } "; done
 }
 
 public_commands() {

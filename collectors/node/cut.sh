@@ -10,6 +10,7 @@
 # time in its last 256 kB is not cut, nor is one whose last lines have times only in a few messages or banners.
 
 : "${periods=}" "${memory=}" "${reached=}" "${at=}" "${changed=}" "${has_zone=}" "${zone_change:=0}" "${reads_vendor_times=}"
+: "${newline=}"
 
 block=4096
 scanned_blocks=256  # awk reads so many in the time of a few probes
@@ -162,20 +163,23 @@ scan_period() {
     add_span "${scan_start:-$((scan_first * block))}" "${scanned##*:}"
 }
 
-# Prints the last $2 blocks of the text, or a little more, of the file with $1 bytes.
-last_blocks() (
+# Prints the last $2 blocks of the text, or a little more, of the file with $1 bytes, as the last command of a subshell.
+last_blocks() {
     if [ -n "$unpacker" ]; then unpacked | tail -c $(($2 * block))
     else end_with_blocks $(($1 / block > $2 ? $1 / block - $2 : 0)) $(($2 + 1))
     fi
-)
+}
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
 # or only a few that may be parts of messages or banners.  If lines without a known time end the file, sets undated_since:
 # the time before them, or 0 if that is later than the mtime.
 check_zone() {
-    local zone_end zone_weight zone_lead
-    zone_error=0 zone_end=$(printf '%s\n' "$(last_blocks "$1" 1)" | tac)  # the last line may lack its line break
+    local zone_end zone_line zone_weight zone_lead
+    zone_error=0 zone_end=''
+    while IFS= read -r zone_line; do zone_end=$zone_line${zone_end:+$newline}$zone_end; done <<END
+$(last_blocks "$1" 1)
+END
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     case $zone_end in "$dated_line"*) ;; *) undated_since=$((at <= changed + 60 ? at : 0)) ;; esac
     zone_error=$((changed - at + 60))
@@ -184,7 +188,9 @@ check_zone() {
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
     if begins_with_time "$dated_line"; then zone_weight=0; else zone_weight=1; fi
-    zone_lead=$(printf '%s\n' "$zone_end" | lead_of_dated_lines $zone_weight)
+    { zone_lead=$(lead_of_dated_lines $zone_weight); } <<END || return
+$zone_end
+END
     [ "${zone_lead#-}" -ge 5 ] || zone_lead=$(last_blocks "$1" 64 | tac | lead_of_dated_lines $zone_weight)
     [ "$zone_lead" -ge 0 ]
 } 2>/dev/null

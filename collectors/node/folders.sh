@@ -7,22 +7,23 @@
 : "${periods=}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
 
 # Sends the files below the directory $2 that changed in the window, as out/$1/..., newest first, up to $3 of them.
-# Sets rc and limited_name.
+# Sets box, rc and limited_name.
 folder() {
     local began
     stamp
     # shellcheck disable=SC2034  # a directory has no errors, to which gaps.sh could add
     began=$stamp rc=127 limited_name=''
+    box=$work/folders
+    [ -d "$box" ] || make_box folders
     if [ -d "$2" ]; then
         rc=0
-        make_box folder
-        changed_in_window "$2" | sort -rn >"$box/newest" && [ -e "$box/searched" ] || rc=1
+        : >"$box/searched"
+        changed_in_window "$2" | sort -rn >"$box/newest" && [ -s "$box/searched" ] || rc=1
         [ $rc = 0 ] || { [ -r "$2" ] && [ -x "$2" ]; } || rc=13  # EACCES
         [ ! -s "$box/newest" ] || send_newest "$@"
-        rm -rf "$box"
     fi
     stamp
-    echo "$1/ $rc $began $stamp $2" >>"$work/folders"
+    echo "$1/ $rc $began $stamp $2" >>"$box/status/folders"
 }
 
 # Sets rc.
@@ -30,7 +31,7 @@ send_newest() {
     local folder_below folder_count
     folder_count=$(wc -l <"$box/newest")
     [ "$folder_count" -le "$3" ] || rc=truncated folder_count=$3
-    echo "$folder_count out/$1/" >>"$work/folder-sizes"
+    echo "$folder_count out/$1/" >>"$box/size/folder-sizes"
     head -n "$3" "$box/newest" >"$box/chosen"
     cut -d ' ' -f 3 "$box/chosen" | sort -u | while read -r folder_below; do
         (send_files "$1${folder_below%/}" "$2$folder_below" "$folder_below") </dev/null
@@ -38,11 +39,11 @@ send_newest() {
 }
 
 # Prints "CHANGED SIZE /BELOW/ NAME" of the files in directory $1, and in the directories in it, that changed in the
-# window.  Creates $box/searched unless the search fails for a reason that is not noted as left out.
+# window.  Writes to $box/searched unless the search fails for a reason that is not noted as left out.
 changed_in_window() (
     was_left_out=''
     if ! { reach "$1/." && { [ -z "$link" ] || as_account test -r "$leaf" || not_permitted "$1"; } && cd -P "$leaf"; }; then
-        [ -z "$was_left_out" ] || : >"$box/searched"
+        [ -z "$was_left_out" ] || echo yes >"$box/searched"
         exit
     fi
     folder_path=$1
@@ -52,7 +53,7 @@ changed_in_window() (
     files=$(plain_files "$@"; echo .)  # so that stat always prints something
     # shellcheck disable=SC2086  # plain names
     stat -c '%Y %s %n' -- $files | while read -r file_changed file_size file; do
-        [ "$file" != . ] || { : >"$box/searched"; break; }
+        [ "$file" != . ] || { echo yes >"$box/searched"; break; }
         in_periods $((file_changed - 60)) "$file_changed" || continue
         file=/$file
         echo "$file_changed $file_size ${file%/*}/ ${file##*/}"
@@ -129,9 +130,5 @@ traces_elsewhere() {
 
 # Sends the numbers of files and the status lines of the directories.
 send_folder_status() {
-    make_box folder-status
-    mv "$work/folders" "$box/status/"
-    [ ! -e "$work/folder-sizes" ] || mv "$work/folder-sizes" "$box/size/"
-    (cd "$box" && tar -cf - size status)
-    rm -rf "$box"
+    tar -cf - -C "$work/folders" size status
 }

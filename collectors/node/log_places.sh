@@ -9,9 +9,10 @@ newline='
 '
 
 # Prints the paths of this node's logs, one per line: the user's, the configured ones, the usual ones, and those in use.
+# It must be the last command of a subshell.
 log_paths() {
     local known_logs
-    if [ -s "$work/log-paths" ]; then cat "$work/log-paths"; return; fi
+    [ ! -s "$work/log-paths" ] || exec cat "$work/log-paths"
     known_logs=$(known_log_paths) || return
     printf '%s\n' "$known_logs"
     logs_in_use "$known_logs"
@@ -192,7 +193,7 @@ logs_in_use() (
     set --
     # shellcheck disable=SC2013  # paths without blanks
     for process in $(grep -l -x -E "r?syslogd|syslog-ng|ha_logd|$cluster" /proc/[0-9]*/comm); do
-        ! is_daemon_here "${process%/*}" || set -- "$@" "${process%/*}/fd/"
+        ! is_outside_containers "${process%/*}" || set -- "$@" "${process%/*}/fd/"
     done
     [ $# != 0 ] || exit 0
     # shellcheck disable=SC2010  # the mode of such a link says how the file was opened

@@ -118,7 +118,7 @@ reach_again() {
 
 asked_but_missing() {
     local asked_path
-    printf '%s\n' "$ha_logs" "$extra_logs" | while IFS= read -r asked_path; do
+    [ -z "$ha_logs$extra_logs" ] || printf '%s\n' "$ha_logs" "$extra_logs" | while IFS= read -r asked_path; do
         [ -z "$asked_path" ] || [ -r "$asked_path" ] || hidden "$asked_path" || echo "${asked_path##*/} 127 0 0 $asked_path"
     done
 }

@@ -10,10 +10,17 @@ mount_answer_s=2
 # Sets remote_folders (network mounts, whose server may be down), automatic_folders (autofs, mounted on access),
 # shared_folders (cluster file systems, which wait while a lost node is not fenced) and other_mounts (all but / and /usr).
 note_mounts() {
-    local mount_folder mount_type
-    [ -z "$mounts_are_noted" ] || return 0
+    [ -n "$mounts_are_noted" ] || with_lines "$(exec cat /proc/mounts)" sort_out_mounts
+}
+
+# Sets remote_folders, automatic_folders, shared_folders and other_mounts from the lines $@ of /proc/mounts.  After each
+# `read` of bash, the kernel would list the mounts from the first one again.
+sort_out_mounts() {
+    local mount_line mount_folder mount_type
     remote_folders='' automatic_folders='' shared_folders='' other_mounts=' '
-    while read -r _ mount_folder mount_type _; do
+    for mount_line; do
+        mount_line=${mount_line#* }
+        mount_folder=${mount_line%% *} mount_type=${mount_line#* } mount_type=${mount_type%% *}
         case $mount_folder in / | /usr) ;; *) other_mounts="$other_mounts$mount_folder " ;; esac
         case $mount_type:$mount_folder in
         *:/ | *:/proc/* | *[*?[]*) ;;
@@ -21,7 +28,7 @@ note_mounts() {
         gfs2:* | ocfs2:*) shared_folders="$shared_folders $mount_folder" ;;
         nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
         esac
-    done </proc/mounts
+    done
 }
 
 # Reads the mounts once for all items of a phase.  Sets mounts_are_noted.

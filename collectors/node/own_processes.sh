@@ -13,6 +13,7 @@ note_collectors() {
     for collector in "${work%/*}"/ha-report.*.* /dev/shm/ha-report.*.* /run/ha-report.*.* /tmp/ha-report.*.* /var/tmp/ha-report.*.*; do
         collector=${collector##*/ha-report.} collector=${collector%%.*}
         case $collector in '' | *[!0-9]*) continue ;; esac
+        case $collectors in *" $collector "*) continue ;; esac
         # A directory may have outlived its shell, and another process may have that ID now.
         case $(tr '\0' ' ' <"/proc/$collector/cmdline") in *'sh -s ') collectors="$collectors$collector " ;; esac
     done

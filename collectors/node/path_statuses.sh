@@ -3,7 +3,7 @@
 # paths.sh, status_batches.sh and safe_reading.sh.
 #
 # Input: checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
-# environment: printf is built into the shell.  It arrives on standard input, and never reaches the bundle.
+# environment, only as its input.  It arrives on standard input, and never reaches the bundle.
 #
 # Source: stat(1).
 
@@ -12,7 +12,7 @@
 max_paths=400
 largest_checked=262144  # bytes of a file that gets a checksum
 smallest_measured=128   # the size of a smaller file could be the length of a password
-largest_short_text=1024 # bytes that the shell reads faster than it starts a program
+largest_short_text=8192 # bytes that the shell reads faster than it starts the programs for a longer file
 status_form='%A	uid=%u(%U)	gid=%g(%G)	%Y	%Z	%s'
 
 # Prints the status of each path of standard input, and of the directories above it.  A path after "?" is a guess, and
@@ -23,7 +23,8 @@ statuses() {
     note_mounts
     status_seen='
 ' status_count=0 status_later='' key_name='' arrived='' arrived_rest='' batch=''
-    [ -z "$checksum_key" ] || key_name=$(printf 'name %s' "$checksum_key" | sha256sum 2>/dev/null | cut -c 1-6)
+    [ -z "$checksum_key" ] || key_name=$(printf 'name %s' "$checksum_key" | sha256sum 2>/dev/null)
+    key_name=${key_name%"${key_name#??????}"}
     while read_arrived; do
         with_lines "$arrived" local_statuses || return 0
     done
@@ -140,8 +141,8 @@ kind_of_bytes() {
     esac
 } 2>/dev/null
 
-# Sets short_text: the content of the file that `reach` resolved.  Fails unless that is a short ASCII text that may be
-# opened directly.  `read` drops null bytes, which then shows in the length.
+# Sets short_text: the content of the file that `reach` resolved.  Fails unless that is a short ASCII text of complete
+# lines that may be opened directly.  `read` drops null bytes, which then shows in the length.
 read_short_text() {
     local short_read short_line
     is_own_file && [ "$status_size" -gt 0 ] && [ "$status_size" -le $largest_short_text ] || return 1
@@ -149,7 +150,7 @@ read_short_text() {
     while IFS= read -r short_line && [ ${#short_read} -lt "$status_size" ]; do
         short_read=$short_read$short_line$newline
     done <"$leaf" || return 1
-    short_read=$short_read$short_line
+    [ -z "$short_line" ] || return 1
     case $short_read in *[!\ -~"	$newline"]*) return 1 ;; esac
     [ ${#short_read} = "$status_size" ] && short_text=$short_read
 }
@@ -157,10 +158,13 @@ read_short_text() {
 # Sets status_sum for the file $1, after `reach`.  The hash includes the path, so it does not reveal that two files are
 # equal.
 checksum() {
-    local status_hash
+    local status_hash status_text
     case $key_name:$1 in :* | *:/run/* | *:/var/run/* | *:/var/log/* | *.pid | *.log) return ;; esac
     if read_short_text; then
-        status_hash=$(printf '%s %s\n%s' "$checksum_key" "$1" "$short_text" | sha256sum)
+        status_text="$checksum_key $1$newline${short_text%?}"  # the here-document adds the last line break
+        { status_hash=$(exec sha256sum); } <<END || return
+$status_text
+END
     else
         status_hash=$({ { printf '%s %s\n' "$checksum_key" "$1"; opened head -c $largest_checked || echo failed >&4; } | sha256sum; } 4>&1)
     fi

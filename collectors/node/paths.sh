@@ -16,22 +16,23 @@ paths_among() { path_words "${2-}" | paths_of_words "$1"; }
 path_words() { exec tr -cs "A-Za-z0-9._@+~/&#%!\$*?{$1\\200-\\377-" '\n'; }
 
 paths_of_words() {
-    local word_read
+    local word_read word_path
     while IFS= read -r word_read; do
-        case $word_read in /*) path_of_word "$1" "$word_read" ;; esac
+        case $word_read in /*) ! path_of_word "$1" "$word_read" || printf '%s\n' "$word_path" ;; esac
     done
 }
 
-# Prints the path that the word $2 begins with, after the text $1.  Of a path with a variable or a pattern, only the
-# directory before that is known.
+# Sets word_path: the path that the word $2 begins with, after the text $1; fails if there is none.  Of a path with a
+# variable or a pattern, only the directory before that is known.
 path_of_word() {
     local among_word
     among_word=${2%%&&*} among_word=${among_word%&quot} among_word=${among_word%&apos}
     among_word=${among_word%%#0[01][0-9]*}  # syslog's form of a line break or a tab
     case $among_word in
-    /*/*[\$*?\{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?\{%]*}; printf '?%s\n' "${among_word%/*}" ;;
-    /*[\$*?\{]*) ;;
-    /[!/]*) printf '%s%s\n' "$1" "${among_word%[.\&!]}" ;;
+    /*/*[\$*?\{]* | /*/*%[!0-9]*) among_word=${among_word%%[\$*?\{%]*}; word_path="?${among_word%/*}" ;;
+    /*[\$*?\{]*) return 1 ;;
+    /[!/]*) word_path=$1${among_word%[.\&!]} ;;
+    *) return 1 ;;
     esac
 }
 

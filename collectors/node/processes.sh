@@ -18,12 +18,19 @@ name_process() {
 } 2>/dev/null
 
 # Succeeds if the process whose directory is $1 is alive, does more than print its version, and is not in a container.
-# NSpid, since Linux 4.1, has an ID for each namespace.
 is_daemon_here() {
-    local daemon_words daemon_key daemon_inner_id daemon_is_here
+    local daemon_words
     # Before bash 4.3, `read` would lose all after the first NUL.
-    daemon_words=$(tr -d '\000' <"$1/cmdline") daemon_is_here=''
+    daemon_words=$(tr -d '\000' <"$1/cmdline")
     case $daemon_words in '' | *--features | *--version | *heartbeat-V | *corosync-v) return 1 ;; esac
+    is_outside_containers "$1"
+} 2>/dev/null
+
+# Succeeds if the process whose directory is $1 exists, and is not in a container.  NSpid, since Linux 4.1, has an ID for
+# each namespace.
+is_outside_containers() {
+    local daemon_key daemon_inner_id daemon_is_here
+    daemon_is_here=''
     while read -r daemon_key _ daemon_inner_id; do
         case $daemon_key in NSpid:) [ -z "$daemon_inner_id" ] || return 1 ;; Threads:) daemon_is_here=yes; break ;; esac
     done <"$1/status"

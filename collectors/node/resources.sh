@@ -176,15 +176,17 @@ meta_data() (
     rm -f "$work/meta-data"
 )
 
-# Runs an agent, as the user nobody if root collects, since many meta-data actions have side effects.
-ask_agent() (
+# Runs an agent, as the user nobody if root collects, since many meta-data actions have side effects.  It limits the
+# shell's files, so it needs a subshell.
+ask_agent() {
+    local account account_groups
     account=''
     # shellcheck disable=SC2034  # for as_account
     [ "${own_id:-$(id -u)}" != 0 ] || account=65534 account_groups=65534
     ulimit -f 1000
     echo action=metadata |
         as_account env OCF_ROOT=/usr/lib/ocf HA_LOGFACILITY=none PYTHONDONTWRITEBYTECODE=1 HA_REPORT_STRAY="$work" "$@"
-)
+}
 
 # Prints "default NAME VALUE" of the parameters in the meta-data that were collected.
 defaults() {

@@ -22,8 +22,10 @@ note_old_folders() {
 }
 
 # Prints "LOG SIZE CHANGED DEVICE:INODE PATH" of the logs $1, one per line, and of their rotated files that changed since
-# the window began.  LOG numbers the logs, and the files of each are sorted by age, the oldest first.
-log_facts() (
+# the window began.  LOG numbers the logs, and the files of each are sorted by age, the oldest first.  It changes the shell's
+# options, so it needs a subshell.
+log_facts() {
+    local IFS paths path seen folder files facts fact rest number is_first lines has_rotated
     note_old_folders
     IFS=$newline paths=$1 seen=$newline
     set -f --
@@ -38,19 +40,26 @@ log_facts() (
         done
     done
     set -f
-    # shellcheck disable=SC2046  # lines
-    set -- $(for path; do [ "$path" = / ] || [ -f "$path" ] && [ -r "$path" ] && one_per_line "$path"; done)
-    case $* in *[!/"$newline"]*) ;; *) exit 0 ;; esac
-    facts=$(stat -L -c '%s %Y %d:%i %n' -- "$@")
+    files=''
+    for path; do
+        [ "$path" = / ] || [ -f "$path" ] && [ -r "$path" ] && is_one_line "$path" && files=$files$path$newline
+    done
+    case $files in *[!/"$newline"]*) ;; *) return 0 ;; esac
+    # shellcheck disable=SC2086  # lines
+    facts=$(stat -L -c '%s %Y %d:%i %n' -- $files)
     note_crash $? stat
-    number=0 is_first=''
+    number=0 is_first='' lines='' has_rotated=''
     for fact in $facts; do
         case $fact in *[0-9]' /') number=$((number + 1)) is_first=yes; continue ;; esac
         rest=${fact#* }
-        [ -z "$is_first" ] && [ "${rest%% *}" -lt "$from" ] || printf '%s %s\n' $number "$fact"
-        is_first=''
-    done | sort -k 1,1n -k 3,3n -k 5r
-) 2>/dev/null
+        if [ -z "$is_first" ]; then
+            [ "${rest%% *}" -ge "$from" ] || continue
+            has_rotated=yes
+        fi
+        lines="$lines$number $fact$newline" is_first=''
+    done
+    if [ -n "$has_rotated" ]; then printf %s "$lines" | sort -k 1,1n -k 3,3n -k 5r; else printf %s "$lines"; fi
+} 2>/dev/null
 
 # Sets log_number, log_size, log_changed, log_id and log_path from the line $1 of `log_facts`.
 split_facts() {

@@ -96,15 +96,16 @@ without_system_settings() {
 
 # Prints the paths among the words of standard input that end like a configuration, or, without $1, are below /etc.
 like_configurations() {
-    local like_path
-    path_words '' | paths_of_words '' | while IFS= read -r like_path; do
-        case $like_path in
+    local like_word word_path
+    path_words '' | while IFS= read -r like_word; do
+        path_of_word '' "$like_word" || continue
+        case ${word_path-} in
         *.conf | *.cfg | *.cnf | *.cf | *.ini | *.xml | *.yml | *.yaml | *.toml | *.json | *.properties | *.env | *.ora) ;;
         /etc/init.d/* | /etc/rc.d/*) continue ;;
         /etc/?*) [ -z "${1-}" ] || continue ;;
         *) continue ;;
         esac
-        printf '%s\n' "$like_path"
+        printf '%s\n' "$word_path"
     done
 }
 

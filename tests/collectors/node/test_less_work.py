@@ -1,5 +1,6 @@
 """The node program saves work without changing what it sends."""
 
+import hashlib
 import os
 import subprocess
 import time
@@ -130,3 +131,33 @@ def test_bash_defines_the_same_functions_from_blocks(dd):
 )
 def test_a_filter_is_started_only_at_the_first_line_with_its_text(node, shell, text, said):
     assert node.sh(f"f() {{ echo \"$1\"; cat; }}; printf '{text}' | from_first / f ran", shell) == said
+
+
+def counted(*programs):
+    """Return shell code after which each call of the `programs` adds its name to $work/calls."""
+    return "".join(f'{name}() {{ echo {name} >>"$work/calls"; command {name} "$@"; }}; ' for name in programs)
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_only_the_files_of_a_rotated_log_are_sorted(node, shell):
+    first, second = node.write("a.log", "a\n"), node.write("b.log", "b\n")
+    code = f': >"$work/calls"; {counted("sort")} (log_facts "{first}\n{second}") | cut -d " " -f 1,5; cat "$work/calls"'
+    assert node.sh(code, shell).splitlines() == ["1 /a.log", "2 /b.log"]
+    os.utime(node.write("a.log.1", "older\n"), (time.time() - 60,) * 2)
+    assert node.sh(code, shell).splitlines() == ["1 /a.log.1", "1 /a.log", "2 /b.log", "sort"]
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_the_shell_reads_a_configuration_of_the_usual_size_itself(node, shell):
+    path = node.write("etc/a.conf", "# a comment of the kind that packages have\n" * 150)
+    code = f'checksum_key=ab; {counted("head")} echo {path} | statuses | grep a.conf; cat "$work/calls" 2>/dev/null'
+    status, content = node.sh(f"closed_folders=' {node.root} {node.root}/etc '; {code}", shell).splitlines()
+    assert hashlib.sha256(f"ab {path}\n{path.read_text()}".encode()).hexdigest()[:16] in status
+    assert content == "content\ttext\t/etc/a.conf"
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_the_mounts_are_sorted_by_how_they_may_hang(node, shell):
+    table = "'/dev/a / xfs rw 0 0' 'nas:/a /srv/a nfs4 rw 0 0' 'auto /net autofs rw 0 0' '/dev/b /san gfs2 rw 0 0'"
+    code = f'sort_out_mounts {table}; echo "$remote_folders,$automatic_folders,$shared_folders,$other_mounts"'
+    assert node.sh(code, shell) == " /srv/a, /net, /san, /srv/a /net /san \n"
