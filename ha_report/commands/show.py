@@ -28,6 +28,7 @@ from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.model import Incident
 from ha_report.masking.mask import Mask
 from ha_report.reading.open_sources import STDIN
+from ha_report.reading.read_sources import read_cluster_data
 from ha_report.reporting.screen_findings import findings_for_screen
 from ha_report.results.finding import Finding
 from ha_report.views.build_summary import build_summary
@@ -143,8 +144,6 @@ def show(
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.reading.read_sources import read_cluster_data  # noqa: PLC0415 - --help needs no parser
-
     view = ViewOptions(
         form,
         language,

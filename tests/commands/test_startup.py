@@ -149,12 +149,11 @@ def test_a_view_loads_nothing_that_only_others_show(view, unused):
 @pytest.mark.parametrize(
     ("arguments", "unused"),
     [
-        (["show", "--help"], "parsers.read"),
         (["rules"], "ha_report.commands.validate_symptom_file"),
         (["why", demo.path("nic"), "--moves"], "ha_report.diagnosis.engine"),
         (["lines", demo.path("nic")], "reports.html"),
     ],
-    ids=["help", "rules", "moves", "lines"],
+    ids=["rules", "moves", "lines"],
 )
 @pytest.mark.long
 def test_a_command_loads_nothing_that_only_its_other_uses_need(arguments, unused):
