@@ -3,7 +3,7 @@
 # paths.sh, status_batches.sh and safe_reading.sh.
 #
 # Input: checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
-# environment, only as its input.  It arrives on standard input, and never reaches the bundle.
+# environment: printf is built into the shell.  It arrives on standard input, and never reaches the bundle.
 #
 # Source: stat(1).
 
@@ -141,8 +141,8 @@ kind_of_bytes() {
     esac
 } 2>/dev/null
 
-# Sets short_text: the content of the file that `reach` resolved.  Fails unless that is a short ASCII text of complete
-# lines that may be opened directly.  `read` drops null bytes, which then shows in the length.
+# Sets short_text: the content of the file that `reach` resolved.  Fails unless that is a short ASCII text that may be
+# opened directly.  `read` drops null bytes, which then shows in the length.
 read_short_text() {
     local short_read short_line
     is_own_file && [ "$status_size" -gt 0 ] && [ "$status_size" -le $largest_short_text ] || return 1
@@ -150,7 +150,7 @@ read_short_text() {
     while IFS= read -r short_line && [ ${#short_read} -lt "$status_size" ]; do
         short_read=$short_read$short_line$newline
     done <"$leaf" || return 1
-    [ -z "$short_line" ] || return 1
+    short_read=$short_read$short_line
     case $short_read in *[!\ -~"	$newline"]*) return 1 ;; esac
     [ ${#short_read} = "$status_size" ] && short_text=$short_read
 }
@@ -158,13 +158,11 @@ read_short_text() {
 # Sets status_sum for the file $1, after `reach`.  The hash includes the path, so it does not reveal that two files are
 # equal.
 checksum() {
-    local status_hash status_text
+    local status_hash
     case $key_name:$1 in :* | *:/run/* | *:/var/run/* | *:/var/log/* | *.pid | *.log) return ;; esac
     if read_short_text; then
-        status_text="$checksum_key $1$newline${short_text%?}"  # the here-document adds the last line break
-        { status_hash=$(exec sha256sum); } <<END || return
-$status_text
-END
+        # The text may be a secret, and bash before 5.1 would write a here-document to a file.
+        status_hash=$(printf '%s %s\n%s' "$checksum_key" "$1" "$short_text" | sha256sum)
     else
         status_hash=$({ { printf '%s %s\n' "$checksum_key" "$1"; opened head -c $largest_checked || echo failed >&4; } | sha256sum; } 4>&1)
     fi

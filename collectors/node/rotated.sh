@@ -25,8 +25,8 @@ note_old_folders() {
 # the window began.  LOG numbers the logs, and the files of each are sorted by age, the oldest first.  It changes the shell's
 # options, so it needs a subshell.
 log_facts() {
+    note_old_folders  # with the caller's IFS
     local IFS paths path seen folder files facts fact rest number is_first lines has_rotated
-    note_old_folders
     IFS=$newline paths=$1 seen=$newline
     set -f --
     for path in $paths; do
@@ -40,10 +40,8 @@ log_facts() {
         done
     done
     set -f
-    files=''
-    for path; do
-        [ "$path" = / ] || [ -f "$path" ] && [ -r "$path" ] && is_one_line "$path" && files=$files$path$newline
-    done
+    # There may be thousands, and adding each to a variable would copy all those before it.
+    files=$(for path; do [ "$path" = / ] || [ -f "$path" ] && [ -r "$path" ] && one_per_line "$path"; done)
     case $files in *[!/"$newline"]*) ;; *) return 0 ;; esac
     # shellcheck disable=SC2086  # lines
     facts=$(stat -L -c '%s %Y %d:%i %n' -- $files)

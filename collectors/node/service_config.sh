@@ -98,7 +98,7 @@ without_system_settings() {
 like_configurations() {
     local like_word word_path
     path_words '' | while IFS= read -r like_word; do
-        path_of_word '' "$like_word" || continue
+        case $like_word in /*) path_of_word '' "$like_word" || continue ;; *) continue ;; esac
         case ${word_path-} in
         *.conf | *.cfg | *.cnf | *.cf | *.ini | *.xml | *.yml | *.yaml | *.toml | *.json | *.properties | *.env | *.ora) ;;
         /etc/init.d/* | /etc/rc.d/*) continue ;;

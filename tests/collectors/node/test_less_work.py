@@ -133,9 +133,9 @@ def test_a_filter_is_started_only_at_the_first_line_with_its_text(node, shell, t
     assert node.sh(f"f() {{ echo \"$1\"; cat; }}; printf '{text}' | from_first / f ran", shell) == said
 
 
-def counted(*programs):
-    """Return shell code after which each call of the `programs` adds its name to $work/calls."""
-    return "".join(f'{name}() {{ echo {name} >>"$work/calls"; command {name} "$@"; }}; ' for name in programs)
+def counted(program):
+    """Return shell code after which each call of `program` adds its name to $work/calls, even where `work` is empty."""
+    return f'calls=$work/calls; {program}() {{ echo {program} >>"$calls"; command {program} "$@"; }}; '
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
@@ -161,3 +161,34 @@ def test_the_mounts_are_sorted_by_how_they_may_hang(node, shell):
     table = "'/dev/a / xfs rw 0 0' 'nas:/a /srv/a nfs4 rw 0 0' 'auto /net autofs rw 0 0' '/dev/b /san gfs2 rw 0 0'"
     code = f'sort_out_mounts {table}; echo "$remote_folders,$automatic_folders,$shared_folders,$other_mounts"'
     assert node.sh(code, shell) == " /srv/a, /net, /san, /srv/a /net /san \n"
+
+
+def test_the_work_on_rotated_files_grows_no_faster_than_their_number(node):
+    def traced_bytes(count):
+        log = node.write(f"{count}/a.log", "")
+        for number in range(count):
+            os.utime(node.write(f"{count}/a.log.{number}", ""), (0, 0))
+        trace = node.root / f"{count}/trace"
+        node.sh(f"old_folders=''; (exec 7>{trace}; BASH_XTRACEFD=7; set -x; log_facts {log})", ["bash", "--posix"])
+        return trace.stat().st_size
+
+    assert traced_bytes(200) < 2.2 * traced_bytes(100)
+
+
+@pytest.mark.parametrize("shell", ALL_SHELLS)
+def test_only_words_with_a_leading_slash_are_taken_apart_as_paths(node, shell):
+    code = 'path_of_word() { echo "$2"; false; }; echo start with /etc/a.conf or b/c | like_configurations'
+    assert node.sh(code, shell) == "/etc/a.conf\n"
+
+
+def test_the_text_for_a_checksum_is_not_written_to_a_file(node):
+    """Up to version 5.0, bash writes each here-document to a temporary file."""
+    path = node.write("etc/server.key", "-----BEGIN PRIVATE KEY-----\n", 0o600)
+    node.write(
+        "bin/sha256sum",
+        f"#!/bin/sh\nstat -L -c %F /dev/stdin >>{node.root}/inputs\ncat >/dev/null; echo 0123456\n",
+        0o755,
+    )
+    code = f"""BASH_COMPAT=50 checksum_key=ab closed_folders=' {node.root} {node.root}/etc '
+    echo {path} | statuses >/dev/null; cat {node.root}/inputs"""
+    assert node.sh(code, ["bash", "--posix"], path=f"{node.root}/bin:$PATH").splitlines() == ["fifo", "fifo"]

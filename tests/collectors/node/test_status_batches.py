@@ -16,7 +16,7 @@ CONTENTS = {
     "null": b"a\0b\n",
     "control": b"a\x01\x7f\x81\n",
     "pem": b"-----BEGIN X\n",
-    "long": b"a\n" * 600,
+    "long": b"a\n" * 5000,
     "a b*": b"a\n",
 }
 
