@@ -33,7 +33,8 @@ def without_twins(messages: Iterable[LogMessage], *, backwards: bool) -> Iterato
     """Yield each of the ordered messages once.  What one log repeats is no twin."""
     previous = _Second([])
     for _, of_second in groupby(messages, lambda message: message.time_us // SECOND):
-        current = _Second(list(of_second))
+        # Repeats are paired in the order of their lines, however the reader has cut a log.
+        current = _Second(sorted(of_second, key=_ORDER, reverse=backwards))
         logs = previous.logs | current.logs
         if len(logs) > len({node for node, _, _ in logs}):  # only two logs of one node can have twins
             current.pair_with(previous)
@@ -43,7 +44,7 @@ def without_twins(messages: Iterable[LogMessage], *, backwards: bool) -> Iterato
 
 
 class _Second:
-    """The messages of one second."""
+    """The messages of one second, in order."""
 
     def __init__(self, messages: list[LogMessage]) -> None:
         self.messages = messages
@@ -58,8 +59,9 @@ class _Second:
 
     def merged(self, *, backwards: bool) -> list[LogMessage]:
         """Return one of each set of twins, in order of time or `backwards`."""
-        messages = self.messages if self.copies is None else map(_best_copy, self.copies.values())
-        return sorted(messages, key=_ORDER, reverse=backwards)
+        if self.copies is None:
+            return self.messages
+        return sorted(map(_best_copy, self.copies.values()), key=_ORDER, reverse=backwards)
 
 
 def _copies_in(messages: Iterable[LogMessage], previous: _Copies) -> _Copies:

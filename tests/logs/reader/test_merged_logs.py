@@ -7,7 +7,7 @@ import pytest
 from ha_report.cluster.cluster_data import Window
 from ha_report.evidence.routine import baseline
 from ha_report.logs.reader import input_texts
-from ha_report.logs.reader.merged_logs import log_reader, thorough_log_reader
+from ha_report.logs.reader.merged_logs import complete_log_reader, log_reader, thorough_log_reader
 from ha_report.logs.reader.message import text_and_level
 from tests.scaling.line_counts import lines_run
 from tests.support.timed_logs import at, failed, line, logs, started
@@ -111,3 +111,17 @@ def test_what_only_incidents_log_is_not_routine(tmp_path):
     with logs(tmp_path, {"node01/syslog": sorted(rows)}) as data:
         others = [message for message in log_reader(data).messages() if not message.is_from_cluster]
         assert {message.program for message in others if not baseline(data).is_routine(message)} == {"lookup"}
+
+
+@pytest.mark.parametrize("backwards", [False, True])
+@pytest.mark.parametrize("reader", [log_reader, complete_log_reader])
+def test_repeats_within_a_second_are_paired_in_the_order_of_their_lines(tmp_path, reader, backwards):
+    """The reader cuts syslog in the middle of the second, and all its lines have the same time."""
+    files = {
+        "node01/journal.log": [*started(0), *(line(5.001 + number / 1000, "shop[7]: retry") for number in range(100))],
+        "node01/syslog": [*started(0), *[line(5, "shop[7]: retry")] * 100],
+    }
+    with logs(tmp_path, files) as data:
+        messages = reader(data).messages(Window(at(5)), backwards=backwards)
+        pairs = sorted((message.source.line, message.twins[0].line) for message in messages)
+    assert pairs == [(number, number) for number in range(3, 103)]
