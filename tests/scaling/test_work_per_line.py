@@ -1,6 +1,7 @@
 """A busy log costs little for each line: a second is dated once, and a repeated line is parsed once."""
 
 from ha_report.logs.reader.merged_logs import complete_log_reader
+from ha_report.logs.reader.twins import twin_key
 from tests.scaling.line_counts import lines_run
 from tests.support.timed_logs import line, logs, started
 
@@ -24,4 +25,4 @@ def test_a_busy_log_is_dated_by_the_second_and_parsed_by_the_distinct_line(tmp_p
 
 
 def test_the_only_log_of_a_node_is_not_searched_for_twins(tmp_path):
-    assert "twin_key" not in lines_by_function(tmp_path)
+    assert twin_key.__name__ not in lines_by_function(tmp_path)

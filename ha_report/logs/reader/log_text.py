@@ -1,7 +1,7 @@
 """Reads whole messages from a range of lines of one log."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import compress
@@ -22,7 +22,7 @@ LineFilter = Callable[[str], object]  # says whether a message is wanted, given 
 MAX_MESSAGE_LINES = 500  # further lines make another message
 _MAX_SEARCHED_LINES = 4096
 _MAX_KEPT_MESSAGES = 8192
-_MAX_KEPT_RANGE = 64  # lines; who reads more at once passes through a log, and does not come back
+_MAX_KEPT_RANGE = 64  # lines; longer ranges are read only once, so their messages are not kept
 # Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
 _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
@@ -126,26 +126,21 @@ class MessageParser:
 
     def _messages_at(self, log: LineTimes, numbers: range, lines: Sequence[tuple[int, str]]) -> list[LogMessage]:
         """Return the messages that have the times of `lines`, which are among `numbers`."""
-        section, name, kept = self._section_at(log, numbers.start), log.file.name, self._short_messages_of(log)
-        if 2 * len(lines) > len(numbers) and lines[0][0] not in kept:
-            log.written_times(numbers)  # cheaper together
-        beginnings = {
-            number: text
-            for number, text in lines
-            if number in kept or not (log.written_time(number) is None or continues_behind_header(log, number, text))
-        }
-        keeps, messages = len(numbers) <= _MAX_KEPT_RANGE, []
+        section, kept = self._section_at(log, numbers.start), self._short_messages_of(log)
+        beginnings = _beginnings_among(log, numbers, lines, kept)
+        keeps_messages = len(numbers) <= _MAX_KEPT_RANGE
+        messages = []
         for number, text in beginnings.items():
             if number in kept:
                 messages.append(kept[number])
                 continue
-            first, time_us = Evidence(name, number, text), log.written_time(number) or 0
+            first, time_us = Evidence(log.file.name, number, text), log.written_time(number) or 0
             parts = [[first]] if number + 1 in beginnings else list(self._lines_from(log, first))
             for part in parts:
                 message = self._message_in(section, time_us, part)
                 if message.text or not section.trace:
                     messages.append(message)
-                    if keeps and parts == [[first]] and len(text) <= MAX_QUOTE_LENGTH:
+                    if keeps_messages and parts == [[first]] and len(text) <= MAX_QUOTE_LENGTH:
                         kept[number] = message
         return messages
 
@@ -226,6 +221,21 @@ class MessageParser:
             return host
         name = short_host(host)
         return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
+
+
+def _beginnings_among(
+    log: LineTimes, numbers: range, lines: Sequence[tuple[int, str]], known: Container[int]
+) -> dict[int, str]:
+    """Return each of `lines`, from the range `numbers` of `log`, that begins a message.  The `known` lines all do."""
+    first_number, _ = lines[0]
+    needs_most_times = 2 * len(lines) > len(numbers) and first_number not in known
+    if needs_most_times:
+        log.written_times(numbers)  # `log` keeps them, and dating lines together is cheaper
+    return {
+        number: text
+        for number, text in lines
+        if number in known or not (log.written_time(number) is None or continues_behind_header(log, number, text))
+    }
 
 
 def _message_of_trace(log: LineTimes, trace: Trace, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
