@@ -23,7 +23,8 @@ def test_overlapping_incidents_are_told_apart(case):
     for incident in ongoing:
         subject = subject_of(case.data, incident)
         found = incident_in_copy(case.data, subject)
-        assert found is incident or subject_of(case.data, found) == subject
+        expected = subject._replace(is_default=found is None)
+        assert found is incident or subject_of(case.data, found) == expected
 
 
 @pytest.mark.parametrize("number", ["1", "2"])
