@@ -9,12 +9,13 @@ import argparse
 import bz2
 import random
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from benchmarks.growing import CONTROLLER, MINUTE, SAVED, SCHEDULER, Cluster
+from ha_report.placement.cib.digests import digest_of
 
 NAMES = ("billing", "crm", "dns", "erp", "files", "git", "ldap", "mail", "orders", "portal", "shop", "wiki")
 AGENTS = {"ip": "IPaddr2", "fs": "Filesystem", "app": "anything"}  # the members of each group
@@ -57,6 +58,7 @@ class ServiceCluster(Cluster):
         self.epoch, self.calls, self.timeouts = 5, Counter(), {}
         self.attributes: dict[str, dict[str, object]] = {node: {} for node in self.nodes}
         self.results: dict[tuple[str, str], dict[str, dict[str, str]]] = {}
+        self.parameters = dict(self._parameters())
         for number, node in enumerate(self.nodes):
             self.places[f"fence_{node}"] = self.nodes[(number + 1) % nodes]
         for number, name in enumerate(self.services):
@@ -68,6 +70,15 @@ class ServiceCluster(Cluster):
             self._log_result(resource, "start", "ok")
             self.timeouts[resource] = 20
         self.now += 10 * MINUTE
+
+    def _parameters(self) -> Iterator[tuple[str, dict[str, str]]]:
+        for number, node in enumerate(self.nodes, 1):
+            login = {"ip": f"192.0.2.{number}", "username": "fencer", "password": f"made-up-{number}"}
+            yield f"fence_{node}", login | {"pcmk_host_list": node}
+        for number, name in enumerate(self.services):
+            yield f"ip_{name}", {"ip": f"10.{self.network}.{number // 250}.{number % 250 + 1}", "cidr_netmask": "16"}
+            yield f"fs_{name}", {"device": f"/dev/vg{number}/data", "directory": f"/srv/fs_{name}", "fstype": "xfs"}
+            yield f"app_{name}", {"binfile": f"/srv/app_{name}/run"}
 
     def _record(self, resource: str, node: str, entry: str, task: str, rc: int, expected_rc: int = 0) -> None:
         interval_ms = MONITOR_MS if task == "monitor" and expected_rc == 0 else 0
@@ -186,21 +197,16 @@ class ServiceCluster(Cluster):
         return tostring(root, encoding="unicode") + "\n"
 
     def _resources(self) -> Iterator[Element]:
-        for number, node in enumerate(self.nodes, 1):
-            login = {"ip": f"192.0.2.{number}", "username": "fencer", "password": f"made-up-{number}"}
-            yield self._primitive(f"fence_{node}", login | {"pcmk_host_list": node})
-        for number, name in enumerate(self.services):
+        for node in self.nodes:
+            yield self._primitive(f"fence_{node}")
+        for name in self.services:
             group = Element("group", id=f"g_{name}")
-            address = f"10.{self.network}.{number // 250}.{number % 250 + 1}"
-            volume = {"device": f"/dev/vg{number}/data", "directory": f"/srv/fs_{name}", "fstype": "xfs"}
-            group.append(self._primitive(f"ip_{name}", {"ip": address, "cidr_netmask": 16}))
-            group.append(self._primitive(f"fs_{name}", volume))
-            group.append(self._primitive(f"app_{name}", {"binfile": f"/srv/app_{name}/run"}))
+            group.extend(self._primitive(f"{kind}_{name}") for kind in AGENTS)
             yield group
 
-    def _primitive(self, name: str, parameters: dict[str, object]) -> Element:
+    def _primitive(self, name: str) -> Element:
         primitive = Element("primitive", _agent_of(name), id=name)
-        _add_settings(primitive, "instance_attributes", f"{name}-parameters", parameters)
+        _add_settings(primitive, "instance_attributes", f"{name}-parameters", self.parameters[name])
         monitor = {"id": f"{name}-monitor", "name": "monitor", "interval": "10s", "timeout": f"{self.timeouts[name]}s"}
         SubElement(SubElement(primitive, "operations"), "op", monitor)
         return primitive
@@ -225,8 +231,19 @@ class ServiceCluster(Cluster):
         histories = SubElement(SubElement(state, "lrm", id=node_id), "lrm_resources")
         for name in self.places:
             history = SubElement(histories, "lrm_resource", _agent_of(name), id=name)
-            history.extend(Element("lrm_rsc_op", result) for result in self.results[node, name].values())
+            for result in self.results[node, name].values():
+                SubElement(history, "lrm_rsc_op", result | self._digests(name, is_recurring=result["interval"] != "0"))
         return state
+
+    def _digests(self, resource: str, *, is_recurring: bool) -> dict[str, str]:
+        """Return the digests in a result of `resource`.  They match the configuration as it is now."""
+        parameters = dict(self.parameters[resource])
+        if is_recurring:
+            parameters["CRM_meta_timeout"] = str(self.timeouts[resource] * 1000)
+        digests = {"op-digest": digest_of(parameters)}
+        if parameters.pop("password", None):
+            digests |= {"op-secure-params": " password ", "op-secure-digest": digest_of(parameters)}
+        return digests
 
     def break_every_tenth(self) -> None:
         """Let the services that have only one node fail for good."""
@@ -243,7 +260,7 @@ def _agent_of(name: str) -> dict[str, str]:
     return {"class": "ocf", "provider": "heartbeat", "type": agent}
 
 
-def _add_settings(parent: Element, tag: str, set_id: str, values: dict[str, object]) -> None:
+def _add_settings(parent: Element, tag: str, set_id: str, values: Mapping[str, object]) -> None:
     settings = SubElement(parent, tag, id=set_id)
     for name, value in values.items():
         SubElement(settings, "nvpair", id=f"{set_id}-{name.replace('#', '.')}", name=name, value=str(value))
