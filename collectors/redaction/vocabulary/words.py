@@ -5,7 +5,8 @@ harvest, is *bound*: its line lists the words that the software puts before it a
 one of those.  A neighbour such as and_ counts only inside an identifier.  Case matters, except in the other neighbours.
 """
 
-from collections.abc import Iterable
+from bisect import bisect_left
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
@@ -26,16 +27,17 @@ class Vocabulary:
 
     free: set[str] = field(default_factory=set)
     own: set[str] = field(default_factory=set)  # what ha-report looks for, in lower case
-    _neighbours: dict[str, list[str]] = field(default_factory=dict)  # the rest of each line of a word
+    _bound_lines: list[str] = field(default_factory=list)  # sorted; taking all apart would cost more than most searches
 
-    def read(self, lines: Iterable[str]) -> None:
+    def read(self, lines: Sequence[str]) -> None:
         """Add the words of `lines`."""
-        for line in lines:
-            word, _, neighbours = line.partition("\t")
-            if neighbours:
-                self._neighbours.setdefault(word, []).append(neighbours)
-            else:
-                self.free.add(word)
+        self.free.update([line for line in lines if "\t" not in line])
+        self._bound_lines += [line for line in lines if "\t" in line]
+        self._bound_lines.sort()
+
+    def _lines_with_neighbours(self, word: str) -> list[str]:
+        lines = self._bound_lines
+        return lines[bisect_left(lines, word + "\t") : bisect_left(lines, word + "\n")]  # "\n" sorts just after a tab
 
     def has(self, word: str) -> bool:
         """Return whether `word` is free, or is one that ha-report looks for."""
@@ -43,12 +45,12 @@ class Vocabulary:
 
     def is_also_a_name(self, word: str) -> bool:
         """Return whether a free `word` is also a name in English.  Only such a word has neighbours as well."""
-        return word in self.free and word in self._neighbours
+        return word in self.free and bool(self._lines_with_neighbours(word))
 
     def is_in_phrase(self, before: Iterable[str], word: str, after: str) -> bool:
         """Return whether the software writes `word` after one of the neighbours `before`, or before `after`."""
-        for line in self._neighbours.get(word, ()):
-            earlier, later = line.split("\t")
+        for line in self._lines_with_neighbours(word):
+            _, earlier, later = line.split("\t")
             if any(f" {each} " in f" {earlier} " for each in before if each) or (
                 after and f" {after} " in f" {later} "
             ):
