@@ -1,30 +1,42 @@
 """Selects the operation durations and node pauses that came closest to their timeouts, for the audit's plot."""
 
-from collections.abc import Iterable, Iterator
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.diagnosis.checks.measurements import Measurement, durations_of, pauses_of, worst_first
+from ha_report.diagnosis.checks.measurements import NEAR_LIMIT_SHARE, durations_of, has_pandas, pauses_of
 from ha_report.results.audit import Margin
 
-_MAX_ROWS = 8  # of operations, and of nodes
+if TYPE_CHECKING:
+    import pandas as pd
+
+_MAX_ROWS = 8  # of each table
 _PLOT_END = 1.25  # as a multiple of the limit
 
 
 def margins_of(data: ClusterData) -> tuple[Margin, ...]:
-    """Return the operations and the nodes whose times were nearest to their limits."""
-    return (*_tightest_margins(durations_of(data)), *_tightest_margins(pauses_of(data)))
+    """Return the operations and the nodes whose times were nearest to their limits; none without pandas."""
+    if not has_pandas():
+        return ()
+    return (
+        *_tightest_margins(durations_of(data), "resource", "operation"),
+        *_tightest_margins(pauses_of(data), "node"),
+    )
 
 
-def _tightest_margins(measurements: Iterable[Measurement]) -> Iterator[Margin]:
-    for group in worst_first(each for each in measurements if each.limit_s > 0)[:_MAX_ROWS]:
-        worst = group[0]
-        percentages = dict.fromkeys(round(100 * min(each.share, _PLOT_END)) for each in group)
+def _tightest_margins(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
+    table = table[table["limit_s"] > 0].sort_values("share", ascending=False, kind="stable")
+    groups = table.fillna({"node": "?"}).groupby(list(names), sort=False)
+    for _, (_, rows) in zip(range(_MAX_ROWS), groups, strict=False):
+        worst = rows.iloc[0]
         yield Margin(
-            subject=worst.resource or worst.node or "?",
-            operation=worst.operation or None,
-            times=len(group),
-            longest_s=worst.seconds,
-            limit_s=worst.limit_s,
-            is_near=worst.is_near_limit,
-            shares=tuple(percentage / 100 for percentage in percentages),
+            subject=str(worst[names[0]] or "?"),
+            operation=str(worst["operation"]) if "operation" in names else None,
+            times=len(rows),
+            longest_s=float(worst["seconds"]),
+            limit_s=float(worst["limit_s"]),
+            is_near=bool(worst["share"] >= NEAR_LIMIT_SHARE),
+            shares=tuple(map(float, rows["share"].clip(upper=_PLOT_END).round(2).unique())),
         )

@@ -6,7 +6,6 @@ import sys
 
 import pytest
 
-from ha_report.audit.timeout_margins import margins_of
 from ha_report.diagnosis.checks import measurements
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, results_of, violations_of
 from ha_report.diagnosis.engine import findings_of
@@ -102,17 +101,17 @@ def test_the_worst_comes_first(tmp_path):
 def test_the_table_of_durations_has_each_run_once_with_its_share_of_the_timeout(tmp_path):
     twice = [(1, services.EXECD.format("15s"))] * 2
     with data_with(tmp_path, services.log(*twice)) as (data, _):
-        durations = measurements.durations_of(data)
-    web = [(each.operation, each.seconds, each.share) for each in durations if each.resource == "web"]
-    assert web == [("stop", 15, 0.75), ("start", 3, 0.15)]
+        table = measurements.durations_of(data)
+    web = table[table["resource"] == "web"]
+    assert list(zip(web["operation"], web["seconds"], web["share"], strict=True)) == [
+        ("stop", 15, 0.75),
+        ("start", 3, 0.15),
+    ]
 
 
-def test_the_measurements_need_no_pandas(tmp_path, monkeypatch):
+def test_without_pandas_the_measurements_are_not_made(tmp_path, monkeypatch):
     monkeypatch.setitem(sys.modules, "pandas", None)
-    with data_with(tmp_path, services.log((1, services.EXECD.format("15s")))) as (data, _):
-        assert "durations" in [result.id for result in checks_of(data) if result.outcome is not CheckOutcome.NOT_MADE]
-        tightest = margins_of(data)[0]
-    assert (tightest.subject, tightest.operation, tightest.is_near, tightest.shares) == ("web", "stop", True, (0.75,))
+    assert outcomes(tmp_path)["durations"].lacks == ("pandas",)
 
 
 def test_a_report_does_not_advise_against_the_threshold_that_the_guides_for_hana_prescribe(tmp_path):
