@@ -1,6 +1,6 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py 545354531
+python benchmarks/table.py f7ab537bd
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py HEAD --only large_inputs --commands show,share --seed 2

@@ -67,7 +67,16 @@ def is_cleaned_up(data: ClusterData, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
     if history_of(data).disabled_or_removed(failure.resource) == REMOVED:
         return True
-    return _end_of_record(data, failure) is not None
+    return _end_of_record(data, failure) is not None or _is_listed_only_after_erasure(data, failure)
+
+
+def _is_listed_only_after_erasure(data: ClusterData, failure: Failure) -> bool:
+    """Say whether only an undated status lists `failure`, and a log shows a later erasure.
+
+    The fold puts such a status last and ignores it as stale, so the failure has no period that could have ended.
+    """
+    fold, key = failure_fold(data), key_of_failure(failure.operations[-1])
+    return key in fold.settings and fold.settings[key].value is False and not fold.periods.get(key)
 
 
 def is_unattended(data: ClusterData, failure: Failure) -> bool:

@@ -16,3 +16,30 @@ def test_a_failure_is_news_until_its_node_is_back(read, later, is_news):
     [failure] = failures(data)
     assert is_cleaned_up(data, failure)
     assert is_unattended(data, failure) is is_news
+
+
+UNDATED_SESSION = """\
+[root@red ~]# pcs status
+Online: [ blue red ]
+
+Full list of resources:
+ web\t(ocf::heartbeat:nginx):\tStarted blue
+[root@red ~]# pcs resource move web red
+[root@red ~]# pcs status
+Online: [ blue red ]
+
+Full list of resources:
+ web\t(ocf::heartbeat:nginx):\tStopped
+
+Failed Actions:
+* web_start_0 on red 'unknown error' (1): call=57, status=complete, exitreason='',
+    last-rc-change='Tue Mar 12 19:08:44 2019', queued=0ms, exec=1870ms
+"""
+CLEAN_UP = "2019-03-12T{}+00:00 red pacemaker-attrd[77]: notice: Setting fail-count-web#start_0[red]: 1 -> (unset)\n"
+
+
+@pytest.mark.parametrize(("time", "is_cleared"), [("19:29:00", True), ("18:29:00", False)], ids=["later", "earlier"])
+def test_a_logged_clean_up_ends_an_older_failure_of_an_undated_status(read, time, is_cleared):
+    data = read(files={"session.txt": UNDATED_SESSION, "red/messages": CLEAN_UP.format(time)})
+    [failure] = [each for each in failures(data) if each.rc == 1]
+    assert is_cleaned_up(data, failure) is is_cleared
