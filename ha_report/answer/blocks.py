@@ -71,7 +71,12 @@ class _Draft:
 
 
 def _work_in(step: Step) -> Sequence[Hashable]:
-    """Return the keys that match `step` between a finding and the plan: the actions, or else the sentence."""
+    """Return the keys that match `step` between a finding and the plan: the actions, or else the sentence.
+
+    Actions with a blank to fill in match only if they are for the same resources.
+    """
+    if step.has_blank and step.actions:
+        return [(action, step.resources) for action in step.actions]
     return step.actions or (step.sentence,)
 
 
@@ -142,6 +147,7 @@ class _Division:
         self._leading = _Draft(causes.headline, incident.number if incident else None)
         self._by_cause = {_key_of(causes.headline.finding or choice.subject): self._leading}
         self._by_resource: dict[str, _Draft] = {}
+        self._left_over: set[str] = set()  # the resources whose finding got no block for lack of room
         self._outage_findings = causes.of_outages
         self._positions: dict[str, int] = {}  # by resource: the index of the first of these that keeps it down
         for position, finding in enumerate(self._outage_findings):
@@ -157,6 +163,8 @@ class _Division:
         positions = [self._positions[name] for name in service.resources if name in self._positions]
         if positions:
             draft = self._draft_of_finding(self._outage_findings[min(positions)])
+            if draft is None:
+                self._left_over |= service.resources
         else:
             draft = self._draft_of_incident(service)
         if draft:
@@ -253,7 +261,8 @@ class _Division:
         """Distribute the plan's steps among the blocks.
 
         A step that protects data goes to every block, and one that restores a service or repairs a fault to the blocks
-        concerned.  The leading block gets the rest.
+        concerned.  A step that only restores services without a block is left to their findings.  The leading block
+        gets the rest.
         """
         advised = {draft: draft.advised_work() for draft in self._by_cause.values()}
         # The steps that rejoin a replica keep it stopped during the repairs, so all repairs stay in one block.
@@ -261,6 +270,8 @@ class _Division:
         for step in self._plan:
             if step.purpose is Purpose.PROTECT:
                 drafts = [*advised]
+            elif step.restores and self._left_over.issuperset(step.restores):
+                continue
             elif step.restores:
                 drafts = self._drafts_of(step.restores)
             elif step.purpose is Purpose.REPAIR and not rejoins_replica:

@@ -109,11 +109,14 @@ def _work_in(step: Step) -> Iterator[Hashable]:
     """Yield a key for each thing that `step` asks for, so that equal keys mean the same work.
 
     Work by hand is known by the step's key. A command is known by its actions if they identify the work, and otherwise
-    by the command itself, once for each node on which it runs.
+    by the command itself, once for each node on which it runs. A blank, as in "ip link set INTERFACE up", may stand for
+    something else with each resource, so such a command is new work in a step on other resources.
     """
     if not step.is_done_by_commands:
         yield step.key
     for command in step.commands:
+        if command.blanks:
+            yield from ((command.text, resource) for resource in step.resources)
         if _identifies_work(command.action):
             yield from command.actions
         else:

@@ -9,13 +9,14 @@ obstacles; it is the fallback when there is no usable CIB, or no rehearsal succe
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from itertools import chain, groupby
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
 from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.plan.joint_ways import CauseGroup, shares_of
 from ha_report.plan.lasting_causes import is_given_up, is_obstacle, resources_held_by, with_same_clean_ups
 from ha_report.plan.obstacles import Removals
 from ha_report.plan.outcomes import interrupted_resources
@@ -26,15 +27,8 @@ from ha_report.plan.ways import WayFinder
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step
 
-# This many services are searched for a proven way, and as many again for an unproven one.  The rest share the last way.
+# This many services are searched for a proven way, and as many again for an unproven one.  The rest share one search.
 _MAX_SEARCHES = 10
-
-
-class _ServiceGroup(NamedTuple):
-    """Services that take one way together."""
-
-    keys: set[Hashable]  # their causes, and the actions that open a spare node to them
-    services: list[ClientService]
 
 
 class Restoration:
@@ -43,6 +37,7 @@ class Restoration:
     def __init__(self, data: ClusterData, removals: Removals, findings: Sequence[Finding]) -> None:
         """Prepare to restore services with `removals`.  `findings` are the ones that the answer shows."""
         self._data, self._removals, self._findings = data, removals, findings
+        self._by_number = {finding.number: finding for finding in findings}
         self._numbers_by_resource: dict[str, set[int | None]] = defaultdict(set)  # of the findings that keep it down
         for finding in findings:
             for name in resources_held_by(data, finding):
@@ -71,9 +66,11 @@ class Restoration:
         groups = self._by_shared_causes(waiting)
         if not groups:
             groups = [[]]  # a way for no service, which only removes the general obstacles
-        for group in groups:
-            if way := self._finder(group, general_obstacles).best_unproven():
-                self._take(way, group)
+        searches = [[group] for group in groups[:_MAX_SEARCHES]]
+        searches[-1] += groups[_MAX_SEARCHES:]
+        for search in searches:
+            if way := self._finder([*chain(*search)], general_obstacles).best_unproven():
+                self._take(way, *search)
             general_obstacles = []
         if waiting and not self.steps and self._state is None:
             self._take_way_around_losses(waiting)
@@ -123,13 +120,14 @@ class Restoration:
         causes = with_same_clean_ups([each for each in unrepaired if each.number in wanted], unrepaired)
         return WayFinder(self._data, self._removals, self._state, _resources_of(services), causes)
 
-    def _take(self, way: Way, services: Sequence[ClientService]) -> None:
-        """Add the steps of `way` to the plan as restoring `services`, and record what the way achieves."""
-        subject, resources = listed(service.name for service in services) or None, _resources_of(services)
-        self.steps += (
-            replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources) for step in way.steps
-        )
-        self.restored.update(resources)
+    def _take(self, way: Way, *groups: Sequence[ClientService]) -> None:
+        """Add the steps of `way` to the plan, each for the `groups` that it restores, and record what is achieved."""
+        shares = shares_of(way.steps, [CauseGroup(services, self._causes_of(services)) for services in groups])
+        for services, successive in groupby(shares, lambda share: share.services):
+            subject, resources = listed(service.name for service in services) or None, _resources_of(services)
+            for step, _ in successive:
+                self.steps.append(replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources))
+        self.restored.update(_resources_of(chain(*groups)))
         self.repaired |= {each.number: each for each in way.findings}
         self._state = way.end
         if way.leads_back:
@@ -147,6 +145,9 @@ class Restoration:
         numbers = (number for name in _resources_of(services) for number in self._numbers_by_resource[name])
         return {number for number in numbers if number not in self.repaired}
 
+    def _causes_of(self, services: Iterable[ClientService]) -> list[Finding]:
+        return [self._by_number[number] for number in self._cause_numbers(services)]
+
     def _obstacles_apart_from(self, services: Iterable[ClientService]) -> list[Finding]:
         """Return the findings that block a recovery, but are not known to keep one of `services` down."""
         numbers = self._cause_numbers(services)
@@ -155,20 +156,20 @@ class Restoration:
     def _by_shared_causes(self, services: Iterable[ClientService]) -> list[list[ClientService]]:
         """Group the `services` that share a cause or a spare node, omitting any that no finding keeps down."""
         cause_by_number = {each.number: cause_key(each) for each in self._findings}
-        groups: list[_ServiceGroup] = []
+        groups: list[list[ClientService]] = []
+        group_by_key: dict[Hashable, int] = {}  # the index of the last group with that cause, or that opening of a node
         for position, service in enumerate(services):
             keys = {cause_by_number[number] for number in self._cause_numbers([service])}
             if not keys:
                 continue
             if position < _MAX_SEARCHES:
                 keys.update(self._openings_for(service))
-            sharing = [group for group in groups if not keys.isdisjoint(group.keys)]
-            if not sharing and len(groups) < _MAX_SEARCHES:
-                groups.append(_ServiceGroup(set(), []))
-            chosen = sharing[-1] if sharing else groups[-1]
-            chosen.keys.update(keys)
-            chosen.services.append(service)
-        return [group.services for group in groups]
+            index = max((group_by_key[key] for key in keys if key in group_by_key), default=len(groups))
+            if index == len(groups):
+                groups.append([])
+            groups[index].append(service)
+            group_by_key |= dict.fromkeys(keys, index)
+        return groups
 
     def _openings_for(self, service: ClientService) -> list[Action]:
         """Return the actions that open a node to `service` without repairing the causes.

@@ -161,6 +161,20 @@ class Step:
         return tuple(dict.fromkeys(action for action in actions if not action.only_reads))
 
     @cached_property
+    def resources(self) -> frozenset[str]:
+        """The resources that its commands read or change.
+
+        If a command has a blank, those of the alternatives count too: the value to fill in depends on them.
+        """
+        commands = self.all_commands if self.has_blank else self.commands
+        return frozenset(filter(None, (command.action.resource for command in commands)))
+
+    @property
+    def has_blank(self) -> bool:
+        """Whether the reader must fill in a value in a command of its first choice."""
+        return any(command.blanks for command in self.commands)
+
+    @cached_property
     def is_clean_up(self) -> bool:
         """Whether it clears failures, and does nothing else."""
         return {command.action.verb for command in self.commands} == {Verb.CLEAR_FAILURES}

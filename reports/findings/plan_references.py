@@ -11,7 +11,7 @@ from ha_report.knowledge.actions import Verb
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
 from reports.findings.remedy_steps import labelled_commands
-from reports.summary.answer_data import Answer
+from reports.summary.answer_data import Answer, Block
 
 _MAX_REPEATED = 20  # commands or steps: with more, the findings on many resources would each list those of all
 _VAGUE_VERBS = (
@@ -75,27 +75,42 @@ class PlanReferences:
         self._with_actions = {number for number, step in enumerate(answer.plan, 1) if step.actions}
         self._saving = {number for number, step in enumerate(answer.plan, 1) if step.purpose is Purpose.PROTECT}
         self._by_work: dict[Hashable, list[int]] = defaultdict(list)
+        self._by_work_and_resource: dict[tuple[Hashable, str | None], list[int]] = defaultdict(list)
         self._goals: dict[int, _Goal] = {}
         goals: dict[Hashable, _Goal] = {}
         for number, step in enumerate(answer.plan, 1):
             for work in self._work[number]:
                 self._by_work[work].append(number)
+                for name in step.resources or [None]:
+                    self._by_work_and_resource[work, name].append(number)
             if (key := _goal_of(step)) is not None:
                 self._goals[number] = goals.get(key) or goals.setdefault(key, _Goal(frozenset(step.restores), []))
                 self._goals[number].numbers.append(number)
         self._distinct_goals = [*goals.values()]
+        self._goals_by_resource: dict[str, list[_Goal]] = defaultdict(list)
+        for goal in self._distinct_goals:
+            for name in goal.restores:
+                self._goals_by_resource[name].append(goal)
 
     def steps_for(self, finding: Finding) -> FindingSteps:
         """Return the plan's steps for `finding`, or else its advice.  A headline has the steps of its block."""
         if block := self._blocks.get(finding.number):
-            own = set(block.steps)
-            numbers = tuple(number for number, step in enumerate(self._plan, 1) if step in own)
-            steps = block.steps
+            numbers = tuple(self._numbers_in(block, finding))
+            steps = tuple(self._plan[number - 1] for number in numbers)
         elif numbers := tuple(sorted(self._numbers_for(finding))):
             steps = tuple(self._share_of(finding, number) for number in numbers)
         else:
             steps = advice_of(finding)
         return FindingSteps(numbers, steps, tuple(self._lines_of((step,)) for step in steps))
+
+    def _numbers_in(self, block: Block, headline: Finding) -> Iterator[int]:
+        """Yield the steps of `block`.  A `headline` on a resource's failures leaves out the repairs of other resources."""
+        steps, own = set(block.steps), _resources_of(headline).union(block.resources)
+        for number, step in enumerate(self._plan, 1):
+            if step in steps:
+                is_separate_repair = headline.resource and headline.claim.failures and step.purpose is Purpose.REPAIR
+                if not (is_separate_repair and self._is_for_others(number, own)):
+                    yield number
 
     def _share_of(self, finding: Finding, number: int) -> Step:
         """Return the plan's step `number`; of a clean-up of many resources, only the part that `finding` asks for."""
@@ -109,32 +124,52 @@ class PlanReferences:
     def _numbers_for(self, finding: Finding) -> set[int]:
         """Return the steps that do what `finding` asks for or restore what it keeps down, with their prerequisites.
 
-        These are the saving of data, and the other steps towards the same service or node.
+        These are the saving of data, and the other steps towards the same service or node. Of the steps towards
+        other services, a finding on resources gets none whose commands are for other resources.
         """
-        numbers = {number for work in _asked_by(finding) for number in self._steps_doing(work)}
-        for goal in self._distinct_goals:
-            if not goal.restores.isdisjoint(finding.claim.outages):
-                numbers.update(self._common_steps(goal))
-        goals = {self._goals[number] for number in numbers if number in self._goals}
+        own = _resources_of(finding)
+        numbers = {number for work in _asked_by(finding) for number in self._steps_doing(work, own)}
+        for goal in {goal for name in finding.claim.outages for goal in self._goals_by_resource.get(name, ())}:
+            numbers.update(self._common_steps(goal))
         saving = () if numbers.isdisjoint(self._with_actions) else self._saving
-        return numbers.union(saving, *map(self._common_steps, goals))
+        for goal in {self._goals[number] for number in numbers if number in self._goals}:
+            steps = self._common_steps(goal)
+            if own and own.isdisjoint(goal.restores):
+                steps = [each for each in steps if not self._is_for_others(each, own)]
+            numbers.update(steps)
+        return numbers.union(saving)
 
-    def _steps_doing(self, work: Hashable) -> list[int]:
-        """Return the steps that do `work`, unless it is repeated for each of many resources."""
-        numbers = self._by_work.get(work, [])
-        is_repeated = len(numbers) > _MAX_REPEATED and numbers[-1] in self._goals and self._goals[numbers[-1]].is_joint
-        return [] if is_repeated else numbers
+    def _is_for_others(self, number: int, resources: set[str]) -> bool:
+        """Say whether step `number` is what a finding asks for other `resources`.  Any part of a rejoin may be needed."""
+        step = self._plan[number - 1]
+        is_on_others = bool(step.resources) and step.resources.isdisjoint(resources)
+        return is_on_others and step.purpose is not Purpose.REJOIN and number in self._asked
+
+    def _steps_doing(self, work: Hashable, resources: set[str]) -> list[int]:
+        """Return the steps that do `work`.  If `resources` are given, steps on other resources are left out."""
+        if not resources:
+            return self._by_work.get(work, [])
+        return [number for name in (None, *resources) for number in self._by_work_and_resource.get((work, name), ())]
 
     def _common_steps(self, goal: _Goal) -> list[int]:
         """Return the steps towards `goal`; if it joins many resources, only those that are no finding's own."""
         return self._unasked[goal] if goal.is_joint else goal.numbers
 
     @cached_property
-    def _unasked(self) -> dict[_Goal, list[int]]:
+    def _asked(self) -> set[int]:
+        """The steps that do what some finding asks for."""
         asked = {work for finding in self._answer.findings for work in _asked_by(finding)}
-        return {
-            goal: [each for each in goal.numbers if asked.isdisjoint(self._work[each])] for goal in self._distinct_goals
-        }
+        return {number for number, work in self._work.items() if not asked.isdisjoint(work)}
+
+    @cached_property
+    def _unasked(self) -> dict[_Goal, list[int]]:
+        return {goal: [each for each in goal.numbers if each not in self._asked] for goal in self._distinct_goals}
+
+
+def _resources_of(finding: Finding) -> set[str]:
+    """Return the resources that `finding` is about, keeps down or has commands for."""
+    names = {*finding.claim.outages, *(name for step in finding.steps for name in step.resources)}
+    return names | {finding.resource} if finding.resource else names
 
 
 def _asked_by(finding: Finding) -> set[Hashable]:

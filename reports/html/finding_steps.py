@@ -31,12 +31,15 @@ class PageSteps:
         return self._views.get(finding.number, self._report)
 
     def advice_of(self, finding: Finding) -> list[RemedyStep]:
-        """Return the steps of `finding`, unless the plan deals with it."""
+        """Return the steps of `finding`, unless the plan deals with it in the panels."""
         steps = self.view_of(finding).plan_references.steps_for(finding)
-        return [] if steps.numbers else numbered(steps.steps)
+        return [] if self.links_of(finding) else numbered(steps.steps)
 
     def links_of(self, finding: Finding) -> list[StepLink]:
-        """Return the plan's steps for `finding`, each in the first panel that has it."""
+        """Return the plan's steps for `finding`, each in the first panel that has it.
+
+        There are no links if the panels lack a restoring step, as they do for a service that has no panel.
+        """
         answer = self.view_of(finding).answer
         panels = [panel for panel in self._panels if panel.view.answer.plan == answer.plan]
         links = []
@@ -44,4 +47,6 @@ class PageSteps:
             step = answer.plan[number - 1]
             if panel := next((each for each in panels if step in each.block.steps), None):
                 links.append(StepLink(panel.key, panel.block.steps.index(step) + 1, step.sentence))
+            elif step.restores:
+                return []
         return links
