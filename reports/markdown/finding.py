@@ -115,16 +115,22 @@ def proof_block(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) ->
         yield from code_block(lines)
 
 
-def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
-    """Yield the lines of each step, with its commands in fences, and add it to `printed`."""
+def remedy_blocks(plan: Sequence[RemedyStep], say: Language, printed: set[Hashable]) -> Iterator[Iterable[str]]:
+    """Yield the lines of each step of `plan`, laid out only if they are read, and add the steps to `printed`."""
     printed.update(map(_step_key, plan))
     for title, steps in group_under_headings(plan):
         heading = [f"**{prose(title, say)}**", ""]
         for step in steps:
-            yield [*heading, *(line for item in step_items(step) for line in _item_lines(item, step.number, say))]
+            yield _step_block(heading, step, say)
             heading = []
         if scripts_in(steps):
             yield [prose(HOW_TO_GET_SCRIPTS, say), ""]
+
+
+def _step_block(heading: Sequence[str], step: RemedyStep, say: Language) -> Iterator[str]:
+    yield from heading
+    for item in step_items(step):
+        yield from _item_lines(item, step.number, say)
 
 
 def step_lines(steps: Sequence[RemedyStep], say: Language, printed: set[Hashable]) -> Iterator[str]:

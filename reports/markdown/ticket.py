@@ -98,15 +98,16 @@ def without_folder(text: str, folder: str) -> str:
     return text
 
 
-def fit_top(pieces: Iterable[list[str]], say: Language) -> str:
-    """Return pieces as text, as many as fit; each is a list of lines that belong together."""
-    texts = ["\n".join(lines) + "\n" for lines in pieces if lines]
-    size = 0
-    for number, text in enumerate(texts):
-        size += len(text)
+def fit_top(pieces: Iterable[Iterable[str]], say: Language) -> str:
+    """Return `pieces` as text, as many as fit; each has lines that belong together.  The rest are only counted."""
+    filled = [lines for lines in pieces if lines]
+    texts, size = [], 0
+    for number, lines in enumerate(filled):
+        texts.append("\n".join(lines) + "\n")
+        size += len(texts[-1])
         if size > MAX_TOP_LENGTH:
             more = say.counted(
-                "{count} more is in report.json.", "{count} more are in report.json.", len(texts) - number
+                "{count} more is in report.json.", "{count} more are in report.json.", len(filled) - number
             )
             return "".join([*texts[:number], f"{more}\n\n"])
     return "".join(texts)
@@ -121,7 +122,7 @@ def state_blocks(report: Report, say: Language) -> Iterator[list[str]]:
         yield [*items, ""]
 
 
-def cause_and_remedy_blocks(report: Report, say: Language, printed: set[Hashable]) -> Iterator[list[str]]:
+def cause_and_remedy_blocks(report: Report, say: Language, printed: set[Hashable]) -> Iterator[Iterable[str]]:
     """Yield each block with its steps; the first has the events, and the files to attach if its cause is unknown."""
     answer, headline, plan = report.answer, report.headline, numbered(report.answer.plan)
     steps = divided_plan(answer.blocks, plan)
