@@ -7,6 +7,7 @@ from typing import NamedTuple
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.spans import merge_spans
@@ -93,9 +94,14 @@ class Incident(NamedTuple):
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest ongoing outage, or else the longest outage of all."""
+        """The longest ongoing outage, or else the longest of all.  In a tie, the service that failed first wins."""
         ongoing = [outage for outage in self.outages if outage.end is None]
-        return max(ongoing or self.outages, key=_comparable_length_us, default=None)
+        longest = max(ongoing or self.outages, key=_comparable_length_us, default=None)
+        if ongoing or longest is None or not self.troubles:
+            return longest
+        failed = self.troubles[0].resource
+        tied = [outage for outage in self.outages if _was_down(outage, failed) and _is_tied_with(outage, longest)]
+        return max(tied, key=_comparable_length_us, default=longest)
 
     @property
     def downtimes(self) -> dict[str, Bounds]:
@@ -140,6 +146,17 @@ def _comparable_length_us(outage: ServiceOutage) -> int:
     if outage.seen_from_us or outage.seen_until_us:
         return outage.length.earliest_us or 0
     return likely_length_us(outage.length)
+
+
+def _was_down(outage: ServiceOutage, resource: str | None) -> bool:
+    """Say whether `resource` certainly was down in `outage`."""
+    return any(fact.kind is FactKind.DOWN and fact.resource == resource for fact in outage.facts)
+
+
+def _is_tied_with(outage: ServiceOutage, longest: ServiceOutage) -> bool:
+    """Say whether `outage` seems hardly shorter than `longest`, and the files do not prove that it was shorter."""
+    is_close = _comparable_length_us(longest) - _comparable_length_us(outage) < QUICK_RECOVERY
+    return is_close and (outage.length.latest_us or END_OF_TIME) > (longest.length.earliest_us or 0)
 
 
 def outermost(outages: Sequence[ServiceOutage]) -> list[ServiceOutage]:
