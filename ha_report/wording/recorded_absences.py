@@ -34,7 +34,7 @@ def silent_agent_sentence(run: CompleteRun) -> Phrase:
 
 def no_shutdown_sentence(_report: MissedLeave) -> Phrase:
     """Return that a node did not leave in order."""
-    return Phrase("It did not send the leave message that a node sends when it shuts down.")
+    return Phrase("The node did not send the leave message of an orderly shutdown.")
 
 
 def no_crash_sentence(_leave: OrderlyLeave) -> Phrase:

@@ -40,11 +40,17 @@ def test_all_services_of_a_fenced_node_were_down(tmp_path):
     assert "g_files" in line
 
 
+def test_the_title_begins_with_the_service_whose_stop_failed(tmp_path):
+    with log_view(tmp_path, "04", "node02") as case:
+        assert postmortem(case).startswith("# g_portal ")
+
+
 def test_a_fencing_without_a_device_follows_the_loss_which_is_no_shutdown(tmp_path):
     with log_view(tmp_path, "05", "node01") as case:
         text = postmortem(case)
     assert "lost power or its network; then node02 cannot be fenced: fence is disabled" in text.splitlines()[0]
     assert "on purpose" not in text
+    assert form_row(text, "Cause").count("fence is disabled") == 1
 
 
 @each_case(["everyday/05-power-loss-fence-device-disabled"])

@@ -195,9 +195,7 @@ def _cannot_fence_finding(
         remedy = _with_fencing(data, node, remedy)
     refusals = refused.results[:2] if refused else ()
     loss_reports = departure.reports[:1] if departure else ()
-    offers = _no_device_causes(
-        node, unusable, Phrase.joined(_cause_sentences(ineligible, unusable)), has_no_devices=has_no_devices
-    )
+    offers = _no_device_causes(node, unusable, ineligible, has_no_devices=has_no_devices)
     facts = ids_of(failed, lasting_absence(data, node))
     if departure and episodes(data)[departure].fact.lasts:
         trouble = as_state(trouble_of_episode(data, episodes(data)[departure]), facts=facts)
@@ -223,15 +221,18 @@ def _cannot_fence_finding(
 
 
 def _no_device_causes(
-    node: str, unusable: list[UnusableDevice], details: str, *, has_no_devices: bool
+    node: str, unusable: list[UnusableDevice], ineligible: list[Event], *, has_no_devices: bool
 ) -> Iterator[Cause]:
     """Offer the reasons why the cluster has no device for a node."""
+    details = Phrase.joined(_cause_sentences(ineligible, unusable))
     if has_no_devices:
         why = Phrase("fencing is on, and no fence device is configured")
         yield state_cause(Phrase("{node} cannot be fenced: {why}", node=node, why=why), CERTAIN, details)
     for device in unusable:
         if device.remedy:
-            yield state_cause(Phrase("{node} cannot be fenced: {why}", node=node, why=device.why), LIKELY, details)
+            others = [each for each in unusable if each is not device]
+            rest = Phrase.joined(_cause_sentences(ineligible, others))
+            yield state_cause(Phrase("{node} cannot be fenced: {why}", node=node, why=device.why), LIKELY, rest)
     clause = Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
     yield state_cause(clause, LIKELY if unusable else CAUSE_UNKNOWN, details, open_question=WHAT_LED_TO_IT)
 
