@@ -19,7 +19,7 @@ def has_run_with_same_edit(data: ClusterData, trouble: Trouble, edit: Clue) -> b
         return False
     for node in set(known_nodes(data)) - {trouble.node}:
         run = last_good_run(data, trouble.resource, node, trouble.time_us)
-        if run is None:
+        if run is None or run.first.operation != "start":  # it may have been running since before the edit
             continue
         for change in changes_on_node(data, node):
             is_at_same_time = abs(change.time_us - microseconds(edit.time)) <= CAUSE_TO_EFFECT

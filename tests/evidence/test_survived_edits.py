@@ -19,6 +19,7 @@ EDIT = "vi /etc/web/web.ini"
     [
         (sudo(101, EDIT, node="blue") + start(200, node="blue"), True),
         (start(50, node="blue") + sudo(101, EDIT, node="blue"), False),
+        (sudo(101, EDIT, node="blue") + result(200, "monitor", node="blue"), False),
         (sudo(101, "vi /etc/motd", node="blue") + start(200, node="blue"), False),
     ],
 )
