@@ -29,7 +29,7 @@ group shop web
         ("crm resource refresh web", True),
         ("pcs resource cleanup db", False),
         ("crm_resource --cleanup --resource web --node blue", False),
-        ("crm_resource --cleanup --resource web --operation monitor", True),
+        ("crm_resource --cleanup --resource web --operation monitor --interval 10s", True),
         ("crm_resource --cleanup --resource web --operation start", False),
         ("pcs resource cleanup web operation=start", False),
         ("crm_resource --refresh --resource web --operation start", True),

@@ -9,7 +9,7 @@ import re
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
 from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
-from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.core import Snapshot, base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
@@ -88,12 +88,18 @@ def unconfirmed_clean_up(data: ClusterData, ban: Fact) -> Fact | None:
 def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
     """Say whether a log line or the last status shows, well after `time_us`, the failures on which `ban` rests."""
     since_us, status = time_us + SLOW_COMMAND, last_status(data)
-    is_counted = any((base_name(count.resource), count.node) == (ban.resource, ban.node) for count in data.fail_counts)
-    is_status_later = status is not None and status.order_us > since_us
-    if is_counted and is_status_later:
+    if status and status.order_us > since_us and _lists_failure(data, status.snapshot, ban):
         return True
     lines = events_about(data, [str(ban.resource)], "fail-count", "banned-by-failures")
     return any(line.node == ban.node for line in between(lines, since_us, END_OF_TIME))
+
+
+def _lists_failure(data: ClusterData, status: Snapshot, ban: Fact) -> bool:
+    """Say whether `status` has a fail count or a failed action for the resource and the node of `ban`."""
+    listed = [each for each in data.failed_operations if any(source.file == status.file for source in each.sources)]
+    places = {(base_name(count.resource), count.node) for count in status.fail_counts}
+    places.update((base_name(operation.resource), operation.node) for operation in listed)
+    return (ban.resource, ban.node) in places
 
 
 def _clears(data: ClusterData, action: Action, ban: Fact) -> bool:

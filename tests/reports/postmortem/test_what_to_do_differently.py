@@ -100,10 +100,10 @@ def test_a_standby_in_sudos_log_counts_though_the_other_one_was_ended(tmp_path):
     assert title(folder).endswith("node02 was still in standby when node01 was put in standby")
 
 
-def stranded_by_old_failure(folder, *later):
+def stranded_by_old_failure(folder, *later, **files):
     old = *operation(2, "start", "node02", "error"), logged(4, OLD_BAN, "schedulerd"), *operation(5, "stop", "node02")
     outage = sudo(999, "pcs node standby node01"), *stranded(1000), sudo(1199, "pcs node unstandby node01")
-    return bundle(folder, *old, *outage, *operation(1200, "start", "node01"), *later)
+    return bundle(folder, *old, *outage, *operation(1200, "start", "node01"), *later, **files)
 
 
 @pytest.mark.parametrize(
@@ -117,6 +117,20 @@ def stranded_by_old_failure(folder, *later):
 def test_an_old_failure_is_not_said_to_stand_after_a_clean_up_that_only_sudo_shows(tmp_path, later, state):
     [row] = [row for row in review(stranded_by_old_failure(tmp_path, *later)) if row.startswith("| An earlier failure")]
     assert state in row
+
+
+def test_an_old_failure_stands_if_a_status_without_fail_counts_lists_it_after_the_clean_up(tmp_path):
+    status = [
+        "Current DC: node01 (version 2.0.1) - partition with quorum",
+        "Last updated: Mon Nov 23 01:30:00 2026",
+        "Online: [ node01 node02 ]",
+        " shop\t(ocf::heartbeat:Dummy):\tStarted node01",
+        "Failed Resource Actions:",
+        "* shop_start_0 on node02 'error' (1): call=9, status=complete, last-rc-change='Mon Nov 23 00:00:02 2026'",
+    ]
+    folder = stranded_by_old_failure(tmp_path, sudo(1300, "pcs resource cleanup shop"), **{"crm_mon.txt": status})
+    [row] = [row for row in review(folder) if row.startswith("| An earlier failure")]
+    assert "Still stands" in row
 
 
 def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
