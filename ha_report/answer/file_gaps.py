@@ -15,13 +15,14 @@ from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.evidence.said import partly_searched_logs
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
-from ha_report.facts.all_facts import facts_of
+from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failed_facts
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.trouble_pieces import is_sign_of_outage
+from ha_report.incidents.typed_requests import disables
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.wording.times import is_vague, time_formatter
@@ -80,7 +81,16 @@ def _is_unexplained_pause(data: ClusterData, unseen: Fact) -> bool:
         return False
     if is_vague(unseen.begin) or is_vague(unseen.end):
         return False
-    return unseen.span[1] - order_of(unseen) > SETTLED and not is_sign_of_outage(data, unseen)
+    if unseen.span[1] - order_of(unseen) <= SETTLED or is_sign_of_outage(data, unseen):
+        return False
+    return not _was_disabled(data, unseen)
+
+
+def _was_disabled(data: ClusterData, stop: Fact) -> bool:
+    """Say whether somebody had just told the cluster to stop the resource of `stop`, or another part of its service."""
+    service = service_of(data, str(stop.resource))
+    commands = facts_during(data, (order_of(stop) - SETTLED, order_of(stop)), FactKind.CHANGED)
+    return any(disables(data, command, part) for command in commands for part in (service.resources if service else ()))
 
 
 def _skipped_lines(data: ClusterData, findings: Sequence[Finding]) -> Iterator[str]:

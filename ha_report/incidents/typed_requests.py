@@ -6,6 +6,7 @@ from ha_report.cluster.model.core import TRUE
 from ha_report.facts.model import Fact
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
+from ha_report.history.settings.lineage import lineage_of
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.typed_commands import meaning_of
 
@@ -46,6 +47,16 @@ def _node_of_standby(data: ClusterData, fact: Fact, *, is_on: bool) -> str | Non
         if is_standby and ((action.value or "").lower() in TRUE) == is_on:
             return action.node or fact.node
     return None
+
+
+def disables(data: ClusterData, fact: Fact, resource: str) -> bool:
+    """Say whether the command in `fact` tells the cluster to stop `resource`, or a group or clone around that."""
+    for action in actions_of(data, fact):
+        sets_role = action.verb is Verb.SET_META and action.name == "target-role"
+        is_stop = sets_role and (action.value or "").lower() == "stopped"
+        if is_stop and action.resource in lineage_of(data).levels(resource):
+            return True
+    return False
 
 
 def bans_resource(data: ClusterData, fact: Fact) -> bool:

@@ -178,7 +178,11 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
     sets = (
         run for similar in grouped(compared, _key_without_resource).values() for run in in_runs(similar, _joins_group)
     )
-    ordered = sorted(_merge_across_nodes(sets), key=lambda similar: positions[similar[0].id])
+
+    def position(similar: list[Fact]) -> int:
+        return positions[similar[0].id]
+
+    ordered = sorted(_merge_across_nodes(sorted(sets, key=position)), key=position)
     return [[originals[positions[fact.id]] for fact in similar] for similar in ordered]
 
 

@@ -8,6 +8,7 @@ from ha_report.facts.of_failures import failures_by_fact
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.knowledge.actions import Verb
+from tests.diagnosis.causes.failed_restarts import sudo
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import (
@@ -18,6 +19,7 @@ from tests.support.excerpts import (
     line,
     result,
     row,
+    scheduler,
     stack_started,
     start,
     status,
@@ -112,5 +114,47 @@ def test_only_the_node_without_a_later_start_is_left_open(tmp_path):
     write(tmp_path, fault + on_blue + cleared + started(203), row("web", "Started red"), second=300)
     with data_of(tmp_path) as data:
         still_open = form_row(postmortem(Diagnosed(tmp_path, data)), "Open at")
-    assert "web has not started on blue since" in still_open
+    assert "web may still fail on blue" in still_open
     assert "could not start" not in still_open
+
+
+@pytest.mark.parametrize(("disabled", "is_noted"), [("db", False), ("mail", True)])
+def test_a_stop_that_somebody_asked_for_gets_no_note(tmp_path, disabled, is_noted):
+    incident = started(2) + result(100, "monitor", 7) + stopped(102) + started(104)
+    pause = sudo(498, f"pcs resource disable {disabled}") + stopped(500, "db") + started(600, "db")
+    write(
+        tmp_path, started(1, "db") + incident + pause, row("web", "Started red"), row("db", "Started red"), second=700
+    )
+    with data_of(tmp_path) as data:
+        assert ("db also stopped" in screen(Diagnosed(tmp_path, data))) is is_noted
+
+
+def cleared(second, node):
+    return line(
+        second, "red", "pacemaker-attrd", f"notice: Setting fail-count-web#start_0[{node}]: INFINITY -> (unset)"
+    )
+
+
+def ends_of_bans(folder):
+    with data_of(folder) as data:
+        rows = postmortem(Diagnosed(folder, data)).splitlines()
+    return [each for each in rows if "cleared or expired" in each]
+
+
+def test_the_clean_up_of_a_fatal_error_is_told_once(tmp_path):
+    fatal = controller(100, "red", "Result of start operation for web on red: 6 (not configured)")
+    fatal += scheduler(100, "Preventing web from restarting anywhere because of fatal failure (not configured)")
+    fatal += counted(100, "start", "red") + stopped(102)
+    write(tmp_path, fatal + cleared(200, "red") + started(300), row("web", "Started red"), second=400)
+    assert len(ends_of_bans(tmp_path)) == 1
+
+
+def test_each_of_two_clean_ups_on_all_nodes_is_told_once(tmp_path):
+    log = ""
+    for second, cleared_at in ((100, 200), (202, 208)):
+        for delay, node in enumerate(("red", "blue")):
+            log += result(second + delay, "start", 1, node=node) + counted(second + delay, "start", node)
+            log += stop(second + delay + 1, node=node)
+        log += cleared(cleared_at, "red") + cleared(cleared_at + 1, "blue")
+    write(tmp_path, log + started(300), row("web", "Started red"), second=400)
+    assert ["on blue and red" in each for each in ends_of_bans(tmp_path)] == [True, True]

@@ -317,7 +317,7 @@ def _expired_ban_links(data: ClusterData, incident: Incident) -> Iterator[Accoun
 
     If a typed command explains the end, the link is for that command.
     """
-    for bans in group_similar(_expired_bans(data, incident), by_end=True):
+    for bans in group_similar(sorted(_expired_bans(data, incident), key=_end_us), by_end=True):
         command = clearing_command(data, bans[0])
         if command:
             yield _clearing_link(command, fact_with_id(data, str(bans[0].follows)))
@@ -334,9 +334,13 @@ def _expired_bans(data: ClusterData, incident: Incident) -> Iterator[Fact]:
     for failure in last_failures.values():
         if failure.node in restarted or facts_following(data, failure, FactKind.CLEANED_UP):
             continue
-        for ban in facts_following(data, failure, FactKind.BANNED):
+        bans = facts_following(data, failure, FactKind.BANNED)
+        # A fatal error bans a resource from all nodes as well as from its own, and one clean-up ends both.
+        ends_everywhere = {ban.end for ban in bans if ban.node is None}
+        for ban in bans:
             has_ended = ban.end and ban.end.latest_us
-            if has_ended and not _may_have_gone_with_resource(data, ban):
+            is_repeat = ban.node is not None and ban.end in ends_everywhere
+            if has_ended and not (is_repeat or _may_have_gone_with_resource(data, ban)):
                 yield ban
 
 

@@ -254,7 +254,7 @@ def _open_trouble(finding: Finding) -> str:
     if nodes := nodes_awaiting_test(finding):
         return Phrase("The repair of {resource} on {nodes} is untested", resource=finding.resource, nodes=listed(nodes))
     if nodes := nodes_awaiting_repair(finding):
-        return Phrase("{resource} has not started on {node} since", resource=finding.resource, node=listed(nodes))
+        return Phrase("{resource} may still fail on {nodes}", resource=finding.resource, nodes=listed(nodes))
     return full_headline(finding)
 
 
