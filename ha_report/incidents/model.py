@@ -97,7 +97,9 @@ class Incident(NamedTuple):
         """The longest ongoing outage, or else the longest of all.  In a tie, the service that failed first wins."""
         ongoing = [outage for outage in self.outages if outage.end is None]
         longest = max(ongoing or self.outages, key=_comparable_length_us, default=None)
-        if ongoing or longest is None or not self.troubles:
+        if ongoing or longest is None:
+            return longest
+        if not self.troubles:
             return longest
         failed = self.troubles[0].resource
         tied = [outage for outage in self.outages if _was_down(outage, failed) and _is_tied_with(outage, longest)]
@@ -113,8 +115,11 @@ class Incident(NamedTuple):
         return downtimes
 
     def downtime_so_far(self, service: str) -> Bounds:
-        """Return the total downtime of a service up to the end of the files."""
-        return total_length(outage.elapsed for outage in outermost(self.outages) if outage.service == service)
+        """Return the total downtime of `service` up to the end of the files."""
+        outages = [outage for outage in outermost(self.outages) if outage.service == service]
+        ended = [outage for outage in outages if outage.end is not None]
+        past = without_overlaps(total_length(outage.elapsed for outage in ended), ended)
+        return total_length([past, *(outage.elapsed for outage in outages if outage.end is None)])
 
 
 def of_kind(facts: Iterable[Fact], *kinds: FactKind) -> list[Fact]:

@@ -88,7 +88,8 @@ def unconfirmed_clean_up(data: ClusterData, ban: Fact) -> Fact | None:
 def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
     """Say whether a log line or the last status shows, well after `time_us`, the failures on which `ban` rests."""
     since_us, status = time_us + SLOW_COMMAND, last_status(data)
-    if status and status.order_us > since_us and _lists_failure(data, status.snapshot, ban):
+    later_status = status if status and status.order_us > since_us else None
+    if later_status and _lists_failure(data, later_status.snapshot, ban):
         return True
     lines = events_about(data, [str(ban.resource)], "fail-count", "banned-by-failures")
     return any(line.node == ban.node for line in between(lines, since_us, END_OF_TIME))

@@ -339,8 +339,9 @@ def _expired_bans(data: ClusterData, incident: Incident) -> Iterator[Fact]:
         ends_everywhere = {ban.end for ban in bans if ban.node is None}
         for ban in bans:
             has_ended = ban.end and ban.end.latest_us
-            is_repeat = ban.node is not None and ban.end in ends_everywhere
-            if has_ended and not (is_repeat or _may_have_gone_with_resource(data, ban)):
+            if ban.node is not None and ban.end in ends_everywhere:
+                continue
+            if has_ended and not _may_have_gone_with_resource(data, ban):
                 yield ban
 
 
