@@ -22,7 +22,6 @@ LineFilter = Callable[[str], object]  # says whether a message is wanted, given 
 MAX_MESSAGE_LINES = 500  # further lines make another message
 _MAX_SEARCHED_LINES = 4096
 _MAX_KEPT_MESSAGES = 8192
-_MAX_KEPT_RANGE = 64  # lines; longer ranges are read only once, so their messages are not kept
 # Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
 _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
@@ -128,7 +127,6 @@ class MessageParser:
         """Return the messages that have the times of `lines`, which are among `numbers`."""
         section, kept = self._section_at(log, numbers.start), self._short_messages_of(log)
         beginnings = _beginnings_among(log, numbers, lines, kept)
-        keeps_messages = len(numbers) <= _MAX_KEPT_RANGE
         messages = []
         for number, text in beginnings.items():
             if number in kept:
@@ -140,7 +138,7 @@ class MessageParser:
                 message = self._message_in(section, time_us, part)
                 if message.text or not section.trace:
                     messages.append(message)
-                    if keeps_messages and parts == [[first]] and len(text) <= MAX_QUOTE_LENGTH:
+                    if parts == [[first]] and len(text) <= MAX_QUOTE_LENGTH:
                         kept[number] = message
         return messages
 
