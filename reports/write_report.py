@@ -1,9 +1,10 @@
 """Writes the files of a report: the page, report.json, report.md, postmortem.md and events.csv."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
+from tempfile import TemporaryFile
+from typing import IO, Any, NamedTuple
 
 from ha_report.files.destination import write_private
 from ha_report.files.postmortem_draft import marked_as_draft
@@ -41,13 +42,26 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     report = contents.report
     json_fields = report_json.encoded_fields(report)
     write_private(folder / "events.csv", events_csv.render(contents.events))
-    write_private(folder / "report.json", report_json.json_parts(report.events, json_fields))
     write_private(folder / "report.md", ticket.render(report, language))
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
-    with (folder / "events.csv").open(encoding="utf-8", newline="") as as_csv:
-        parts = iter(partial(as_csv.read, _CHARACTERS_AT_ONCE), "")
-        text = page.render(report, language, parts, json_fields, contents.logs)
+    # The page holds the events of both files again.  Reading them back is faster than encoding them, and needs no memory.
+    with (
+        (folder / "events.csv").open(encoding="utf-8", newline="") as as_csv,
+        TemporaryFile("w+", encoding="utf-8", newline="", dir=folder) as timeline,
+    ):
+        timeline.writelines(report_json.timeline_parts(report.events))
+        write_private(folder / "report.json", report_json.json_parts(_parts_of(timeline), json_fields))
+        text = page.render(
+            report, language, _parts_of(as_csv), json_fields, contents.logs, json_timeline=_parts_of(timeline)
+        )
     write_private(folder / "index.html", text)
+
+
+def _parts_of(file: IO[str]) -> Iterator[str]:
+    """Yield the text of `file` in parts, from the beginning."""
+    file.seek(0)
+    while part := file.read(_CHARACTERS_AT_ONCE):
+        yield part
 
 
 def page_alone(contents: ReportContents, language: str) -> str:

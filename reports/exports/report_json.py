@@ -43,7 +43,7 @@ SCHEMA = "ha-report/1"  # report.json begins with it
 
 def render(report: Report) -> str:
     """Return the text of report.json."""
-    return "".join(json_parts(report.events, encoded_fields(report)))
+    return "".join(json_parts(timeline_parts(report.events), encoded_fields(report)))
 
 
 def encoded_fields(report: Report) -> dict[str, str]:
@@ -54,13 +54,18 @@ def encoded_fields(report: Report) -> dict[str, str]:
     }
 
 
-def json_parts(events: EventTable, fields: dict[str, str]) -> Iterator[str]:
-    """Yield the text of report.json in parts, which can be written without being joined."""
+def timeline_parts(events: EventTable) -> Iterator[str]:
+    """Yield the JSON list of `events` in parts."""
+    yield from json_list(event_lines(events))
+
+
+def json_parts(timeline: Iterable[str], fields: dict[str, str]) -> Iterator[str]:
+    """Yield the text of report.json in parts, from those of the `timeline` and the other `fields`."""
     separator = "{\n"
     for key, text in fields.items():
         yield f"{separator}{as_json(key)}: "
         if key == "timeline":
-            yield from json_list(event_lines(events))
+            yield from timeline
         else:
             yield text
         separator = ",\n"

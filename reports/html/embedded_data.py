@@ -16,7 +16,7 @@ from markupsafe import Markup
 
 from ha_report.cluster.model.core import Source
 from reports.content.report_data import Report
-from reports.exports.report_json import as_json, encoded_fields, finding_entries, json_list, json_parts
+from reports.exports.report_json import as_json, encoded_fields, finding_entries, json_list, json_parts, timeline_parts
 from reports.html.findable_findings import findable_findings
 from reports.text.control_characters import encodable
 
@@ -70,7 +70,10 @@ def _compressed_block(name: str, parts: Iterable[str]) -> DataBlock:
 
 
 def report_blocks(
-    report: Report, json_fields: dict[str, str] | None = None, embedded: Mapping[str, Collection[int]] | None = None
+    report: Report,
+    json_fields: dict[str, str] | None = None,
+    embedded: Mapping[str, Collection[int]] | None = None,
+    json_timeline: Iterable[str] | None = None,
 ) -> list[DataBlock]:
     """Return the events for the scripts, and report.json for download, without the lines that the page lacks."""
     fields = json_fields or encoded_fields(report)
@@ -80,7 +83,7 @@ def report_blocks(
         fields = fields | {"findings": "".join(json_list(map(as_json, entries)))}
     return [
         data_block("events-data", event_columns(report)),
-        _json_block("report-data", json_parts(report.events, fields)),
+        _json_block("report-data", json_parts(json_timeline or timeline_parts(report.events), fields)),
     ]
 
 
@@ -118,7 +121,7 @@ def event_columns(report: Report) -> dict[str, Any]:
 def encode_column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
     """Return the distinct values, and for each row the number of its value."""
     numbers = {value: number for number, value in enumerate(dict.fromkeys(values))}
-    return {"values": list(numbers), "codes": [numbers[value] for value in values]}
+    return {"values": list(numbers), "codes": [*map(numbers.__getitem__, values)]}
 
 
 def time_deltas(times_us: Iterable[int | None]) -> list[int | None]:

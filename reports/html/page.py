@@ -109,11 +109,15 @@ def render(
     json_fields: dict[str, str] | None = None,
     logs: PageLogs | None = None,
     *,
+    json_timeline: Iterable[str] | None = None,
     links_files: bool = True,
 ) -> str:
-    """Return the text of index.html.  It embeds the lines of `events_csv`, and report.json, made of `json_fields` if given."""
+    """Return the text of index.html.  It embeds the lines of `events_csv`, and report.json.
+
+    `json_fields` and `json_timeline` are the parts of report.json, if they have been encoded already.
+    """
     texts = exported_texts(report, language_of(language))
-    blocks = report_blocks(report, json_fields, logs.lines if logs else None)
+    blocks = report_blocks(report, json_fields, logs.lines if logs else None, json_timeline)
     if logs:
         blocks += logs.blocks
     if events_csv:
