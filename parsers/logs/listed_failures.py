@@ -17,7 +17,7 @@ _MAX_LENGTH = 8192  # characters of a message
 
 def listed_failure(header: LineHeader, message: str) -> dict[str, str] | None:
     """Return the fields of a failed action, named like the groups of a pattern row; None for any other message."""
-    if header.host is None or not any(anchor in message for anchor in ANCHORS):
+    if header.host is None or not any(map(message.__contains__, ANCHORS)):
         return None
     entry = _LEAD_IN.sub("", message[:_MAX_LENGTH], count=1)
     failure = read_failure(entry) if ENTRY_START.match(entry) else None

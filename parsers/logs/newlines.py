@@ -33,6 +33,6 @@ def lines_with_hits(block: bytes, hits: Hits, number: int, block_offset: int) ->
             end = len(block)
         number += block.count(NEWLINE, counted_to, first)
         counted_to = first
-        text = block[first:end][:MAX_LINE_BYTES]
-        candidates.append(CandidateLine(number, text, (anchor,), block_offset + first))
+        fields = number, block[first:end][:MAX_LINE_BYTES], (anchor,), block_offset + first
+        candidates.append(tuple.__new__(CandidateLine, fields))  # as _make does, without a call for each of many lines
     return candidates

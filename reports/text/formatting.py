@@ -106,7 +106,7 @@ def result_text(failed: FailedOperation) -> str:
 def message_text(text: str) -> str:
     """Return a message without the technical details that Pacemaker appends after "|"."""
     if "|" in text:
-        return re.split(r"\s*\|\s", text, maxsplit=1)[0].strip()
+        return re.split(r"\|\s", text, maxsplit=1)[0].strip()
     return text.strip()
 
 

@@ -23,7 +23,9 @@ def is_alone(data: ClusterData, coverage: Coverage, node: str, time_us: int) -> 
 
     This takes the node's own log, and the log of a node that would have seen it join.
     """
-    starts = (start for start in _lone_starts(data).overlapping(time_us, time_us) if start.departure.node == node)
+    if not (overlapping := _lone_starts(data).overlapping(time_us, time_us)):
+        return False
+    starts = (start for start in overlapping if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
     # The logs of one collection end a little apart.
     return any(
