@@ -10,7 +10,7 @@ from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.translation import Phrase
 from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.unnoticed.all_faults import stops_clients, unnoticed_faults
-from ha_report.evidence.unnoticed.model import Ailment
+from ha_report.evidence.unnoticed.model import SLOT_FILLERS, Ailment
 from ha_report.evidence.unnoticed.refused_clients import RefusalRun, refusal_runs
 from ha_report.facts.lapse import Lapse
 from ha_report.history.periods import history_of
@@ -31,6 +31,8 @@ _CLAUSES = {
     Ailment.AT_LIMIT: Phrase("it had as many clients as its configuration allows"),
     Ailment.SILENT: Phrase("it did not answer two status queries in time"),
 }
+_KINDS_FILLING_SLOTS = {ailment.value for ailment in SLOT_FILLERS}
+_KINDS_HOLDING_CLIENTS = (Ailment.COMMITS_WAIT.value, Ailment.FLOW_CONTROL.value)
 
 
 def ailment_lapses(data: ClusterData) -> Iterator[Lapse]:
@@ -60,8 +62,11 @@ def ailment_lapses(data: ClusterData) -> Iterator[Lapse]:
 
 
 def with_refusals(data: ClusterData, seen: Sequence[Lapse]) -> list[Lapse]:
-    """Add the runs of refused clients to what looks have `seen`.  A run dates a lack of slots, and the look proves it."""
-    full = [lapse for lapse in seen if lapse.kind in (Ailment.NO_SLOTS.value, Ailment.AT_LIMIT.value)]
+    """Add the runs of refused clients to what looks have `seen`.  A run dates a lack of slots, and the look proves it.
+
+    If the look shows that clients hang, that is the cause, and the refusals are a symptom.
+    """
+    full = [lapse for lapse in seen if lapse.kind in _KINDS_FILLING_SLOTS]
     lapses, dated = [], set()
     for run in refusal_runs(data):
         looks = [lapse for lapse in full if _was_seen_during(run, lapse)]
@@ -72,7 +77,8 @@ def with_refusals(data: ClusterData, seen: Sequence[Lapse]) -> list[Lapse]:
         end = None if any(look.end is None for look in looks) else run.end
         # Slots also fill up with clients that hang, so the outage can be older than the first refusal.
         begin = within(None, run.first.time_us) if run.first.row.limit else run.begin
-        lapses.append(Lapse(run.resource, begin, end, is_certain, run.sentence, run.node, sources))
+        why = next((look.why for look in looks if look.kind in _KINDS_HOLDING_CLIENTS), run.sentence)
+        lapses.append(Lapse(run.resource, begin, end, is_certain, why, run.node, sources))
     return [*lapses, *(lapse for lapse in seen if lapse not in dated)]
 
 

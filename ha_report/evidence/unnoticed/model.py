@@ -29,6 +29,10 @@ class Ailment(Enum):
 PAUSES = (Ailment.SETTING_TOO_LOW, Ailment.REPLAY_PAUSED)
 
 
+# With these, a server's connections are used up, or soon will be.
+SLOT_FILLERS = (Ailment.COMMITS_WAIT, Ailment.FLOW_CONTROL, Ailment.NO_SLOTS, Ailment.AT_LIMIT)
+
+
 class UnnoticedFault(NamedTuple):
     """An ailment of one instance when the files were collected."""
 

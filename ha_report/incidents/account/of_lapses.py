@@ -63,7 +63,10 @@ def _leads_up_to(work: Incident, service: str, lapse: Lapse) -> bool:
 
 def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
     """Return the services that a finding is about."""
-    names = finding.resource, *finding.claim.resources, *finding.claim.outages
+    claim = finding.claim
+    names = [finding.resource, *claim.resources, *claim.outages]
+    if claim.at_end.is_live_warning and claim.reasoning.trouble_id:  # only the trouble names a running resource
+        names.append(claim.reasoning.trouble_id.resource)
     return {client_service_name(data, name) for name in names if name}
 
 

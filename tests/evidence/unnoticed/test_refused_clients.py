@@ -10,9 +10,11 @@ from ha_report.knowledge.base import refusals
 from tests.evidence.unnoticed.database_bundles import LOGS, START, bundle, logged, reading, seconds_of
 from tests.support.each_row import for_each
 from tests.support.outputs import printed, unwrapped
+from tests.support.outputs_agree import full_report
 
 READY = logged("LOG:  database system is ready to accept connections", START)
 NO_ENTRY = 'FATAL:  no pg_hba.conf entry for host "192.0.2.7", user "shop", database "shop", no encryption'
+NO_SLOT = "FATAL:  sorry, too many clients already"
 STRANGER = NO_ENTRY.replace("192.0.2.7", "192.0.2.99")
 BAD_LOGIN = 'FATAL:  password authentication failed for user "{}"'
 RUN = range(400, 461)
@@ -50,6 +52,33 @@ def test_the_list_tells_a_lasting_run_once(tmp_path):
     listing = unwrapped(printed("list", bundle(tmp_path, 460, [*READY, *logged(NO_ENTRY, *RUN)])))
     assert "at most 61 s so far shop may have been down" in listing
     assert listing.count("pg_hba.conf") == 1
+
+
+def report_with_look(folder, refusal, *answer):
+    with reading(bundle(folder, 460, [*READY, *logged(refusal, *RUN)], answer=answer)) as data:
+        return full_report(data, findings_of(data))
+
+
+def test_refusals_for_lack_of_slots_date_the_outage_of_waiting_commits(tmp_path):
+    report = report_with_look(tmp_path, NO_SLOT, "waiting_commit 7 1")
+    [row] = report.overview.unnoticed
+    assert "commits waited" in row.cause
+    assert report.postmortem.form[0].contents.startswith("shop has been down for 60 s to 6 min so far")
+
+
+def test_waiting_commits_do_not_explain_other_refusals(tmp_path):
+    row = report_with_look(tmp_path, NO_ENTRY, "waiting_commit 7 1").overview.unnoticed[-1]
+    assert "pg_hba.conf" in row.cause
+    assert not row.is_certain
+
+
+def test_the_postmortem_has_the_row_of_its_service_even_if_that_rests_on_other_lines(tmp_path):
+    with reading(bundle(tmp_path, 460, [*READY, *logged(NO_SLOT, *RUN)], answer=["suspended 8 server"])) as data:
+        report = full_report(data, [each for each in findings_of(data) if each.rule == "service-not-serving"])
+    [row] = report.overview.unnoticed
+    assert "suspended" in report.headline.text
+    assert "refusing clients" in row.cause
+    assert report.postmortem.form[0].contents.startswith("shop may have been down")
 
 
 def test_a_run_that_has_stopped_is_over_at_once(tmp_path):

@@ -16,7 +16,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
-from ha_report.evidence.unnoticed.model import Ailment
+from ha_report.evidence.unnoticed.model import SLOT_FILLERS
 from ha_report.evidence.unnoticed.refused_clients import RefusalRun, refusal_runs
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.confidence import CERTAIN
@@ -26,7 +26,6 @@ from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step
 
 _MAX_RUNS = 20  # the latest get a finding; `list` has all
-_FILL_THE_SLOTS = (Ailment.COMMITS_WAIT, Ailment.FLOW_CONTROL, Ailment.NO_SLOTS, Ailment.AT_LIMIT)
 
 
 @rule("clients-refused")
@@ -40,7 +39,7 @@ def _follows_from_known_fault(data: ClusterData, run: RefusalRun) -> bool:
     """Say whether service-not-serving tells why the connections are used up."""
     fault = unnoticed_faults(data).get((run.resource, run.node))
     is_full = run.end is None and run.first.row.limit == "connections"
-    return is_full and fault is not None and fault.ailment in _FILL_THE_SLOTS
+    return is_full and fault is not None and fault.ailment in SLOT_FILLERS
 
 
 def _finding(data: ClusterData, run: RefusalRun) -> Finding:
