@@ -50,10 +50,15 @@ def fences_by_watchdog(data: ClusterData) -> bool:
 
 def device_for(data: ClusterData, node: str) -> str | None:
     """Return the fence device that can fence a node by its configuration; None where several or none may."""
+    candidates = candidate_devices(data, node)
+    return candidates[0] if len(candidates) == 1 else None
+
+
+def candidate_devices(data: ClusterData, node: str) -> list[str]:
+    """Return the fence devices whose configuration names `node`, or else the devices that name no node."""
     devices = fence_devices(data)
     naming_node = [device for device in devices if node in _targets(data, device)]
-    candidates = naming_node or [device for device in devices if not _targets(data, device)]
-    return candidates[0] if len(candidates) == 1 else None
+    return naming_node or [device for device in devices if not _targets(data, device)]
 
 
 def _targets(data: ClusterData, device: str) -> set[str]:

@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.cluster.nodes.fence_devices import fence_devices
+from ha_report.cluster.nodes.fence_devices import candidate_devices
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
@@ -32,7 +32,6 @@ from ha_report.incidents.nowhere_to_run import change_at, obstacles_during
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.incidents.typed_requests import bans_resource, moves_off, node_put_in_standby
 from ha_report.results.claim import Topic
-from ha_report.results.finding import Finding
 
 _MAX_STATES = 2  # that a title has room for
 _LONGEST_REASON = 100  # characters, likewise
@@ -264,7 +263,8 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
             clause: str = Phrase("the cluster could not fence {node}", node=link.node)
             if finding and finding.is_explained:
                 clause = finding.wording.gist.with_failure or finding.headline
-            origin = _disabling_of_device(data, finding, link.time.time_us) if finding else None
+            devices = [finding.resource] if finding and finding.resource else candidate_devices(data, str(link.node))
+            origin = _disabling_of_devices(data, devices, link.time.time_us or 0)
             return [Hindrance(HindranceKind.FAILED_FENCING, clause, link.statement.facts, origin, claim=link.claim)]
     for link, finding in later:
         if not finding:
@@ -277,11 +277,14 @@ def _second_failures(data: ClusterData, account: IncidentAccount) -> Sequence[Hi
     return []
 
 
-def _disabling_of_device(data: ClusterData, failed_fencing: Finding, failed_us: int | None) -> DatedStatement | None:
-    """Return the edit for which the device of `failed_fencing` was disabled at `failed_us`."""
-    named = (name for name in values_in(failed_fencing.headline) if name in fence_devices(data))
-    device = failed_fencing.resource or next(named, "")
-    for span in history_of(data).disabled_spans.get(device, ()):
-        if span.begin_us <= (failed_us or 0) < span.end_us and (edit := change_at(data, span.begin_us)):
-            return dated(edit)
-    return None
+def _disabling_of_devices(data: ClusterData, devices: Sequence[str], failed_us: int) -> DatedStatement | None:
+    """Return the edit that disabled the last of `devices`, if all were disabled at `failed_us`."""
+    begins_us = []
+    for device in devices:
+        spans = history_of(data).disabled_spans.get(device, ())
+        span = next((span for span in spans if span.begin_us <= failed_us < span.end_us), None)
+        if span is None:
+            return None
+        begins_us.append(span.begin_us)
+    edit = change_at(data, max(begins_us)) if begins_us else None
+    return dated(edit) if edit else None

@@ -13,6 +13,7 @@ from ha_report.history.changes.all_changes import changes_of
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
 _SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
 _SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
+_PLACEHOLDER_AFTER_FULL_STOP = lazy_compile(r"\. \{(\w+)")
 _HOME = lazy_compile(r"(?<=/home/)[\w.@-]+")
 
 
@@ -58,11 +59,11 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
         )
         return Phrase.joined(parts, text.gap)
     words: dict[str, str] = {}
+    sentence_openers = _PLACEHOLDER_AFTER_FULL_STOP.findall(text.template)
     for name, word in text.words.items():
         follows_label = (text.template, name) == ("{label}: {text}", "text")
         is_subject = text.template.startswith("{" + name)
-        follows_sentence = f". {word}" in text
-        leads = follows_label or follows_sentence or (is_first and is_subject)
+        leads = follows_label or name in sentence_openers or (is_first and is_subject)
         person = Phrase("An administrator") if leads else Phrase("an administrator")
         if name == "user" and word in accounts:
             words[name] = person
