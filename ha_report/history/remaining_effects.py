@@ -40,8 +40,8 @@ from ha_report.history.operations.repeats import recovery_after
 from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start, run_intervals_of
-from ha_report.history.settings.failures import failure_fold, key_of_failure, records_of_failure, restart_records
-from ha_report.history.settings.model import Period
+from ha_report.history.settings.failures import failure_fold, records_of_failure, restart_records
+from ha_report.history.settings.model import Period, key_of_failure
 from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.history.transcripts import transcripts_of
 

@@ -6,6 +6,8 @@ from ha_report.cluster.model.core import TRUE
 from ha_report.facts.model import Fact
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
+from ha_report.history.model import BanCause
+from ha_report.history.settings.clean_ups import selects_operation
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.typed_commands import meaning_of
@@ -23,12 +25,15 @@ def actions_of(data: ClusterData, fact: Fact) -> list[Action]:
 def clears_other_operation(data: ClusterData, action: Action, ban: Fact) -> bool:
     """Say whether `action` is a clean-up for only one operation, and the failure behind `ban` is of another.
 
-    A refresh ignores the option that names the operation.
+    A monitor with another interval is another operation.  A clean-up that names no resource resets all fail counts,
+    whichever operation it names (attrd_failure_regex() in Pacemaker).
     """
     failure = failures_by_fact(data).get(ban.follows or "")
     if failure is None or action.verb is not Verb.CLEAR_FAILURES:
         return False
-    return action.name not in (None, failure.operation)
+    if action.resource is None and ban.ban_cause is BanCause.FAILURES:
+        return False
+    return not selects_operation(data, action, failure.first)
 
 
 def node_put_in_standby(data: ClusterData, fact: Fact) -> str | None:

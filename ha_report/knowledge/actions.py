@@ -51,9 +51,10 @@ class Verb(Enum):
 
     UNKNOWN = "unknown"  # it was typed, and may have changed any setting
 
-    # resource, node, name: of an operation; None stands for all.  value: "alone", without the rest of its group
+    # resource, node, name: of an operation; None stands for all.  value: "alone", without the rest of its group.
+    # interval: of that operation; None stands for 0, not for all
     CLEAR_FAILURES = "clear failures"
-    REPROBE = "reprobe"  # likewise
+    REPROBE = "reprobe"  # likewise, but always for all operations
     DELETE_RESOURCE = "delete resource"  # resource
     RESTART = "restart"  # resource, node
     SET_PARAMETER = "set parameter"  # resource, name, value; without a value it is deleted
@@ -122,6 +123,7 @@ class Action(NamedTuple):
     node: str | None = None
     name: str | None = None
     value: str | None = None
+    interval: str | None = None  # as typed, such as "10s"
 
     @property
     def only_reads(self) -> bool:

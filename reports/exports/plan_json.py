@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ha_report.knowledge.actions import Place
+from ha_report.knowledge.actions import Action, Place
 from ha_report.results.step import Outcome, Step, Steps
 from reports.findings.remedy_steps import labelled_commands
 
@@ -35,11 +35,21 @@ def _choice_entry(step: Step) -> dict[str, Any]:
             "place": None if command.nodes else (command.place or Place.UNKNOWN).value,
             "effect": command.effect,
             "effect_is_certain": command.is_effect_certain,
-            "action": command.action._asdict() | {"verb": command.action.verb.value},
+            "action": _action_entry(command.action),
         }
         for command, shown in zip(step.commands, labelled_commands(step), strict=True)
     ]
     return {"text": step.full_sentence, "commands": commands}
+
+
+def _action_entry(action: Action) -> dict[str, str | None]:
+    return {
+        "verb": action.verb.value,
+        "resource": action.resource,
+        "node": action.node,
+        "name": action.name,
+        "value": action.value,
+    }
 
 
 def _outcome_entry(outcome: Outcome) -> dict[str, Any]:

@@ -4,6 +4,8 @@ import pytest
 
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.history.settings.failures import failure_fold
+from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.account.commands import clearing_command
 from tests.diagnosis.causes.failed_restarts import sudo
 from tests.support.cluster_data import data_of
@@ -30,6 +32,14 @@ group shop web
         ("pcs resource cleanup db", False),
         ("crm_resource --cleanup --resource web --node blue", False),
         ("crm_resource --cleanup --resource web --operation monitor --interval 10s", True),
+        ("crm_resource --cleanup --resource web --operation monitor", False),
+        ("crm_resource --cleanup --resource web --operation monitor --interval 20s", False),
+        ("crm_resource --cleanup --operation monitor", True),
+        ("pcs resource cleanup web operation=monitor", False),
+        ("pcs resource cleanup web operation=monitor interval=10", True),
+        ("pcs resource cleanup web interval=20s", True),
+        ("crm_failcount -D -r web -N red -n monitor", False),
+        ("crm_failcount -D -r web -N red -n monitor -I 10000ms", True),
         ("crm_resource --cleanup --resource web --operation start", False),
         ("pcs resource cleanup web operation=start", False),
         ("crm_resource --refresh --resource web --operation start", True),
@@ -44,7 +54,9 @@ def test_a_clean_up_ends_the_bans_that_it_covers(tmp_path, command, clears):
         assert (clearing_command(data, ban) is not None) is clears
 
 
-@pytest.mark.parametrize(("operation", "is_credited"), [("start", True), ("monitor", False)])
+@pytest.mark.parametrize(
+    ("operation", "is_credited"), [("start", True), ("monitor", False), ("start interval=10s", False)]
+)
 def test_only_a_clean_up_of_starts_ends_the_outage_after_failed_starts(tmp_path, operation, is_credited):
     log = start(1) + stop(50)
     for second, node in ((100, "red"), (104, "blue")):
@@ -54,3 +66,37 @@ def test_only_a_clean_up_of_starts_ends_the_outage_after_failed_starts(tmp_path,
     (tmp_path / "messages").write_text(log)
     (tmp_path / "crm.txt").write_text(CONFIGURATION)
     assert ("By hand: ann ran" in wide_list(tmp_path)) is is_credited
+
+
+SESSION = """\
+[root@red ~]# crm_mon -1
+Stack: corosync
+Current DC: red (version 2.0.1) - partition with quorum
+Last updated: Mon May  4 10:05:00 2026
+
+Online: [ blue red ]
+
+ web\t(ocf::heartbeat:Dummy):\tStarted blue
+
+Failed Resource Actions:
+* web_monitor_{interval_ms} on red 'unknown error' (1): call=9, status=complete, exitreason='',
+    last-rc-change='Mon May  4 10:01:40 2026', queued=0ms, exec=0ms
+[root@red ~]# crm_resource {options}
+"""
+
+
+@pytest.mark.parametrize(
+    ("interval_ms", "options", "stays"),
+    [
+        (10000, "-C -r web -n monitor", True),
+        (10000, "-C -r web -N red -n monitor", True),
+        (10000, "-C -r web -n monitor -I 10s", False),
+        (10000, "-R -r web -n start", False),
+        (0, "-C -r web -n monitor", False),
+        (0, "-C -r web -n monitor -I 10s", True),
+    ],
+)
+def test_a_pasted_clean_up_erases_only_the_failures_with_its_interval(tmp_path, interval_ms, options, stays):
+    (tmp_path / "session.txt").write_text(SESSION.format(interval_ms=interval_ms, options=options))
+    with data_of(tmp_path) as data:
+        assert failure_fold(data).settings[SettingKey(Kind.FAILURE, "web", "red", "monitor")].value is stays

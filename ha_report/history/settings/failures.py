@@ -20,7 +20,7 @@ from ha_report.history.nodes.fencing import fencings
 from ha_report.history.operations.folded_failures import proven_inferred_operations
 from ha_report.history.settings.fold import Fold
 from ha_report.history.settings.from_commands import requests_of
-from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
+from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord, key_of_failure
 from ha_report.history.settings.order import PlacedStatus, logged, placed_statuses, position_in_session
 from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.history.transcripts import transcripts_of
@@ -41,11 +41,6 @@ def failure_fold(data: ClusterData) -> Fold:
     restarts = [record for node in nodes for record in restart_records(data, node)]
     erasures = [*_logged_erasures(data), *restarts, *_gone_with_nodes(data, failed), *_no_longer_listed(data)]
     return Fold([*failed, *erasures, *requests_of(data, Kind.FAILURE)])
-
-
-def key_of_failure(operation: FailedOperation) -> SettingKey:
-    """Return the key under which the failed `operation` is on record."""
-    return SettingKey(Kind.FAILURE, base_name(operation.resource), operation.node or "", operation.operation)
 
 
 def key_of_count(count: FailCount) -> SettingKey:

@@ -12,6 +12,7 @@ from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
 from ha_report.common.times import microseconds
+from ha_report.history.settings.clean_ups import keys_spared_by
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Position, SettingRecord
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
@@ -63,8 +64,12 @@ def _requests(data: ClusterData, command: TypedCommand, action: Action) -> Itera
     """Yield the records for `action`, with the position, time and line of the `command` that asked for the action."""
     position = position_in_session(data, command.source) or Position(END_OF_TIME)
     time = Bounds(command.earliest_us, command.latest_us)
+    spared = keys_spared_by(data, action)
     for request in records_of_action(action, lineage_of(data)):
+        if request.key in spared:
+            continue
         record = request._replace(position=position, time=time, source=command.source, command=command)
+        record = record._replace(spared=record.spared | spared)
         if record.value and record.key.kind in CONSTRAINT_KINDS:
             record = record._replace(constraint=_constraint(record, action, command))
         yield record

@@ -8,7 +8,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Constraint
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import FailedOperation, Source, base_name
 from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.history.model import BanCause
 from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds
@@ -52,6 +52,11 @@ class SettingKey(NamedTuple):
 
 CLUSTER_MAINTENANCE = SettingKey(Kind.MAINTENANCE)
 UNMANAGED_BY_DEFAULT = SettingKey(Kind.UNMANAGED_BY_DEFAULT)
+
+
+def key_of_failure(operation: FailedOperation) -> SettingKey:
+    """Return the key under which the failed `operation` is on record."""
+    return SettingKey(Kind.FAILURE, base_name(operation.resource), operation.node or "", operation.operation)
 
 
 class Holder(NamedTuple):

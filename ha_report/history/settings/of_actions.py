@@ -136,6 +136,8 @@ def _clean_up_requests(action: Action, lineage: Lineage) -> Iterator[SettingReco
         names = [*(lineage.members(resource) if action.value == "alone" else lineage.cleaned_with(resource))]
     for name in names:
         yield _request(SettingKey(Kind.FAILURE, name, action.node, action.name), value=False)
+    if action.name and not action.resource:  # without a resource, the operation does not limit the fail counts
+        yield _request(SettingKey(Kind.FAILURE, None, action.node, ""), value=False)
 
 
 def _constraint_requests(action: Action) -> Iterator[SettingRecord]:

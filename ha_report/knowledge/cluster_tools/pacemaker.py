@@ -53,7 +53,7 @@ def actions_of(tool: str, arguments: Sequence[str]) -> Actions | None:
     if "update" not in options and "delete" not in options:
         return [READ]
     if tool == "crm_failcount":
-        return [Action(Verb.CLEAR_FAILURES, options.get("resource"), options.get("node"), options.get("operation"))]
+        return requests.clearing(Verb.CLEAR_FAILURES, options.get("resource"), options.get("node"), options)
     return _attribute_actions(tool, options)
 
 
@@ -91,7 +91,7 @@ def _resource_actions(options: dict[str, str]) -> Actions | None:
     resource, node = options.get("resource"), options.get("node")
     if "cleanup" in options or "refresh" in options:
         verb = Verb.CLEAR_FAILURES if "cleanup" in options else Verb.REPROBE
-        return [Action(verb, resource, node, options.get("operation"), "alone" if "force" in options else None)]
+        return requests.clearing(verb, resource, node, options, is_alone="force" in options)
     if "clear" in options:
         return [Action(Verb.CLEAR_BANS, resource, node, value="expired" if "expired" in options else None)]
     if resource is None:

@@ -71,7 +71,7 @@ def _resource_actions(subcommand: str, words: list[str], options: dict[str, str]
         case "cleanup" | "refresh", _:
             is_strict = "--strict" in options  # unlike that of crm_resource, its --force does not spare the group
             verb = Verb.CLEAR_FAILURES if subcommand == "cleanup" else Verb.REPROBE
-            return [Action(verb, next(iter(names), None), node, pairs.get("operation"), "alone" if is_strict else None)]
+            return requests.clearing(verb, next(iter(names), None), node, pairs, is_alone=is_strict)
         case "failcount", ["reset", *rest]:
             return _resource_actions("cleanup", [*rest, *(word for word in words if "=" in word)], options)
         case "delete" | "remove", [_, *_]:

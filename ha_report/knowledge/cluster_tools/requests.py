@@ -17,6 +17,16 @@ def node_attribute(nodes: Iterable[str], name: str, value: str | None, lifetime:
     return [Action(verb, node=node, name=name, value=value) for node in targets]
 
 
+def clearing(
+    verb: Verb, resource: str | None, node: str | None, options: Mapping[str, str | None], *, is_alone: bool = False
+) -> Actions:
+    """Return the clean-up or refresh (`verb`) of `resource` on `node`.  Only a clean-up heeds an operation in `options`."""
+    action = Action(verb, resource, node, value="alone" if is_alone else None)
+    if verb is Verb.CLEAR_FAILURES:
+        action = action._replace(name=options.get("operation"), interval=options.get("interval"))
+    return [action]
+
+
 def meta_attribute(resources: Iterable[str], name: str, value: str | None) -> Actions:
     """Return the actions that set the meta attribute `name` of `resources`; a `value` of None deletes it."""
     spelling = name.replace("_", "-")  # Heartbeat 2 wrote target_role
