@@ -10,7 +10,8 @@ import sys
 # reaches this threshold.
 GC_THRESHOLD = 300_000
 # These commands leave next to no cyclic garbage, and end soon.  A collection takes 0.2 s.
-_REPORT_COMMANDS, _REPORT_GC_THRESHOLD = ("analyze", "collect", "lines", "share", "show", "status"), 2_000_000
+_REPORT_COMMANDS = ("analyze", "collect", "lines", "list", "share", "show", "status")
+_REPORT_GC_THRESHOLD = 2_000_000
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

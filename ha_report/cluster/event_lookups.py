@@ -34,8 +34,12 @@ _CallsBySecond = dict[int | None, set[int | None]]  # the executor's call ids wi
 @per_cluster
 def events_of(data: ClusterData, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
-    indexes = sorted(chain.from_iterable(_indexes_by_kind(data).get(kind, ()) for kind in set(kinds)))
-    return list(map(_truncated_events(data).__getitem__, indexes))
+    return _merged_events(data, (_indexes_by_kind(data).get(kind, ()) for kind in set(kinds)))
+
+
+def _merged_events(data: ClusterData, index_lists: Iterable[Iterable[int]]) -> list[Event]:
+    """Return the events at all indexes in `index_lists`, in the order of `data.event_rows`, which is that of time."""
+    return list(map(_truncated_events(data).__getitem__, sorted(chain.from_iterable(index_lists))))
 
 
 @per_cluster
@@ -86,9 +90,10 @@ def events_at(data: ClusterData, sources: Collection[Source | None]) -> dict[Sou
     return {source: event for source, event in candidates if source in sources}
 
 
+@per_cluster
 def results_of(data: ClusterData, resource: str) -> list[Event]:
     """Return the results of the operations of `resource`, a name without an instance number, in order of time."""
-    return _events_by_resource(data, "operation-result").get(resource, [])
+    return events_about(data, [resource], "operation-result")
 
 
 def events_about(data: ClusterData, resources: Iterable[str], *kinds: str) -> list[Event]:
@@ -98,13 +103,18 @@ def events_about(data: ClusterData, resources: Iterable[str], *kinds: str) -> li
 
 @per_cluster
 def _events_about(data: ClusterData, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    events = [event for name in resources for kind in kinds for event in _events_by_resource(data, kind).get(name, ())]
-    return sorted(events, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
+    return _merged_events(
+        data, (_indexes_by_resource(data, kind).get(name, ()) for name in resources for kind in kinds)
+    )
 
 
 @per_cluster
-def _events_by_resource(data: ClusterData, kind: str) -> dict[str | None, list[Event]]:
-    return grouped(events_of(data, kind), lambda event: event.resource and base_name(event.resource))
+def _indexes_by_resource(data: ClusterData, kind: str) -> dict[str, list[int]]:
+    indexes = defaultdict(list)
+    for index in _indexes_by_kind(data).get(kind, ()):
+        if resource := data.event_rows[index].resource:
+            indexes[base_name(resource)].append(index)
+    return dict(indexes)
 
 
 @per_cluster

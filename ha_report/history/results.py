@@ -9,6 +9,7 @@ cover.
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
@@ -72,10 +73,9 @@ def result_observations(data: ClusterData, coverage: Coverage) -> list[Observati
     A node's own log comes first; other reports only fill its gaps.
     """
     node_results = [event for event in distinct_events(events_of(data, "operation-result")) if _is_result(event)]
-    logged = _LoggedResults(node_results)
     found_running = filter(_is_probe_that_found_run, distinct_events(events_of(data, "action-failed")))
     reports = [*found_running, *_results_from_dc_log(data)]
-    logged.match_reports(reports)
+    logged = _LoggedResults(node_results, reports)
     confirmed = [event for event in reports if _fills_gap(data, event, coverage, logged)]
     lost_roles = _monitors_that_found_demotion(data, node_results)
     dated_by_log = set(lost_roles.values())
@@ -207,28 +207,36 @@ def _observation_of_record(data: ClusterData, failed: FailedOperation) -> Observ
 
 
 class _LoggedResults:
-    """The results in the nodes' own logs."""
+    """The results in the nodes' own logs, to compare with the DC's reports and with records."""
 
-    def __init__(self, results: Sequence[Event]) -> None:
+    def __init__(self, results: Sequence[Event], reports: Sequence[Event]) -> None:
+        self._results = results
+        self._reports = reports
         self.sources = {Source(event.file, event.line) for event in results}
         self.first_results = {(event.base_resource, event.node): event for event in reversed(results)}
-        self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
-        self._untimed: set[tuple[object, ...]] = set()
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
-        self._reported: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
             if event.rc != OcfRc.OK and event.time_us:
                 self._failures[event.base_resource, event.node, event.operation].append(event.time_us)
-            for call in {None, event.call}:
-                if event.time_us is None:
-                    self._untimed.add(self._key(event, call))
-                else:
-                    self._times[self._key(event, call)].append(event.time_us)
 
-    def match_reports(self, reports: Sequence[Event]) -> None:
-        """Note when the DC reported results, so that one line of a node is not taken for several operations."""
-        for report in timed_between(sorted(reports, key=time_or_end), START_OF_TIME, END_OF_TIME):
-            self._reported[self._key(report, None)].append(report.time_us)
+    @cached_property
+    def _times(self) -> dict[tuple[object, ...], list[int]]:
+        """The known times of the results, by `_key` with and without the call number.  Every result has its keys."""
+        times: dict[tuple[object, ...], list[int]] = {}
+        for event in self._results:
+            for call in {None, event.call}:
+                known = times.setdefault(self._key(event, call), [])
+                if event.time_us is not None:
+                    known.append(event.time_us)
+        return times
+
+    @cached_property
+    def _reported(self) -> dict[tuple[object, ...], list[int]]:
+        """When the DC reported results, so that one line of a node is not taken for several operations."""
+        times: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        for report in timed_between(sorted(self._reports, key=time_or_end), START_OF_TIME, END_OF_TIME):
+            times[self._key(report, None)].append(report.time_us)
+        return times
 
     def has_result(self, event: Event) -> bool:
         """Say whether the node's own log has the result that the DC's line `event` reports.
@@ -265,7 +273,7 @@ class _LoggedResults:
         """Say whether a result was logged around an event; an event without a time may be about any such result."""
         key, time_us = self._key(event, call), event.time_us
         if time_us is None:
-            return key in self._untimed or key in self._times
+            return key in self._times
         return any_between(self._times.get(key, []), time_us - before_us, time_us + after_us)
 
     @staticmethod

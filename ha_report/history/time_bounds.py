@@ -73,7 +73,11 @@ def last_of(*times_us: int | None) -> int | None:
 
 def first_of(*times_us: int | None) -> int | None:
     """Return the earliest of `times_us` that is not None."""
-    return min((time_us for time_us in times_us if time_us is not None), default=None)
+    first = None
+    for time_us in times_us:
+        if time_us is not None and (first is None or time_us < first):
+            first = time_us
+    return first
 
 
 def first_bounds(times: Sequence[Bounds]) -> Bounds | None:

@@ -76,10 +76,13 @@ def unobserved_until(data: ClusterData, resource: str, begin_us: int, end_us: in
     Without an idle pause, the second kind is ignored if a node ran one operation after another from `begin_us` up to
     the known start. The cluster was then busy with one recovery, and did not run the resource elsewhere meanwhile.
     """
+    blind_nodes = nodes_with_blind_spans(data)
+    if not blind_nodes:
+        return None
     ends = []
     recorded_stops = []  # these prove a visit to a node, however short the period
     is_idle = _is_idle_pause(data, resource, begin_us, end_us)
-    for node in nodes_with_blind_spans(data):
+    for node in blind_nodes:
         idle_us = _idle_since(data, resource, node, begin_us)
         limit_us = min(end_us, idle_us)
         if begin_us < idle_us - ROUNDING <= end_us and blind_spans(data, node).touches(limit_us, limit_us):

@@ -96,14 +96,15 @@ class Incident(NamedTuple):
     def main_outage(self) -> ServiceOutage | None:
         """The longest ongoing outage, or else the longest of all.  In a tie, the service that failed first wins."""
         ongoing = [outage for outage in self.outages if outage.end is None]
-        longest = max(ongoing or self.outages, key=_comparable_length_us, default=None)
-        if ongoing or longest is None:
-            return longest
-        if not self.troubles:
+        longest_first = sorted(ongoing or self.outages, key=_comparable_length_us, reverse=True)
+        if not longest_first:
+            return None
+        longest = longest_first[0]
+        if ongoing or not self.troubles:
             return longest
         failed = self.troubles[0].resource
-        tied = [outage for outage in self.outages if _was_down(outage, failed) and _is_tied_with(outage, longest)]
-        return max(tied, key=_comparable_length_us, default=longest)
+        tied = (outage for outage in longest_first if _was_down(outage, failed) and _is_tied_with(outage, longest))
+        return next(tied, longest)
 
     @property
     def downtimes(self) -> dict[str, Bounds]:

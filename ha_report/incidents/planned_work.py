@@ -345,12 +345,10 @@ def unexplained_until_us(data: ClusterData, stop: Fact) -> int | None:
     that decision.  A system log lacks the edits of the configuration, so somebody may have disabled the resource.  The
     caller therefore marks the outage as perhaps planned, up to the time that is returned.
     """
-    decision = decision_to_strand(data, stop)
-    if decision is None:
+    if stop.follows or stop.is_intended:
         return None
-    # The files show a failure, a change or a request behind the stop.
-    is_explained = decision.aborts or stop.follows or stop.is_intended or request_before(data, stop)
-    if is_explained:
+    decision = decision_to_strand(data, stop)
+    if decision is None or decision.aborts or request_before(data, stop):
         return None
     if facts_during(data, (decision.time_us - SETTLED, order_of(stop)), FactKind.FAILED):
         return None

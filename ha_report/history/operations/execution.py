@@ -37,6 +37,7 @@ from ha_report.common.times import SECOND
 REPORTER_RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
 SNAPSHOT_REPORTERS = {"cib", "crm_mon"}
 _NodeAndResource = tuple[str | None, str]  # node, and resource without instance number
+_KINDS_OF_RECOVERY = ("operation-result", "action-requested", "action-planned")
 _SORT_KEY = attrgetter("sort_key")
 
 
@@ -204,7 +205,7 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
     recoveries: dict[_NodeAndResource, list[int]] = defaultdict(list)
     requested: dict[_NodeAndResource, int] = {}  # the starts whose result no log has shown
     for event in events:
-        if event.resource is None or event.time_us is None:
+        if event.kind not in _KINDS_OF_RECOVERY or event.resource is None or event.time_us is None:
             continue
         key = event.node, base_name(event.resource)
         if event.kind == "operation-result" and event.operation == "start" and event.rc == OcfRc.OK:

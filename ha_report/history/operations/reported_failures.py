@@ -61,15 +61,22 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     Even then, a resource whose lines are all `is_plain_output` is left out, unless a status shows it as failed. The
     failed scripts of Heartbeat's haresources are yielded last.
     """
-    reports = controller_operation_events(data)
-    nodes_with_reports = {event.node or event.writer for event in reports}
-    nodes_with_results = {event.node or event.writer for event in reports if event.kind in _RESULT_KINDS}
-    unfinished = _unanswered_requests(reports)
     recorded = failed_by_resource(data)
     lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
     unrecorded = [
         event for event in lines if event.base_resource not in recorded or _is_unrecorded_peer_stop(data, event)
     ]
+    if unrecorded:
+        yield from _failed_runs(data, unrecorded)
+    yield from script_failures(data)
+
+
+def _failed_runs(data: ClusterData, unrecorded: list[Event]) -> Iterator[FailedOperation]:
+    """Yield an operation for each run among the `unrecorded` lines that `inferred_failed_operations` counts as failed."""
+    reports = controller_operation_events(data)
+    nodes_with_reports = {event.node or event.writer for event in reports}
+    nodes_with_results = {event.node or event.writer for event in reports if event.kind in _RESULT_KINDS}
+    unfinished = _unanswered_requests(reports)
     by_resource = grouped(unrecorded, lambda event: event.base_resource)
     shown_as_failed = {base_name(state.id) for state in data.resources if state.failed}
 
@@ -91,7 +98,6 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
         )
         if has_failed and has_trouble(name):
             yield _operation_from_lines(data, run)
-    yield from script_failures(data)
 
 
 def _was_cut_short(data: ClusterData, run: list[Event]) -> bool:

@@ -179,7 +179,7 @@ def _turned_off(setting: Setting, record: SettingRecord) -> Setting:
 
 
 def _without(holders: tuple[Holder, ...], others: tuple[Holder, ...]) -> tuple[Holder, ...]:
-    return tuple(holder for holder in holders if holder not in others)
+    return tuple(holder for holder in holders if holder not in others) if others else holders
 
 
 def _is_stale(record: SettingRecord, setting: Setting) -> bool:

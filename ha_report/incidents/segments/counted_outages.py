@@ -9,7 +9,7 @@ stop.
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 
-from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import group_of, multi_node_resources, primitives_in, resource_of
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
@@ -85,7 +85,7 @@ def as_counted(data: ClusterData, facts: Sequence[Fact]) -> list[Fact]:
         begin = within(last_healthy_us(data, failure), order_of(failure))
         first = counted[0]
         # The other primaries still served, so only the service as a whole was down.
-        resource = None if promotes_several(data, str(failure.resource)) else failure.resource
+        resource = None if _has_several_primaries(data, str(failure.resource)) else failure.resource
         counted.insert(0, first._replace(resource=resource, begin=begin, end=at(first.time_us)))
     return counted
 
@@ -223,7 +223,7 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
     if first.kind is not FactKind.DOWN or first.is_intended:
         return None
     others = set(service.resources) - {fact.resource for fact in facts}
-    needed = {name for name in others if promotes_several(data, name)}
+    needed = {name for name in others if _has_several_primaries(data, name)}
     if first.stop_cause is StopCause.DEPENDENCY:
         needed |= others - multi_node_resources(data)
     if not needed:
@@ -234,6 +234,11 @@ def _failure_without_outage(data: ClusterData, facts: Sequence[Fact]) -> Fact | 
         if is_local and is_recent_check:
             return failure
     return None
+
+
+@per_cluster
+def _has_several_primaries(data: ClusterData, resource: str) -> bool:
+    return bool(promotes_several(data, resource))
 
 
 def _created_us(data: ClusterData, outage: Fact) -> int | None:

@@ -127,9 +127,10 @@ def _findings_on_other_parts(data: ClusterData, told: ToldParts) -> Iterator[Fin
 
 def _warnings_among(data: ClusterData, lines: Sequence[PastedLine]) -> list[PastedLine]:
     """Return the warnings, the clearest first; none if the files show that the cluster works."""
-    if cluster_has_worked(data):
+    warnings = [line for line in lines if _is_warning(line)]
+    if not warnings or cluster_has_worked(data):
         return []
-    return sorted(filter(_is_warning, lines), key=lambda line: -clarity(line.message))
+    return sorted(warnings, key=lambda line: -clarity(line.message))
 
 
 def _time_of(line: PastedLine) -> int | None:
