@@ -335,7 +335,7 @@ def per_window(function: Function) -> Function:
 def _cached(function: Function, *, sees_whole: bool) -> Function:
     @wraps(function)
     def cached(data: Any, *arguments: Any) -> Any:
-        key = (cached, *arguments)
+        key = cached, arguments
         try:
             return data.cache[key]
         except KeyError:

@@ -206,8 +206,7 @@ def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
         attribute = event.reason if event.kind == "attribute-changed" else None
         calls_by_second = calls_by_message[_MESSAGE_KEY(event), attribute]
         second = None if event.time_us is None else round(event.time_us / SECOND)
-        is_run_again = bool(recent) and _is_run_again(event, recent)
-        if is_run_again or not _was_seen(event.call, second, calls_by_second):
+        if not _was_seen(event.call, second, calls_by_second) or (recent and _is_run_again(event, recent)):
             calls_by_second.setdefault(second, set()).add(event.call)
             distinct.append(event)
             recent.append(event)

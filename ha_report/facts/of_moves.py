@@ -63,14 +63,6 @@ def _move_or_restart_fact(
 ) -> Fact | None:
     """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
     source, target = before.fact.node, after.fact.node
-    fact = Fact(
-        FactKind.MOVED,
-        before.fact.end or Bounds(),
-        after.fact.begin,
-        after.fact.resource,
-        target,
-        sources=after.fact.sources[:1],
-    )
     if (
         source is None
         or target is None
@@ -78,7 +70,15 @@ def _move_or_restart_fact(
         or (gap and gap.stop_cause is StopCause.DISABLED)
     ):
         return None
-    fact = fact._replace(follows=gap and gap.id)
+    fact = Fact(
+        FactKind.RESTARTED if source == target else FactKind.MOVED,
+        before.fact.end or Bounds(),
+        after.fact.begin,
+        after.fact.resource,
+        target,
+        follows=gap.id if gap else None,
+        sources=after.fact.sources[:1],
+    )
     gap_span = run_end_us(before), after.fact.begin.earliest_us or START_OF_TIME
     is_fully_logged = after.fact.was_started and (
         is_clone or not may_have_run_until(data, after.first.resource, *gap_span)
@@ -89,7 +89,7 @@ def _move_or_restart_fact(
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
     may_have_run_elsewhere = gap is not None and gap.kind is FactKind.UNSEEN and gap.stop_cause is StopCause.REQUEST
     if is_fully_logged and (has_failed or not (is_clone or may_have_run_elsewhere)):
-        return fact._replace(kind=FactKind.RESTARTED)
+        return fact
     return None
 
 

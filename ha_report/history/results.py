@@ -212,12 +212,16 @@ class _LoggedResults:
     def __init__(self, results: Sequence[Event], reports: Sequence[Event]) -> None:
         self._results = results
         self._reports = reports
-        self.sources = {Source(event.file, event.line) for event in results}
-        self.first_results = {(event.base_resource, event.node): event for event in reversed(results)}
+        self.sources = {(event.file, event.line) for event in results}
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
             if event.rc != OcfRc.OK and event.time_us:
                 self._failures[event.base_resource, event.node, event.operation].append(event.time_us)
+
+    @cached_property
+    def first_results(self) -> dict[tuple[str, str | None], Event]:
+        """The first result of each resource on each node."""
+        return {(event.base_resource, event.node): event for event in reversed(self._results)}
 
     @cached_property
     def _times(self) -> dict[tuple[object, ...], list[int]]:

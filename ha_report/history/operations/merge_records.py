@@ -92,7 +92,10 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
 
 
 def _first_known(values: Iterable[_T | None]) -> _T | None:
-    return next((value for value in values if value is not None), None)
+    for value in values:
+        if value is not None:
+            return value
+    return None
 
 
 def _status(records: list[OperationRecord]) -> str | None:

@@ -49,9 +49,9 @@ def is_intended(data: ClusterData, facts: Sequence[Fact]) -> bool:
 
 def _stopped_with_earlier_member(data: ClusterData, stop: Fact) -> bool:
     """Say whether `stop` happened only because an earlier member of the same group was disabled."""
-    group = group_of(data, str(stop.resource))
     is_orderly_stop = stop.kind is FactKind.DOWN and stop.follows is None
-    if group is None or not is_orderly_stop:
+    group = group_of(data, str(stop.resource)) if is_orderly_stop else None
+    if group is None:
         return False
     disabled_until_us = {}
     for hold in facts_during(data, (order_of(stop), order_of(stop)), FactKind.HELD):

@@ -296,6 +296,8 @@ def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[s
     solved = {base_name(finding.resource) for finding in errors if finding.resource and finding.confidence == CERTAIN}
     normalized_texts = {_normalized(event) for failure in failures(data) for event in lines_of_agent(data, failure)}
     for event, normalized_text in _errors(data).items():
+        if normalized_text in normalized_texts:
+            continue
         covered = solved if event.kind.startswith("agent-") else subjects
         is_reaction = event.base_resource in covered
         if (

@@ -113,7 +113,7 @@ def _has_service_exited(data: ClusterData, failure: Failure) -> bool:
 def _short_runs(data: ClusterData, resource: str, resource_failures: list[Failure]) -> Iterator[ShortRun]:
     """Yield the short runs, each start once."""
     starts: dict[str | None, list[TimedEvent]] = defaultdict(list)
-    for event in sorted(filter(has_time, results_of(data, resource)), key=lambda event: event.time_us):
+    for event in filter(has_time, results_of(data, resource)):
         if event.operation == "start" and event.rc == OcfRc.OK:
             starts[event.node].append(event)
     used: set[tuple[str | None, int]] = set()
