@@ -17,7 +17,6 @@ from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService, service_of, services_of, top_of
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
-from ha_report.knowledge.actions import Action
 from ha_report.plan.effects import end_of_maintenance
 from ha_report.plan.lasting_causes import (
     is_given_up,
@@ -45,7 +44,8 @@ from ha_report.plan.spares import (
     findings_behind,
     for_service,
     for_spares,
-    lifts,
+    scopes_cleared_by,
+    scopes_covering,
     search_for_obstacle,
     step_for_other_bans,
     steps_to_reopen,
@@ -199,10 +199,9 @@ class _Planner:
             still_down.update(service.resources)
         still_down -= self._ways.restored
         running = [service for service in services if still_down.isdisjoint(service.resources)]
-        done: list[Action] = []
-        for step in self._ways.steps:
-            done += step.actions
-        return [ban for ban in failure_bans(self._data, running) if not lifts(self._data, done, ban)]
+        cleared = scopes_cleared_by(action for step in self._ways.steps for action in step.actions)
+        bans = failure_bans(self._data, running)
+        return [ban for ban in bans if cleared.isdisjoint(scopes_covering(self._data, ban))]
 
     def spares(self, services: Sequence[ClientService]) -> Steps:
         """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`.

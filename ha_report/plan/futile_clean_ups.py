@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.plan.procedures import resumes
-from ha_report.plan.spares import FailureBan, lifts
+from ha_report.plan.spares import FailureBan, scopes_cleared_by, scopes_covering
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps
 
@@ -17,12 +17,14 @@ def with_repairs_demanded(data: ClusterData, steps: Steps, findings: Sequence[Fi
     The warning is given if the steps before the clean-up only search for the cause. Only the steps since the last one
     that lets the cluster carry on are considered.
     """
-    failed_starts = _lasting_failed_starts(data, findings)
+    failed_starts = {
+        scope for start in _lasting_failed_starts(data, findings) for scope in scopes_covering(data, start)
+    }
     warning = Phrase("Repair the cause first: a clean-up alone only repeats the start.")
     is_searching, is_repairing = False, False
     for step in steps:
         is_unprepared = step.is_clean_up and is_searching and not is_repairing
-        if is_unprepared and any(lifts(data, step.actions, each) for each in failed_starts):
+        if is_unprepared and not failed_starts.isdisjoint(scopes_cleared_by(step.actions)):
             yield step.with_commands(lambda command: command.with_warning(warning))
         else:
             yield step

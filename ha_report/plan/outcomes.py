@@ -26,7 +26,7 @@ from ha_report.placement.rehearsal.edits import affects_placement, with_side_eff
 from ha_report.placement.rehearsal.possible_stops import possible_stops
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
 from ha_report.plan.starting_state import is_in_motion, starting_state
-from ha_report.plan.unpredicted import is_capacity_limited, with_unpredicted_risks
+from ha_report.plan.unpredicted import Restored, is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
 from ha_report.results.step import Outcome, Step, Steps, Transition, commands_in
 
@@ -56,12 +56,11 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
     state = starting_state(data)
     can_promise = not is_in_motion(data)  # the rehearsal can still be trusted to say what will happen
     is_modelled = True  # every step so far could be applied to the CIB
-    restored: set[str] = set()
+    restored = Restored(data)
     for number, step in enumerate(steps):
-        running = restored.difference(step.restores)
-        restored.update(step.restores)
+        restored.advance_to(step)
         if state is None or number >= _MAX_REHEARSED_STEPS:
-            yield with_unpredicted_risks(data, step, running)
+            yield with_unpredicted_risks(data, step, restored)
             continue
         choices = [each for each in (step, *step.alternatives) if not (can_promise and _is_void(state, each))]
         if not choices:
@@ -77,7 +76,7 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
             annotated = _with_possible_interruptions(data, first, state)
         is_modelled = is_modelled and after is not None
         is_predicted = is_modelled and not _has_competition(data, state)
-        yield annotated if is_predicted else with_unpredicted_risks(data, annotated, running)
+        yield annotated if is_predicted else with_unpredicted_risks(data, annotated, restored)
         can_promise = can_promise and after is not None and (is_decisive or not after.is_certain)
         state = _without_lost_scores(data, state, after) if after else state
 

@@ -27,6 +27,8 @@ from ha_report.results.step import Purpose, Step, Steps
 
 _MAX_MARKED_BANS = 20
 
+_Scope = tuple[str | None, str | None]  # the resource and node of a clean-up; None stands for all
+
 
 class FailureBan(NamedTuple):
     """A node on which a resource may not run until its failures are cleared."""
@@ -49,15 +51,22 @@ def failure_bans(data: ClusterData, services: Iterable[ClientService]) -> list[F
 
 
 def lifts(data: ClusterData, actions: Iterable[Action], ban: FailureBan) -> bool:
-    """Say whether one of `actions` clears the failures behind `ban`.
+    """Say whether one of `actions` clears the failures behind `ban`."""
+    return not scopes_cleared_by(actions).isdisjoint(scopes_covering(data, ban))
+
+
+def scopes_cleared_by(actions: Iterable[Action]) -> set[_Scope]:
+    """Return the resource and node of each clean-up among `actions`."""
+    return {(action.resource, action.node) for action in actions if action.verb is Verb.CLEAR_FAILURES}
+
+
+def scopes_covering(data: ClusterData, ban: FailureBan) -> set[_Scope]:
+    """Return the resource and node of each clean-up that would lift `ban`.
 
     A clean-up also counts if it names the resource's group or clone, or if it is for all resources or all nodes.
     """
     names = (None, *name_and_parent_names(data, ban.resource))
-    for action in actions:
-        if action.verb is Verb.CLEAR_FAILURES and action.resource in names and action.node in (None, ban.node):
-            return True
-    return False
+    return {(name, node) for name in names for node in (None, ban.node)}
 
 
 def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: Iterable[Finding]) -> list[Finding]:
@@ -67,14 +76,14 @@ def findings_behind(data: ClusterData, bans: Collection[FailureBan], findings: I
     """
     if not bans:
         return []
-    behind = []
+    behind, banned = [], set(bans)
     for finding in findings:
         if finding.claim.over_us is not None or finding.claim.is_about_future:
             continue
         failed = {(failure.resource, failure.node) for failure in explained_failures(data, finding)}
         clean_ups = {(action.resource, action.node) for action in clean_ups_of(finding)}
         # A `FailureBan` is a (resource, node) tuple too, so it can be looked up in both sets.
-        if any(ban in failed or ban in clean_ups for ban in bans):
+        if not banned.isdisjoint(failed | clean_ups):
             behind.append(finding)
     return behind
 

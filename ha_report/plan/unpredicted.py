@@ -1,6 +1,6 @@
 """Labels the commands that may move or stop a resource, where no rehearsal can tell whether they will."""
 
-from collections.abc import Collection
+from collections import defaultdict
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, primitives_in, properties_of
@@ -30,11 +30,30 @@ _PLACING_VERBS = (
 )
 
 
-def with_unpredicted_risks(data: ClusterData, step: Step, restored: Collection[str]) -> Step:
-    """Return `step` with a warning on each command that may interrupt a running resource.
+class Restored:
+    """The primitives that earlier steps of a plan have started, except those that the present step is to restore."""
 
-    `restored` are the primitives that earlier steps have started.
-    """
+    def __init__(self, data: ClusterData) -> None:
+        self._data = data
+        self._pending: tuple[str, ...] = ()  # what the present step is to restore
+        self.names: set[str] = set()
+        self.by_family: dict[str, set[str]] = defaultdict(set)
+
+    def advance_to(self, step: Step) -> None:
+        """Make `step` the present step."""
+        if step.restores == self._pending:
+            return
+        for name in self._pending:
+            self.names.add(name)
+            self.by_family[family_of(self._data, name)].add(name)
+        for name in step.restores:
+            self.names.discard(name)
+            self.by_family[family_of(self._data, name)].discard(name)
+        self._pending = step.restores
+
+
+def with_unpredicted_risks(data: ClusterData, step: Step, restored: Restored) -> Step:
+    """Return `step` with a warning on each command that may interrupt a running or `restored` resource."""
 
     def labelled(command: Command) -> Command:
         if command.effect != "changes" or not any(_can_interrupt(data, each, restored) for each in command.actions):
@@ -44,11 +63,11 @@ def with_unpredicted_risks(data: ClusterData, step: Step, restored: Collection[s
     return step.with_commands(labelled)
 
 
-def _interruption(data: ClusterData, action: Action, restored: Collection[str]) -> Interruption:
+def _interruption(data: ClusterData, action: Action, restored: Restored) -> Interruption:
     """Return the warning that `action` may interrupt a service, naming the service if a clean-up opens a node."""
     name = action.resource or ""
     service = service_of(data, name) if action.verb is Verb.CLEAR_FAILURES else None
-    runs = service is not None and (name in restored or present_state(data).location(name).running)
+    runs = service is not None and (name in restored.names or present_state(data).location(name).running)
     nodes = [node for node in nodes_banned_by_failures(data, name) if action.node in (None, node)] if runs else []
     if not (service and nodes):
         return Interruption(Phrase("This may interrupt a service."), MAY_INTERRUPT, is_certain=False)
@@ -57,7 +76,7 @@ def _interruption(data: ClusterData, action: Action, restored: Collection[str]) 
     return Interruption(warning, Phrase("may interrupt {resources}", resources=service.name), is_certain=False)
 
 
-def _can_interrupt(data: ClusterData, action: Action, restored: Collection[str]) -> bool:
+def _can_interrupt(data: ClusterData, action: Action, restored: Restored) -> bool:
     """Say whether `action` can make the cluster move or stop a resource that runs, or that is `restored`.
 
     Only an action that resumes something or changes placement can. If the whole configuration is known and nodes have
@@ -66,13 +85,13 @@ def _can_interrupt(data: ClusterData, action: Action, restored: Collection[str])
     """
     if not (action.resumes or action.verb in _PLACING_VERBS) or _only_forgets_failures(data, action):
         return False
-    running = {*restored, *_possibly_running(data)}
     if not (data.resources or _is_configuration_whole(data)):
         return True  # the logs name only the resources that something happened to
+    running = _possibly_running_families(data)
     if action.resource and _is_configuration_whole(data) and not is_capacity_limited(data):
         families = {family_of(data, name) for name in primitives_in(data, action.resource)}
-        return any(family_of(data, name) in families for name in running)
-    return bool(running)
+        return any(family in running or restored.by_family[family] for family in families)
+    return bool(running or restored.names)
 
 
 def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
@@ -85,11 +104,12 @@ def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
 
 
 @per_cluster
-def _possibly_running(data: ClusterData) -> list[str]:
-    """Return the resources of all services, except the ones known to be down."""
+def _possibly_running_families(data: ClusterData) -> set[str]:
+    """Return the families in which some resource of a service is not known to be down."""
     names = (name for service in services_of(data) for name in service.resources)
     present = present_state(data)
-    return [name for name in names if present.location(name).runs or present.is_down(name) is not True]
+    running = (name for name in names if present.location(name).runs or present.is_down(name) is not True)
+    return {family_of(data, name) for name in running}
 
 
 def _is_configuration_whole(data: ClusterData) -> bool:

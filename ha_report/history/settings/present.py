@@ -46,7 +46,7 @@ class Settings:
     def __init__(
         self, data: ClusterData, changed: _ByResource | None = None, done: frozenset[Action] = frozenset()
     ) -> None:
-        """A copy has the keys that were `changed` by the actions that are `done`."""
+        """A copy has the keys that were `changed` by actions; `done` are the `requests` among those actions."""
         self._data, self._changed, self._done = data, changed or {}, done
 
     def setting(self, key: SettingKey) -> Setting:
@@ -93,7 +93,8 @@ class Settings:
         outcome = next(
             each for each in (Outcome.CHANGES, Outcome.UNKNOWN, Outcome.REQUESTED, Outcome.VOID) if each in outcomes
         )
-        return Trial(outcome, Settings(self._data, changed, self._done | {action}))
+        done = self._done | {action} if action in self.requests else self._done
+        return Trial(outcome, Settings(self._data, changed, done))
 
     def _outcome(self, before: Setting, after: Setting, record: SettingRecord) -> Outcome:
         """Return what `record` does to one setting, by comparing the states `before` and `after`."""
