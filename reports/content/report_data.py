@@ -29,6 +29,7 @@ from reports.content.configuration_row import ConfigurationRow
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
 from reports.findings.plan_references import PlanReferences
+from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.incident_list.model import IncidentEntry, Overview
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
@@ -302,6 +303,11 @@ class Report(Summary):
     def plan_references(self) -> PlanReferences:
         """The index of the answer's plan by finding."""
         return PlanReferences(self.answer)
+
+    @cached_property
+    def numbered_plan(self) -> tuple[RemedyStep, ...]:
+        """The answer's plan, laid out once for report.md and the page's copy of that file."""
+        return tuple(numbered(self.answer.plan))
 
     @property
     def headlines(self) -> tuple[Finding, ...]:

@@ -76,9 +76,11 @@ class PlanReferences:
         self._saving = {number for number, step in enumerate(answer.plan, 1) if step.purpose is Purpose.PROTECT}
         self._by_work: dict[Hashable, list[int]] = defaultdict(list)
         self._by_work_and_resource: dict[tuple[Hashable, str | None], list[int]] = defaultdict(list)
+        self._by_step: dict[Step, list[int]] = defaultdict(list)
         self._goals: dict[int, _Goal] = {}
         goals: dict[Hashable, _Goal] = {}
         for number, step in enumerate(answer.plan, 1):
+            self._by_step[step].append(number)
             for work in self._work[number]:
                 self._by_work[work].append(number)
                 for name in step.resources or [None]:
@@ -105,12 +107,12 @@ class PlanReferences:
 
     def _numbers_in(self, block: Block, headline: Finding) -> Iterator[int]:
         """Yield the steps of `block`.  A `headline` on a resource's failures leaves out the repairs of other resources."""
-        steps, own = set(block.steps), _resources_of(headline).union(block.resources)
-        for number, step in enumerate(self._plan, 1):
-            if step in steps:
-                is_separate_repair = headline.resource and headline.claim.failures and step.purpose is Purpose.REPAIR
-                if not (is_separate_repair and self._is_for_others(number, own)):
-                    yield number
+        own = _resources_of(headline).union(block.resources)
+        is_on_failures = bool(headline.resource and headline.claim.failures)
+        for number in sorted({number for step in block.steps for number in self._by_step[step]}):
+            is_repair = self._plan[number - 1].purpose is Purpose.REPAIR
+            if not (is_on_failures and is_repair and self._is_for_others(number, own)):
+                yield number
 
     def _share_of(self, finding: Finding, number: int) -> Step:
         """Return the plan's step `number`; of a clean-up of many resources, only the part that `finding` asks for."""

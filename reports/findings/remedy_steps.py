@@ -156,12 +156,15 @@ def numbered(steps: Iterable[Step]) -> list[RemedyStep]:
     laid_out = []
     for number, step in enumerate(steps, 1):
         heading = _CLEAN_UP_HEADING if number in separate_clean_ups else _heading_of(step, headings, len(spares))
-        alternatives = [StepChoice(other.as_alternative, labelled_commands(other)) for other in step.alternatives]
-        choices = [_choice(choice, is_lettered=bool(alternatives)) for choice in (step, *step.alternatives)]
+        choices = [_choice(choice, is_lettered=bool(step.alternatives)) for choice in (step, *step.alternatives)]
+        alternatives = [
+            StepChoice(other.as_alternative, choice.commands)
+            for other, choice in zip(step.alternatives, choices[1:], strict=True)
+        ]
         laid_out.append(
             RemedyStep(
                 sentence=step.full_sentence,
-                commands=labelled_commands(step),
+                commands=choices[0].commands,
                 purpose=step.purpose,
                 number=number,
                 heading=heading,

@@ -10,7 +10,7 @@ from ha_report.common.translation import Phrase
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, state_above_blocks
 from reports.findings.block_parts import explanation_of, text_with_certainty
-from reports.findings.remedy_steps import closing_line, numbered
+from reports.findings.remedy_steps import closing_line
 from reports.incident_list.account_rows import UNDATED_HEADING, event_rows, undated_rows
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
@@ -124,7 +124,7 @@ def state_blocks(report: Report, say: Language) -> Iterator[list[str]]:
 
 def cause_and_remedy_blocks(report: Report, say: Language, printed: set[Hashable]) -> Iterator[Iterable[str]]:
     """Yield each block with its steps; the first has the events, and the files to attach if its cause is unknown."""
-    answer, headline, plan = report.answer, report.headline, numbered(report.answer.plan)
+    answer, headline, plan = report.answer, report.headline, report.numbered_plan
     steps = divided_plan(answer.blocks, plan)
     for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
         yield from _cause_pieces(block, report, say, printed)

@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from datetime import date, datetime, timedelta, timezone, tzinfo
-from functools import partial
+from functools import cache, partial
+from operator import is_
 from typing import Any, TypeVar
 
 from ha_report.common.times import TimeWord, instant
@@ -20,7 +21,8 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
     """Return nested data with every time converted to `zone`, including the times within sentences.
 
     With `day`, those on other days get their dates.
-    A row that occurs several times stays one object, as pages refer to it by identity.
+    A row that occurs several times stays one object, as pages refer to it by identity.  One without times is
+    not copied.
     """
     rows: dict[int, Any] = {}  # by the identity of the original, which `data` keeps alive
     converted_word = partial(_word_in_zone, zone, day)
@@ -28,10 +30,9 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
     def converted_row(value: Any) -> Any:
         if isinstance(value, str):
             return with_words(value, converted_word)
-        if isinstance(value, tuple):
-            return type(value)(*map(converted, value)) if hasattr(value, "_fields") else tuple(map(converted, value))
-        names = [field.name for field in fields(value) if field.init and field.name not in _UNCONVERTED_FIELDS]
-        return replace(value, **{name: converted(getattr(value, name)) for name in names})
+        old = value if isinstance(value, tuple) else [getattr(value, name) for name in _converted_fields(type(value))]
+        new = [*map(converted, old)]
+        return value if all(map(is_, old, new)) else _rebuilt(value, new)
 
     def converted(value: Any) -> Any:
         if type(value) in _TYPES_WITHOUT_TIMES:
@@ -47,6 +48,18 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
         return value
 
     return data if zone is timezone.utc and day is None else converted(data)
+
+
+@cache
+def _converted_fields(kind: type) -> list[str]:
+    return [field.name for field in fields(kind) if field.init and field.name not in _UNCONVERTED_FIELDS]
+
+
+def _rebuilt(row: Any, values: list[Any]) -> Any:
+    """Return a copy of `row`, a tuple or a data class, with converted `values`."""
+    if isinstance(row, tuple):
+        return type(row)(*values) if hasattr(row, "_fields") else tuple(values)
+    return replace(row, **dict(zip(_converted_fields(type(row)), values, strict=True)))
 
 
 def _word_in_zone(zone: tzinfo, day: date | None, word: str) -> str:
