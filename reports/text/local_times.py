@@ -30,7 +30,9 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
     def converted_row(value: Any) -> Any:
         if isinstance(value, str):
             return with_words(value, converted_word)
-        old = value if isinstance(value, tuple) else [getattr(value, name) for name in _converted_fields(type(value))]
+        old = (
+            value if isinstance(value, tuple) else [getattr(value, name) for name in _converted_fields(value.__class__)]
+        )
         new = [*map(converted, old)]
         return value if all(map(is_, old, new)) else _rebuilt(value, new)
 
@@ -59,7 +61,7 @@ def _rebuilt(row: Any, values: list[Any]) -> Any:
     """Return a copy of `row`, a tuple or a data class, with converted `values`."""
     if isinstance(row, tuple):
         return type(row)(*values) if hasattr(row, "_fields") else tuple(values)
-    return replace(row, **dict(zip(_converted_fields(type(row)), values, strict=True)))
+    return replace(row, **dict(zip(_converted_fields(row.__class__), values, strict=True)))
 
 
 def _word_in_zone(zone: tzinfo, day: date | None, word: str) -> str:
