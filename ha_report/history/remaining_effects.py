@@ -21,7 +21,7 @@ from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.node_system import UnitFile
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
-from ha_report.cluster.time_tolerances import LONGEST_BOOT, PROPAGATION_DELAY
+from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_BOOT, PROPAGATION_DELAY
 from ha_report.common.times import microseconds
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS
@@ -74,9 +74,16 @@ def _is_listed_only_after_erasure(data: ClusterData, failure: Failure) -> bool:
     """Say whether only an undated status lists `failure`, and a log shows a later erasure.
 
     The fold puts such a status last and ignores it as stale, so the failure has no period that could have ended.
+    An erasure at about the time of the failure does not count: it may be the clean-up that let the operation run again.
     """
-    fold, key = failure_fold(data), key_of_failure(failure.operations[-1])
-    return key in fold.settings and fold.settings[key].value is False and not fold.periods.get(key)
+    last = failure.operations[-1]
+    fold, key = failure_fold(data), key_of_failure(last)
+    setting = fold.settings.get(key)
+    if setting is None or setting.value is not False or fold.periods.get(key):
+        return False
+    if setting.last is None or last.time is None:
+        return False
+    return is_later(setting.last.time.latest_us, microseconds(last.time) + CLOCK_SKEW)
 
 
 def is_unattended(data: ClusterData, failure: Failure) -> bool:

@@ -38,7 +38,7 @@ Failed Actions:
 CLEAN_UP = "2019-03-12T{}+00:00 red pacemaker-attrd[77]: notice: Setting fail-count-web#start_0[red]: 1 -> (unset)\n"
 
 
-@pytest.mark.parametrize(("time", "is_cleared"), [("19:29:00", True), ("18:29:00", False)], ids=["later", "earlier"])
+@pytest.mark.parametrize(("time", "is_cleared"), [("19:29:00", True), ("18:29:00", False), ("19:08:43", False)])
 def test_a_logged_clean_up_ends_an_older_failure_of_an_undated_status(read, time, is_cleared):
     data = read(files={"session.txt": UNDATED_SESSION, "red/messages": CLEAN_UP.format(time)})
     [failure] = [each for each in failures(data) if each.rc == 1]
