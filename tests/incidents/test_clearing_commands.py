@@ -100,3 +100,22 @@ def test_a_pasted_clean_up_erases_only_the_failures_with_its_interval(tmp_path, 
     (tmp_path / "session.txt").write_text(SESSION.format(interval_ms=interval_ms, options=options))
     with data_of(tmp_path) as data:
         assert failure_fold(data).settings[SettingKey(Kind.FAILURE, "web", "red", "monitor")].value is stays
+
+
+@pytest.mark.parametrize(
+    ("other", "options", "stays"),
+    [
+        ("start", "-C -r web -n monitor -I 10s", True),  # its fail count still bans web
+        ("start", "-C -n monitor -I 10s", False),
+        ("start", "-C -n monitor -I 20s", True),
+        ("start", "-C -N blue -n monitor -I 10s", True),
+        ("migrate_to", "-C -r web -n monitor -I 10s", False),
+        ("migrate_to", "-C -r web -n monitor", True),
+    ],
+)
+def test_a_clean_up_of_one_failure_ends_the_others_that_keep_no_fail_count(tmp_path, other, options, stays):
+    *status, command = SESSION.format(interval_ms=10000, options=options).splitlines(keepends=True)
+    second_failure = "".join(status[-2:]).replace("monitor_10000", f"{other}_0").replace("call=9", "call=12")
+    (tmp_path / "session.txt").write_text("".join([*status, second_failure, command]))
+    with data_of(tmp_path) as data:
+        assert failure_fold(data).settings[SettingKey(Kind.FAILURE, "web", "red", other)].value is stays

@@ -3,12 +3,17 @@
 Source: clear_rsc_failures() in Pacemaker's tools/crm_resource_runtime.c.  pcs and crm_failcount pass the options on.
 """
 
+from collections.abc import Sequence
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.cluster.model.transcript import ShownStatus
 from ha_report.history.settings.model import SettingKey, key_of_failure
 from ha_report.knowledge.actions import Action, Verb
+
+_COUNTED_OPERATIONS = ("start", "stop", "promote", "demote")  # update_failcount() also counts recurring operations
 
 
 def selects_operation(data: ClusterData, clean_up: Action, failed: FailedOperation) -> bool:
@@ -42,3 +47,26 @@ def keys_spared_by(data: ClusterData, action: Action) -> frozenset[SettingKey]:
     named = [failed for failed in data.failed_operations if failed.operation == action.name]
     selected = {key_of_failure(failed) for failed in named if selects_operation(data, action, failed)}
     return frozenset(map(key_of_failure, named)) - selected
+
+
+def keys_erased_with_history(
+    data: ClusterData, action: Action, patterns: Sequence[SettingKey], status: ShownStatus
+) -> list[SettingKey]:
+    """Return the keys of the failures in `status` that `action` ends, whichever operation its `patterns` name.
+
+    If a clean-up selects one failure, it erases the resource's whole history on that node.  The fail counts of other
+    operations stay, unless the clean-up names no resource.  A failure that keeps its count still needs a clean-up.
+    """
+    if action.verb is not Verb.CLEAR_FAILURES or action.name is None:
+        return []
+    lines = set(status.failures)
+    listed = [failed for failed in data.failed_operations if not lines.isdisjoint(failed.sources)]
+    selected = [key_of_failure(failed) for failed in listed if selects_operation(data, action, failed)]
+    places = {(key.resource, key.node) for key in selected if any(pattern.covers(key) for pattern in patterns)}
+    counted = {key_of_failure(failed) for failed in listed if action.resource and _has_fail_count(failed)}
+    return [key for key in map(key_of_failure, listed) if (key.resource, key.node) in places and key not in counted]
+
+
+def _has_fail_count(failed: FailedOperation) -> bool:
+    """Say whether `failed` may have raised a fail count.  A probe or a migration does not."""
+    return failed.operation in _COUNTED_OPERATIONS or failed.interval_ms != 0

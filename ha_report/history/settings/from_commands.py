@@ -12,7 +12,7 @@ from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
 from ha_report.common.times import microseconds
-from ha_report.history.settings.clean_ups import keys_spared_by
+from ha_report.history.settings.clean_ups import keys_erased_with_history, keys_spared_by
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Position, SettingRecord
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
@@ -31,13 +31,14 @@ def requests_of(data: ClusterData, *kinds: Kind) -> list[SettingRecord]:
 def _all_requests(data: ClusterData) -> list[SettingRecord]:
     requests: list[SettingRecord] = []
     for transcript in transcripts_of(data).values():
-        present: Snapshot | None = None  # the last status, until a command may have moved something
+        present: ShownStatus | None = None  # the last status, until a command may have moved something
         for step in transcript.steps:
             if isinstance(step, ShownStatus):
-                present = step.snapshot
+                present = step
             elif isinstance(step, TypedCommand):
+                snapshot = present.snapshot if present else None
                 for action in step.actions:
-                    requests += _requests(data, step, _with_current_node(data, step, action, present))
+                    requests += _requests(data, step, _with_current_node(data, step, action, snapshot), present)
                 present = None
     return requests
 
@@ -60,12 +61,21 @@ def _with_current_node(data: ClusterData, command: TypedCommand, action: Action,
     return action._replace(node=nodes.pop()) if len(nodes) == 1 else action
 
 
-def _requests(data: ClusterData, command: TypedCommand, action: Action) -> Iterator[SettingRecord]:
-    """Yield the records for `action`, with the position, time and line of the `command` that asked for the action."""
+def _requests(
+    data: ClusterData, command: TypedCommand, action: Action, status: ShownStatus | None
+) -> Iterator[SettingRecord]:
+    """Yield the records for `action`, with the position, time and line of the `command` that asked for the action.
+
+    `status` is the one just before `command`, if there is one.
+    """
     position = position_in_session(data, command.source) or Position(END_OF_TIME)
     time = Bounds(command.earliest_us, command.latest_us)
     spared = keys_spared_by(data, action)
-    for request in records_of_action(action, lineage_of(data)):
+    requests = list(records_of_action(action, lineage_of(data)))
+    if status and requests:
+        erased = keys_erased_with_history(data, action, [request.key for request in requests], status)
+        requests += [requests[0]._replace(key=key) for key in erased]
+    for request in requests:
         if request.key in spared:
             continue
         record = request._replace(position=position, time=time, source=command.source, command=command)
