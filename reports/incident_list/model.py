@@ -89,7 +89,7 @@ class IncidentEntry(NamedTuple):
 
 
 class UnnoticedEntry(NamedTuple):
-    """An outage that the cluster did not notice, without the time that another row has."""
+    """An outage that the cluster did not notice, without the time that an incident has.  Rows may overlap."""
 
     service: str
     begin: Bounds

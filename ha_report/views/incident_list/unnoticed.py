@@ -1,10 +1,10 @@
 """Builds the rows for the outages that the cluster did not notice."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, quotes
-from ha_report.cluster.grouping import grouped
+from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.facts.lapse import Lapse
 from ha_report.history.coverage.spans import SpanUs
@@ -21,10 +21,27 @@ def unnoticed_entries(data: ClusterData, period: SpanUs) -> tuple[UnnoticedEntry
     entries = []
     for service in services_of(data):
         segments = clipped(service_segments(data, service), period)
+        shared = grouped(_shared_segments(segments), lambda segment: segment.lapse)
         for lapse, own in grouped(segments, lambda segment: segment.lapse).items():
             if lapse and downtime_of(own)[1] > ROUNDING:
-                entries.append(_entry(data, service.name, lapse, own, period))
+                whole = sorted([*own, *shared.get(lapse, ())], key=lambda segment: segment.begin_us)
+                entries.append(_entry(data, service.name, lapse, whole, period))
     return tuple(sorted(entries, key=lambda entry: entry.begin.time_us or period[0]))
+
+
+def _shared_segments(segments: Sequence[Segment]) -> Iterator[Segment]:
+    """Yield a segment for each time in which a lapse may have held, but which `segments` give to an adjoining lapse.
+
+    Without that time, a row's bounds would be too narrow.  Certain downtime still belongs to one row only.
+    """
+    unnoticed = (segment for segment in segments if segment.lapse)
+    for run in in_runs(unnoticed, lambda run, segment: run[-1].end_us == segment.begin_us):
+        for lapse in dict.fromkeys(segment.lapse for segment in run if segment.lapse):
+            begin_us = lapse.begin.earliest_us or START_OF_TIME
+            end_us = (lapse.end or Bounds()).latest_us or END_OF_TIME
+            for segment in clipped(run, (begin_us, end_us)):
+                if segment.lapse != lapse:
+                    yield segment._replace(served=Served.UNKNOWN, lapse=lapse)
 
 
 def _entry(

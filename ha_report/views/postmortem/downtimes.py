@@ -67,9 +67,17 @@ def downtimes_of(incident: Incident, entry: IncidentEntry) -> Iterator[Downtime]
         )
 
 
-def unnoticed_downtime(row: UnnoticedEntry) -> Downtime:
-    """Return the row of an outage that the cluster did not notice."""
-    return Downtime(row.service, row.elapsed, row.begin, row.end, row.is_certain, row.account[-1].statement.facts)
+def unnoticed_downtime(row: UnnoticedEntry, all_rows: Sequence[UnnoticedEntry]) -> Downtime:
+    """Return the outage in `row`, which the cluster did not notice.
+
+    If that outage lasts, it may have begun with any lasting fault that `all_rows` have for the service.
+    """
+    length, begin = row.elapsed, row.begin
+    if row.end is None:
+        lasting = [each for each in all_rows if each.service == row.service and each.end is None]
+        length = length._replace(latest_us=enclosing_bounds([each.elapsed for each in lasting]).latest_us)
+        begin = begin._replace(earliest_us=enclosing_bounds([each.begin for each in lasting]).earliest_us)
+    return Downtime(row.service, length, begin, row.end, row.is_certain, row.account[-1].statement.facts)
 
 
 def shared_length(downtimes: Sequence[Downtime]) -> str | None:

@@ -91,7 +91,8 @@ class Review:
         """The services in the list's rows, the one that was hit hardest first."""
         own = downtimes_of(self.incident, self.entry) if self.incident and self.entry else ()
         labels = service_labels(self.data)
-        downtimes = (*own, *map(unnoticed_downtime, self.unnoticed))
+        unnoticed = (unnoticed_downtime(row, self.report.overview.unnoticed) for row in self.unnoticed)
+        downtimes = (*own, *unnoticed)
         return [each._replace(label=labels.get(each.service)) for each in downtimes]
 
     @property

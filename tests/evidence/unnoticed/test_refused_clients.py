@@ -67,9 +67,23 @@ def test_refusals_for_lack_of_slots_date_the_outage_of_waiting_commits(tmp_path)
 
 
 def test_waiting_commits_do_not_explain_other_refusals(tmp_path):
-    row = report_with_look(tmp_path, NO_ENTRY, "waiting_commit 7 1").overview.unnoticed[-1]
-    assert "pg_hba.conf" in row.cause
-    assert not row.is_certain
+    refusals, commits = report_with_look(tmp_path, NO_ENTRY, "waiting_commit 7 1").overview.unnoticed
+    assert "pg_hba.conf" in refusals.cause
+    assert not refusals.is_certain
+    assert seconds_of(refusals.begin) == (399, 400)
+    assert seconds_of(commits.begin) == (102, 460)  # they may have begun to wait during the refusals
+
+
+@pytest.mark.parametrize(
+    ("answer", "impact"),
+    [
+        (["waiting_commit 7 1"], "shop has been down for at most 6 min so far"),
+        (["suspended 8 server"], "shop may have been down for at most 6 min so far"),
+        ([], "shop may have been down for at most 61 s so far"),
+    ],
+)
+def test_the_impact_covers_all_lasting_faults_of_the_service(tmp_path, answer, impact):
+    assert report_with_look(tmp_path, NO_ENTRY, *answer).postmortem.form[0].contents.startswith(impact)
 
 
 def test_the_postmortem_has_the_row_of_its_service_even_if_that_rests_on_other_lines(tmp_path):
