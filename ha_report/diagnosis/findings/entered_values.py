@@ -5,10 +5,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import parameters_of
+from ha_report.cluster.config.lookups import agent_of, parameters_of
 from ha_report.cluster.model.changes import ADDED, RESOURCE, Change
 from ha_report.cluster.nodes.connected_routes import nearest_address
 from ha_report.cluster.nodes.node_network import last_networks
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -25,6 +26,7 @@ from ha_report.evidence.entered_settings import parameter_of
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.files.masked_values import MASKED
+from ha_report.history.last_state import cluster_nodes
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place, Verb
 from ha_report.results.command import Blank, Command, Guess
@@ -120,7 +122,8 @@ def _corrections(data: ClusterData, decision: Decision, suspects: SuspectedChang
     """Yield the step that undoes `suspects`, or one for each doubtful value of a resource that was just added."""
     trouble = decision.trouble
     if suspects:
-        yield from _steps_to_undo(data, trouble, [each for each in suspects.changes if still_holds(data, each)])
+        held = (each for each in suspects.changes if still_holds(data, each))
+        yield from _steps_to_undo(data, trouble, [each for each in held if not _adds_required_parameter(data, each)])
         return
     parameters = parameters_of(data, trouble.resource) if trouble.failure and trouble.operation == "start" else None
     if parameters is None or trouble.lasts is False or present_state(data).location(trouble.resource).runs:
@@ -129,6 +132,16 @@ def _corrections(data: ClusterData, decision: Decision, suspects: SuspectedChang
         for name, value in parameters.items():
             if is_faulty_everywhere(data, decision, name, value):
                 yield _step_to_correct(data, trouble.resource, name, value)
+
+
+def _adds_required_parameter(data: ClusterData, change: Change) -> bool:
+    """Say whether `change` added a parameter that the agent's meta-data demands, so that an undo would cure nothing."""
+    if change.effect != ADDED:
+        return False
+    name = agent_of(data, change.subject)
+    agents = (agent for node in cluster_nodes(data) for agent in system_of(data, node).agents if agent.name == name)
+    parameters = (row for agent in agents for row in agent.parameters or ())
+    return any(row.name == parameter_of(change) and row.required and not row.default for row in parameters)
 
 
 def _was_just_added(data: ClusterData, trouble: Trouble) -> bool:

@@ -143,12 +143,13 @@ class Tree:
         """Take the values that `edit` sets on a partial element as the old values, too, if `edit` even sets the id.
 
         An id never changes, so such an edit restates all attributes, as a push of the whole CIB can. Without this, each
-        attribute that was not known before would be reported as added.
+        attribute that was not known before would be reported as added.  A restated name replaces one that was guessed
+        from the id.
         """
         if "id" in edit.old and edit.path and len(edit.path) <= _MAX_DEPTH:
             target = self._get_or_create(edit.path)
             if target in self._partial:
-                target.attrib = edit.element.attrib | target.attrib
+                target.attrib = edit.element.attrib | target.attrib | _names_in(edit.element)
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
         """Apply `edit`, and return the previous state of each object that is touched.
@@ -168,7 +169,7 @@ class Tree:
         # The edit sets attributes.  Put in the old values that the diff gives, so that the view before is complete.
         target.attrib |= {name: value for name, value in edit.old.items() if value is not None}
         if target in self._partial:
-            target.attrib |= {name: edit.element.attrib[name] for name in ("name", "uname") if edit.element.get(name)}
+            target.attrib |= _names_in(edit.element)
         before = self._owner_view(target)
         # An attribute with an old value and no new one was removed.
         kept = {name: value for name, value in target.attrib.items() if name not in edit.old}
@@ -306,6 +307,10 @@ class Tree:
 
 def _key(element: Element) -> _Key:
     return element.tag, element.get("id")
+
+
+def _names_in(element: Element) -> dict[str, str]:
+    return {name: element.attrib[name] for name in ("name", "uname") if element.get(name)}
 
 
 def _is_unique(key: _Key) -> bool:

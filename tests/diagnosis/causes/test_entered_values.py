@@ -59,6 +59,16 @@ def test_the_first_step_undoes_the_change(failed_after, before, after, undone):
     assert "color" in finding.headline
 
 
+@pytest.mark.parametrize(("required", "undone"), [(1, {}), (0, {"color": None})])
+def test_no_undo_empties_a_required_parameter(tmp_path, failed_after, required, undone):
+    (tmp_path / "red").mkdir()
+    (tmp_path / "red" / "agents.txt").write_text(
+        "# ha-report: agents\nocf:heartbeat:tally installed\n"
+        f'<parameter name="color" required="{required}"\n<parameter name="size"\n</resource-agent\n'
+    )
+    assert settings(failed_after({"size": "9"}, {"size": "9", "color": "tael"}, "it sulks at tael")) == undone
+
+
 @pytest.mark.parametrize("course", [{"failed_at": 3000}, {"later": start(110, node="blue")}])
 def test_a_value_that_is_older_or_works_on_another_node_is_no_suspect(failed_after, course):
     assert "color" not in settings(failed_after({"color": "teal"}, {"color": "tael"}, **course))

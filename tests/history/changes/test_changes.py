@@ -44,6 +44,16 @@ def test_a_diff_that_all_nodes_log_is_one_change_with_its_old_value_and_its_auth
     assert (seconds(change.time_us), change.since_us, change.sources) == (10.5, None, (("messages", 5),))
 
 
+def test_a_push_that_restates_a_parameter_changes_nothing_whatever_its_id(read):
+    pair = f"{WEB}/instance_attributes[@id='web-params']/nvpair[@id='web-port']"
+    agent = f"+  {WEB}:  @id=web, @class=ocf, @provider=heartbeat, @type=nginx"
+    log = [
+        diff(second, epoch, agent, f"+  {pair}:  @id=web-port, @name=port, @value={port}")
+        for second, epoch, port in ((10, 6, 80), (20, 7, 81))
+    ]
+    assert change_texts(read(RUNS, *log)) == ["Someone set port=81 for web (it was port=80)"]
+
+
 def test_a_clock_that_is_ahead_repeats_no_change(read):
     log = [
         setting(second + lag, second, second, node=node)
