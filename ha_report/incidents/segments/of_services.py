@@ -38,6 +38,20 @@ def _segments_without_resource(data: ClusterData) -> dict[str, list[Segment]]:
     return by_service
 
 
+@per_cluster
+def waits_for_move(data: ClusterData) -> dict[str | None, list[Segment]]:
+    """Return, by resource in `data`, the segments in which it still ran beside a failed primary, and served nobody.
+
+    The clone's other primaries kept running, so these segments count for the service and not for any of the parts.
+    """
+    by_resource: dict[str | None, list[Segment]] = {}
+    for outage in service_outages(data):
+        for segment in outage.candidate_segments:
+            if segment.resource is None and segment.served is Served.NO:
+                by_resource.setdefault(outage.facts[0].resource, []).append(segment)
+    return by_resource
+
+
 def _precedence(segment: Segment) -> tuple[bool, int, bool, bool]:
     """Return the sort key of `segment`: certain downtime first, failed before disabled, and unused parts last."""
     may_have_served = segment.served is not Served.NO

@@ -14,6 +14,7 @@ from ha_report.history.coverage.spans import merge_spans
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.model import Segment, Served, Wanted, Why, clipped, overlay
 from ha_report.incidents.segments.of_resources import resource_segments
+from ha_report.incidents.segments.of_services import waits_for_move
 from ha_report.views.incident_list.segment_kinds import SegmentKind, kind_of_outage
 from reports.content.report_data import Bar, Lane
 
@@ -27,7 +28,9 @@ def with_segments(data: ClusterData, lane: Lane, names: Sequence[str], end_us: i
     if lane.kind == "instance":
         return lane
     members = tuple(with_segments(data, member, [member.name], end_us) for member in lane.members)
-    failing = [segment for name in names for segment in resource_segments(data, name) if _is_trouble(data, segment)]
+    candidates = [segment for name in names for segment in resource_segments(data, name)]
+    candidates += [segment for name in names for segment in waits_for_move(data).get(name, ())]
+    failing = [segment for segment in candidates if _is_trouble(data, segment)]
     segments = clipped(overlay(sorted(failing, key=lambda each: each.served is not Served.NO)), (START_OF_TIME, end_us))
     down = [_outage_bar(segment) for segment in segments if segment.served is Served.NO]
     doubts = [*filter(_is_visible, _doubt_bars(lane.bars, segments))]
@@ -60,7 +63,7 @@ def _is_trouble(data: ClusterData, segment: Segment) -> bool:
 
 def _outage_bar(segment: Segment) -> Bar:
     fact, (begin, end) = segment.fact, map(instant, segment.span)
-    if fact is None:
+    if fact is None or segment.resource is None:
         return Bar(begin, end, "unserved", segment.node)
     state = "not-promoted" if fact.kind is FactKind.NOT_PROMOTED else "down"
     return Bar(begin, end, state, facts=ids_of(fact), outage=fact)
