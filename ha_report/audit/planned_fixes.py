@@ -6,7 +6,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import constraints_of, for_this_cluster
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import diagnosis_of, findings_of
+from ha_report.diagnosis.findings.postponed_failures import failures_apart_from
+from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.plan.planner import plan_of
 from ha_report.plan.procedures import procedure_for
@@ -22,7 +24,8 @@ _KINDS_OF_TROUBLE = ("node-lost", "no-promotion-score")  # obstacles that only t
 
 def with_planned_fixes(data: ClusterData, problems: Sequence[Problem]) -> Iterator[Problem]:
     """Yield `problems`, each with at least one step."""
-    findings = findings_of(data) if any(map(_is_left_by_trouble, problems)) else []
+    left_by_trouble = list(filter(_is_left_by_trouble, problems))
+    findings = _findings_for(data, left_by_trouble) if left_by_trouble else []
     planned_count = 0
     for problem in problems:
         causes = _findings_behind(data, problem, findings)
@@ -35,6 +38,22 @@ def with_planned_fixes(data: ClusterData, problems: Sequence[Problem]) -> Iterat
         else:
             plan = procedure_for(causes, findings).steps
         yield _with_cause(problem, causes)._replace(fix=_with_own_steps(data, plan, problem))
+
+
+def _findings_for(data: ClusterData, problems: Sequence[Problem]) -> list[Finding]:
+    """Return all findings.  Those on failures that cannot have led to `problems` say only how the operation ended."""
+    resources = {name for problem in problems for name in _resources_of(data, problem)}
+    related = [
+        incident
+        for incident in incidents_of(data)
+        if incident.lasts or any(fact.resource in resources for fact in incident.troubles)
+    ]
+    if related and (postponed := failures_apart_from(data, related)):
+        findings = diagnosis_of(data, postponed=postponed).findings
+        causes = (cause for problem in problems for cause in _findings_behind(data, problem, findings))
+        if all(postponed.isdisjoint(cause.claim.facts) for cause in causes):
+            return findings
+    return findings_of(data)
 
 
 def _is_left_by_trouble(problem: Problem) -> bool:
