@@ -14,8 +14,7 @@ from reports.findings.labelled_parts import LabelledParts
 from reports.findings.remedy_steps import numbered
 from reports.findings.repeated_messages import without_repeated_messages
 from reports.summary.answer_data import Block
-from tests.incidents.pacemaker_lines import idle, result
-from tests.incidents.small_cluster import cluster, recovery
+from tests.incidents.small_cluster import cluster, failed_everywhere, recovery
 from tests.support.all_cases import Diagnosed, case_parameter, each_case
 from tests.support.outputs import full_screen, printed, screen, ticket, unwrapped
 
@@ -27,30 +26,30 @@ LONG_REASON = (
 )
 
 
-def failed_everywhere(second, name, reason):
-    log = [idle(second - 50), result(0, "probe", "not running", name, "red"), result(second, "stop", name=name)]
-    for node in ("blue", "red"):
-        log += [result(second + 2, "start", f"error ({reason})", name, node)]
-        log += [result(second + 3, "stop", name=name, node=node)]
-    return log
-
-
 def assert_in_order(text, *pieces):
     assert re.search(".*".join(map(re.escape, pieces)), text, re.DOTALL), text
 
 
+@pytest.mark.parametrize("output", [screen, ticket])
+def test_each_cause_stands_above_its_own_steps(tmp_path, output):
+    log = [*failed_everywhere(1500, "mail", "no spool"), *failed_everywhere(3000, "shop", "no stock")]
+    with cluster(tmp_path, *log) as data:
+        text = output(Diagnosed(tmp_path, data))
+    assert_in_order(text, "no stock", "To restore store", "no spool", "To restore mail")
+
+
 @each_case(["field/services/two-at-once"])
 @pytest.mark.parametrize("output", [screen, ticket])
-def test_each_cause_stands_above_its_own_steps(case, output):
+def test_both_causes_stand_above_a_step_that_restores_both_services(case, output):
     text = output(case).replace("\\", "").replace("`", "")
     assert_in_order(
         text,
         "PostgreSQL cannot use its TLS file",
         "private key file",
-        "To restore g_db",
         "nginx cannot open",
         "open()",
-        "To restore g_web",
+        "To restore g_db and g_web",
+        "Take node01 out of standby",
     )
     assert [block.services for block in case.report.answer.blocks] == [("g_db",), ("g_web",)]
 

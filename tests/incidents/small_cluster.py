@@ -5,7 +5,7 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course import course_of
 from ha_report.incidents.their_findings import findings_by_number
-from tests.incidents.pacemaker_lines import result, said
+from tests.incidents.pacemaker_lines import idle, result, said
 from tests.support.timed_logs import line, logs
 
 CONFIGURATION = [
@@ -53,3 +53,11 @@ def recovery(second, name="mail", outcome="error"):
     """Return a failed monitor on blue, and the restart after it."""
     steps = ("monitor", outcome), ("stop", "ok"), ("start", "ok")
     return [result(second + delay, *step, name) for delay, step in enumerate(steps)]
+
+
+def failed_everywhere(second, name, reason):
+    log = [idle(second - 50), result(0, "probe", "not running", name, "red"), result(second, "stop", name=name)]
+    for node in ("blue", "red"):
+        log += [result(second + 2, "start", f"error ({reason})", name, node)]
+        log += [result(second + 3, "stop", name=name, node=node)]
+    return log

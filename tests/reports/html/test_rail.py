@@ -9,6 +9,7 @@ from reports.html.page import render
 from reports.html.panels import panels_of
 from reports.html.rail import rail_of
 from reports.summary.answer_data import AlikeTroubles
+from tests.incidents.small_cluster import cluster, failed_everywhere
 from tests.reports.html.logged import two_down
 from tests.reports.html.page_text import of_class, text_lines, tree_of
 from tests.support.all_cases import Diagnosed, each_case
@@ -39,18 +40,20 @@ def test_each_service_that_is_down_has_its_own_lane_and_steps(report):
 @each_case(["field/services/two-at-once"])
 def test_a_repair_that_can_wait_stands_beside_its_own_fault(case):
     database, web = (" ".join(step.sentence for step in row.panel.block.steps) for row in rail_in(case.report).down)
-    for words in ("/var/log/shop/access.log", "Clear the failures of web"):
-        assert words in web
-        assert words not in database
+    for path, own, other in (("/var/log/shop/access.log", web, database), ("/etc/postgresql/db.key", database, web)):
+        assert path in own
+        assert path not in other
+        assert "Clear the failures of web and db on node02" in own
 
 
 def test_panels_with_the_same_steps_follow_no_others(report):
     assert [row.panel.steps_before for row in rail_in(report).down] == [None, None]
 
 
-@each_case(["field/services/two-at-once"])
-def test_a_panel_names_the_steps_that_its_own_may_rely_on(case):
-    report = case.report
+def test_a_panel_names_the_steps_that_its_own_may_rely_on(tmp_path):
+    log = [*failed_everywhere(1500, "mail", "no spool"), *failed_everywhere(3000, "shop", "no stock")]
+    with cluster(tmp_path, *log) as data:
+        report = Diagnosed(tmp_path, data).report
     first, second = rail_in(report).down
     assert first.panel.steps_before is None
     assert second.panel.steps_before == f"In the plan, these steps follow those for {first.services}."
