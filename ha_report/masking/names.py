@@ -144,5 +144,5 @@ def description_pseudonyms(pseudonyms: Pseudonyms, settings: Iterable[tuple[str,
 
 def lines_with_pseudonyms(pseudonyms: Pseudonyms, lines: list[bytes]) -> list[bytes]:
     """Replace the names in consecutive lines, and mask each line of a certificate."""
-    lines = mask_across_lines(lines, pseudonyms.certificates_in(b"\n".join(lines)))
+    lines = mask_across_lines(lines, list(pseudonyms.certificates_in(b"\n".join(lines))))
     return with_pseudonyms(pseudonyms, {TextKind.LINE: lines})[TextKind.LINE]

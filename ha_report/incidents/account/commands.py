@@ -98,9 +98,9 @@ def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
 def _lists_failure(data: ClusterData, status: Snapshot, ban: Fact) -> bool:
     """Say whether `status` has a fail count or a failed action for the resource and the node of `ban`."""
     listed = [each for each in data.failed_operations if any(source.file == status.file for source in each.sources)]
-    places = {(base_name(count.resource), count.node) for count in status.fail_counts}
-    places.update((base_name(operation.resource), operation.node) for operation in listed)
-    return (ban.resource, ban.node) in places
+    counts = {(base_name(count.resource), count.node) for count in status.fail_counts}
+    operations = {(base_name(operation.resource), operation.node) for operation in listed}
+    return (ban.resource, ban.node) in counts | operations
 
 
 def _clears(data: ClusterData, action: Action, ban: Fact) -> bool:
