@@ -10,7 +10,7 @@ from ha_report.diagnosis.cause import CauseKind
 from ha_report.evidence.said import error_shapes
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.failed_and_healthy_periods import period_of
-from ha_report.history.operations.folded_failures import failures, lines_of_agent
+from ha_report.history.operations.folded_failures import failures_of_resource, lines_of_agent
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
 from ha_report.incidents.all_incidents import are_of_one_incident
@@ -21,10 +21,15 @@ from ha_report.results.finding import Finding
 MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one message can have several causes
 
 
+def series_ends(data: ClusterData, failure: Failure) -> tuple[Failure, Failure] | None:
+    """Return the first and the latest failure of the long series that `failure` is in the middle of, if any."""
+    return _series_ends_by_failure(data, failure.resource).get(failure)
+
+
 @per_cluster
-def series_ends_by_failure(data: ClusterData) -> dict[Failure, tuple[Failure, Failure]]:
-    """Map each failure in the middle of a long series to the first and the latest failure of that series."""
-    timed = (failure for failure in failures(data) if failure.time_us is not None)
+def _series_ends_by_failure(data: ClusterData, resource: str) -> dict[Failure, tuple[Failure, Failure]]:
+    """Find the series of `resource` alone, as that reads the logs around each failure."""
+    timed = (failure for failure in failures_of_resource(data, resource) if failure.time_us is not None)
     # Timeouts log the same whatever they waited for, which only the recorder tells.
     timed = (failure for failure in timed if not (failure.timed_out and data.recorder_files))
     return {
@@ -69,7 +74,7 @@ def _long_series(candidates: Iterable[Failure], key: Callable[[Failure], Hashabl
 
 
 def _result_key(failure: Failure) -> Hashable:
-    return failure.resource, failure.node, failure.operation, failure.first.interval_ms, failure.rc, failure.timed_out
+    return failure.node, failure.operation, failure.first.interval_ms, failure.rc, failure.timed_out
 
 
 def _messages(data: ClusterData, failure: Failure) -> frozenset[str]:

@@ -19,7 +19,7 @@ from ha_report.diagnosis.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.causes.decide import decide, precedence_of
 from ha_report.diagnosis.causes.triggers.search import triggers_of
 from ha_report.diagnosis.causes.triggers.wording import trigger_clause, trigger_parts, with_trigger_step
-from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends_by_failure
+from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.gist import gist_of_failures
 from ha_report.diagnosis.findings.postponed_failures import are_postponed
@@ -131,11 +131,11 @@ def _reusable_finding(
 
     It can if they are in the middle of the series, and the first and the latest failure have the same cause.
     """
-    ends_of = series_ends_by_failure(data)
-    if not all(failure in ends_of for failure in failures):
+    ends = [pair for failure in failures if (pair := series_ends(data, failure))]
+    if len(ends) < len(failures):
         return None
-    first_failures = tuple(dict.fromkeys(ends_of[failure][0] for failure in failures))
-    latest_failures = tuple(dict.fromkeys(ends_of[failure][1] for failure in failures))
+    first_failures = tuple(dict.fromkeys(first for first, _ in ends))
+    latest_failures = tuple(dict.fromkeys(latest for _, latest in ends))
     first = _investigated_once(data, first_failures, conclude, consequences_of)
     latest = _investigated_once(data, latest_failures, conclude, consequences_of)
     if len(first.findings) == 1 and first.causes == latest.causes:

@@ -26,7 +26,9 @@ def output_file_step(data: ClusterData, decisions: Iterable[Decision]) -> Step |
 
 def _step_for(data: ClusterData, trouble: Trouble) -> Step | None:
     """Return the step that shows what the program of `trouble` printed; None if no file is named, or we have that file."""
-    if trouble.failure is None or has_service_log(data, trouble.resource, trouble.node, trouble.time_us):
+    if trouble.failure is None or trouble.is_state:  # no messages are searched for a state
+        return None
+    if has_service_log(data, trouble.resource, trouble.node, trouble.time_us):
         return None
     of_agent = (line.words for line in messages_of(data, trouble) if line.origin is MessageOrigin.AGENT)
     redirections = [match for words in of_agent for match in _REDIRECTION.finditer(words)]

@@ -22,7 +22,7 @@ from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.advice.fixed_commands import system
 from ha_report.diagnosis.advice.resources import restart
 from ha_report.diagnosis.cause import Cause, CauseKind
-from ha_report.diagnosis.findings.equal_failures import series_ends_by_failure
+from ha_report.diagnosis.findings.equal_failures import series_ends
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -88,7 +88,7 @@ def ends_after_start(data: ClusterData) -> Iterator[Finding]:
 @per_cluster
 def _has_symptom(data: ClusterData, failure: Failure) -> bool:
     """Say whether a known message explains a failure.  In a long series of equal ones, the ends decide if they agree."""
-    answers = {_has_symptom(data, end) for end in series_ends_by_failure(data).get(failure, ())}
+    answers = {_has_symptom(data, end) for end in series_ends(data, failure) or ()}
     if len(answers) == 1:
         return answers.pop()
     return symptom_of_failure(data, failure) is not None
