@@ -28,7 +28,7 @@ from ha_report.cluster.model.changes import (
 )
 from ha_report.cluster.model.core import Source
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.history.changes.cib_diffs import CREATE, DELETE, MOVE, Edit, Path
+from ha_report.history.changes.cib_diffs import CREATE, DELETE, MOVE, SET, Edit, Path
 
 _Key = tuple[str, str | None]  # tag and id
 _RESOURCE_TAGS = frozenset({*RESOURCES, "template"})
@@ -112,7 +112,7 @@ class Tree:
         lines: dict[_Key, Source] = {}
         edits = [edit for edit in edits if edit.action != MOVE]
         for edit in edits:
-            self._learn_restated(edit)
+            self._learn_earlier_state(edit)
         for edit in edits:
             for key, view in self._apply_edit(edit).items():
                 old.setdefault(key, view)
@@ -139,17 +139,19 @@ class Tree:
         if group is not None and places.keys() >= {*self.members_of(name)}:
             group[:] = sorted(group, key=lambda child: places.get(child.get("id", ""), -1))
 
-    def _learn_restated(self, edit: Edit) -> None:
-        """Take the values that `edit` sets on a partial element as the old values, too, if `edit` even sets the id.
+    def _learn_earlier_state(self, edit: Edit) -> None:
+        """Add what `edit` shows of the configuration before the diff, which would otherwise be reported as added.
 
-        An id never changes, so such an edit restates all attributes, as a push of the whole CIB can. Without this, each
-        attribute that was not known before would be reported as added.  A restated name replaces one that was guessed
-        from the id.
+        An element whose attributes are set was already there.  An id never changes, so an edit that even sets the id
+        restates all attributes, as a push of the whole CIB can: the new values are the old ones, too.  A logged name
+        replaces one that was guessed from the id.
         """
-        if "id" in edit.old and edit.path and len(edit.path) <= _MAX_DEPTH:
-            target = self._get_or_create(edit.path)
-            if target in self._partial:
-                target.attrib = edit.element.attrib | target.attrib | _names_in(edit.element)
+        if edit.action != SET or not edit.path or len(edit.path) > _MAX_DEPTH:
+            return
+        target = self._get_or_create(edit.path)
+        if target in self._partial:
+            restated = edit.element.attrib if "id" in edit.old else {}
+            target.attrib = restated | target.attrib | _old_values(edit) | _names_in(edit.element)
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
         """Apply `edit`, and return the previous state of each object that is touched.
@@ -167,7 +169,7 @@ class Tree:
         if edit.action == DELETE:
             return self._delete(target, edit)
         # The edit sets attributes.  Put in the old values that the diff gives, so that the view before is complete.
-        target.attrib |= {name: value for name, value in edit.old.items() if value is not None}
+        target.attrib |= _old_values(edit)
         if target in self._partial:
             target.attrib |= _names_in(edit.element)
         before = self._owner_view(target)
@@ -307,6 +309,10 @@ class Tree:
 
 def _key(element: Element) -> _Key:
     return element.tag, element.get("id")
+
+
+def _old_values(edit: Edit) -> dict[str, str]:
+    return {name: value for name, value in edit.old.items() if value is not None}
 
 
 def _names_in(element: Element) -> dict[str, str]:

@@ -4,7 +4,7 @@ import gzip
 
 import pytest
 
-from ha_report.cluster.model.changes import CHANGED, FILE, SETTING, Change
+from ha_report.cluster.model.changes import ADDED, CHANGED, FILE, SETTING, Change
 from ha_report.history.changes import limits
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.incidents.story.build_story import fact_steps
@@ -52,6 +52,14 @@ def test_a_push_that_restates_a_parameter_changes_nothing_whatever_its_id(read):
         for second, epoch, port in ((10, 6, 80), (20, 7, 81))
     ]
     assert change_texts(read(RUNS, *log)) == ["Someone set port=81 for web (it was port=80)"]
+
+
+def test_without_a_cib_only_a_created_parameter_counts_as_added(read):
+    parameters = f"{WEB}/instance_attributes[@id='web-instance_attributes']"
+    edits = [f"+  {parameters}/nvpair[@id='web-instance_attributes-{name}']:  @value=9" for name in ("port", "size")]
+    created = f'++ {parameters}:  <nvpair id="web-instance_attributes-depth" name="depth" value="9"/>'
+    effects = {change.name: change.effect for change in changes_of(read(RUNS, diff(10, 6, *edits, created)))}
+    assert effects == {"params port": CHANGED, "params size": CHANGED, "params depth": ADDED}
 
 
 def test_a_clock_that_is_ahead_repeats_no_change(read):
