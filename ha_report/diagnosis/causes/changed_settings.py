@@ -13,7 +13,7 @@ from ha_report.cluster.model.changes import ADDED, Change, quoted, values_differ
 from ha_report.cluster.model.core import OcfRc, has_name
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLUSTER_REACTION, RECENT_PAST
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLUSTER_REACTION, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.phrases import listed, shortened
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import end_of_moment
@@ -32,6 +32,7 @@ from ha_report.history.failure_onset import onset_of
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.address_failures import is_address
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
+from ha_report.history.run_intervals import RunInterval
 from ha_report.history.waiting_resources import earlier_members
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error, Message
@@ -84,7 +85,7 @@ def _untried_changes(data: ClusterData, trouble: Trouble, resource: str, failed_
     if not settings:
         return []
     run = last_good_run(data, trouble.resource, None, failed_us)
-    since_us = run.begin_us if run else failed_us - RECENT_PAST
+    since_us = _tried_until_us(run) if run else failed_us - RECENT_PAST
     onset_us = _onset_us(data, trouble.resource, failed_us)
     changes = net_changes(change for change in settings if since_us < change.time_us <= onset_us)
     changes = [_with_earlier_value(data, change) for change in changes if _held_at(data, change, failed_us)]
@@ -94,6 +95,11 @@ def _untried_changes(data: ClusterData, trouble: Trouble, resource: str, failed_
         if (change.before is None or values_differ(change.before, change.after))
         and not _has_worked_since(data, trouble.resource, change)
     ]
+
+
+def _tried_until_us(run: RunInterval) -> int:
+    """Return the time of the settings that `run` has tried.  A status just after a change still shows the earlier run."""
+    return run.begin_us if run.first.is_exact else run.begin_us - QUICK_RECOVERY
 
 
 def _next_change_us(data: ClusterData, change: Change) -> int | None:
@@ -117,7 +123,7 @@ def still_holds(data: ClusterData, change: Change) -> bool:
 def _has_worked_since(data: ClusterData, resource: str, change: Change) -> bool:
     """Say whether `resource` started well, on any node, while `change` still held."""
     run = last_good_run(data, resource, None, _next_change_us(data, change))
-    return run is not None and run.begin_us > change.time_us
+    return run is not None and _tried_until_us(run) > change.time_us
 
 
 def _with_earlier_value(data: ClusterData, change: Change) -> Change:

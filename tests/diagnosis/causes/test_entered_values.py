@@ -7,7 +7,7 @@ from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.knowledge.actions import Action, Verb
 from tests.diagnosis.causes.two_nodes import paths
-from tests.history.changes.logged_changes import inputs, saved
+from tests.history.changes.logged_changes import inputs, saved, setting
 from tests.support.cluster_data import data_of, planned
 from tests.support.excerpts import agent, at, line, result, start, stop
 
@@ -72,6 +72,23 @@ def test_no_undo_empties_a_required_parameter(tmp_path, failed_after, required, 
 @pytest.mark.parametrize("course", [{"failed_at": 3000}, {"later": start(110, node="blue")}])
 def test_a_value_that_is_older_or_works_on_another_node_is_no_suspect(failed_after, course):
     assert "color" not in settings(failed_after({"color": "teal"}, {"color": "tael"}, **course))
+
+
+@pytest.mark.parametrize(("seen_at", "undone"), [(101, {"port": "VALUE"}), (160, {})])
+def test_a_run_that_is_first_seen_just_after_a_change_has_not_tried_it(tmp_path, seen_at, undone):
+    runs = (
+        '<node_state id="1" uname="red" in_ccm="true" crmd="online" join="member" expected="member">'
+        '<lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="nginx">'
+        '<lrm_rsc_op id="web_last_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0"'
+        ' transition-key="3:1:0:a" transition-magic="0:0;3:1:0:a"/>'
+        "</lrm_resource></lrm_resources></lrm></node_state>"
+    )
+    log = setting(100, 6, 81) + stop(170) + result(175, "start", 1) + result(176, "start", 1, node="blue")
+    (tmp_path / "pengine").mkdir()
+    for name, text in {"messages": log, **inputs(saved(seen_at, 6, status=runs, written=100, port=81))}.items():
+        (tmp_path / name).write_text(text)
+    with data_of(tmp_path) as data:
+        assert settings(next(each for each in findings_of(data) if each.claim.failures)) == undone
 
 
 @pytest.mark.parametrize(("earlier", "values"), [({"nic": "eth0"}, [None, "eth0"]), ({}, [None])])
