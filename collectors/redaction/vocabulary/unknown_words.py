@@ -5,7 +5,7 @@ tokens whose digits matter are looked at again.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from enum import IntEnum, auto
 from functools import lru_cache
 from typing import NamedTuple
@@ -68,10 +68,16 @@ class WordFinder:
     """Searches texts for the words that the vocabulary lacks."""
 
     def __init__(
-        self, vocabulary: Vocabulary, pseudonyms: frozenset[str], logins: frozenset[str], names: frozenset[str]
+        self,
+        vocabulary: Vocabulary,
+        pseudonyms: frozenset[str],
+        logins: frozenset[str],
+        names: frozenset[str],
+        resources: Collection[str],
     ) -> None:
-        """Take the `pseudonyms` and `names` of the bundle in lower case, and those of its `logins` that are free words."""
+        """Take the bundle's `pseudonyms` and `names` in lower case, its `logins` that are free words, and its `resources`."""
         self._vocabulary, self._pseudonyms, self._logins, self._names = vocabulary, pseudonyms, logins, names
+        self._resources, self._places_in_ids = resources, _places_in_ids(resources, vocabulary)
         self._cached_finds = lru_cache(_CACHED_LINES)(self._finds_in_shape)
         self._unknown_parts = lru_cache(_CACHED_LINES)(self._unknown_parts_of)
         self._is_known = lru_cache(_CACHED_LINES)(self._is_known_word)
@@ -79,7 +85,9 @@ class WordFinder:
     def with_names(self, words: Iterable[str]) -> "WordFinder":
         """Return a finder that also finds the free ones of `words` everywhere, unless ha-report looks for them."""
         names = {word.lower() for word in words if word in self._vocabulary.free} - self._vocabulary.own - self._names
-        return WordFinder(self._vocabulary, self._pseudonyms, self._logins, self._names | names) if names else self
+        if not names:
+            return self
+        return WordFinder(self._vocabulary, self._pseudonyms, self._logins, self._names | names, self._resources)
 
     def alike_lines(self, text: bytes) -> Iterator[tuple[list[int], list[Find]]]:
         """Yield the indexes of the lines of `text` that differ only in digits, with what may be unknown in them."""
@@ -122,9 +130,16 @@ class WordFinder:
     def _find_of_word(self, line: str, tokens: list[Token], index: int) -> Find:
         begin, end, word, _ = tokens[index]
         before, after = neighbours(line, tokens, index)
-        if word.lower() not in self._names and self._vocabulary.is_in_phrase(before, word, after):
+        if self._vocabulary.is_in_phrase(before, word, after) and not self._is_name(line, tokens[index]):
             return Find(begin, end, Kind.IN_PHRASE)
         return Find(begin, end, _kind_by_place(line, tokens[index]))
+
+    def _is_name(self, line: str, token: Token) -> bool:
+        """Return whether `token` is a name anywhere, or at this place in `line`, as a part of the id of a resource."""
+        places = self._places_in_ids.get(token.text, ())
+        return token.text.lower() in self._names or any(
+            line.startswith(resource, token.begin - offset) for resource, offset in places if offset <= token.begin
+        )
 
     def parts_of(self, text: str, kind: Kind) -> list[Find]:
         """Return what remains of a find of `kind`, a word or a measure, whose `text` has its real digits.
@@ -151,6 +166,23 @@ class WordFinder:
                 parts = ((offset, part) for offset, rest in rests if rest for part in self._unknown_parts(rest))
                 return [(offset + begin, offset + end, kind) for offset, (begin, end, kind) in parts]
         return [(0, len(word), None)]
+
+
+def _places_in_ids(resources: Iterable[str], vocabulary: Vocabulary) -> dict[str, list[tuple[str, int]]]:
+    """Return where the ids of `resources` have words that ha-report looks for: each id, with zeros, and the offset.
+
+    Such a word stays in phrases.  But "vip_partner cannot run" has no phrase, or the resource would get two names.
+    """
+    places = defaultdict(list)
+    for resource in {name.translate(_AS_ZEROS) for name in resources}:
+        line = f"/{resource}"  # an id does not begin a sentence
+        tokens = tokens_in(line)
+        for index, (begin, _, word, _) in enumerate(tokens):
+            if word != resource and word.lower() in vocabulary.own:
+                before, after = neighbours(line, tokens, index)
+                if not vocabulary.is_in_phrase(before, word, after):
+                    places[word].append((resource, begin - 1))
+    return places
 
 
 def _kind_of_number(line: str, token: Token) -> Kind | None:

@@ -87,7 +87,8 @@ def public_names(
     real_resources = sorted(_resources(data))
     resources = cleaner.pseudonymised("\n".join(real_resources)).split("\n")
     taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
-    finder = WordFinder(software_words(), taken, _logins(pseudonyms), _own_names(data, pseudonyms, resources))
+    own_names = _own_names(data, pseudonyms, resources)
+    finder = WordFinder(software_words(), taken, _logins(pseudonyms), own_names, resources)
 
     found = FoundWords(measures=set(_node_ids(pseudonyms)))
     for word in words_found_in(finder, b"\n".join(encoded(f"/{name}") for name in resources)).kinds:

@@ -14,9 +14,9 @@ from tools.vocabulary import of_packages
 from tools.vocabulary.package_texts import texts_of
 
 
-def published(text):
+def published(text, resources=()):
     data, vocabulary = text.encode("utf-8", "surrogateescape"), software_words()
-    finder = WordFinder(vocabulary, frozenset({"host1"}), frozenset(), frozenset())
+    finder = WordFinder(vocabulary, frozenset({"host1"}), frozenset(), frozenset(), resources)
     stand_ins = stand_ins_for(finder, words_found_in(finder, data), {"host1"}, vocabulary.own, Likenesses())
     return stand_ins.applied_to(data).decode()
 
@@ -87,6 +87,16 @@ def test_a_round_number_goes_only_where_it_is_somebodys():
 
 def test_a_name_stays_only_in_a_phrase_of_the_software():
     assert published("Max open files\nMax called") == "Max open files\nWord1 called"
+
+
+def test_a_resource_has_one_name_whatever_stands_beside_it():
+    text = "vip2_partner: ok\nvip2_partner cannot run\nwaiting for partner_vip\nthe link partner cannot answer"
+    expected = "vip2_word1: ok\nvip2_word1 cannot run\nwaiting for word1_vip\nthe link partner cannot answer"
+    assert published(text, ["vip2_partner", "partner_vip"]) == expected
+
+
+def test_a_resource_that_is_called_after_a_phrase_leaves_it_alone():
+    assert published("link-partner cannot answer", ["link-partner"]) == "link-partner cannot answer"
 
 
 def test_a_word_that_one_line_calls_a_name_goes_in_all():
