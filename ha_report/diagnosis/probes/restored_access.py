@@ -34,7 +34,7 @@ def restored_access_faults(inquiry: Inquiry) -> Iterator[Fault]:
         if all(_GRANT_OF_EXECUTION.match(grant.command_text) for grant in grants):
             title = Phrase("{path} was not executable", path=path)
         else:
-            title = Phrase("the permissions of {path} denied it access", path=path)
+            title = Phrase("the permissions of {path} were too strict", path=path)
         sentence = Phrase("It started once the permissions of {path} had been changed.", path=path)
         yield Fault(CERTAIN, path, title, (inquiry.fact(sentence, *grants[0].sources),), ())
 

@@ -35,7 +35,7 @@ def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: 
     ("repair", "cause"),
     [
         (f"chmod a+x {PROGRAM}", f"{PROGRAM} was not executable"),
-        (f"chown shop {PROGRAM}", f"the permissions of {PROGRAM} denied it access"),
+        (f"chown shop {PROGRAM}", f"the permissions of {PROGRAM} were too strict"),
     ],
 )
 def test_the_repair_of_a_denied_path_confirms_the_cause_of_the_failed_restart(tmp_path, repair, cause):
@@ -59,7 +59,7 @@ def test_of_two_repairs_of_a_path_neither_is_singled_out(tmp_path):
     text = crash_after_deployment(
         tmp_path, f"chmod a+x {PROGRAM}", more=[sudo(1194, f"chown shop {PROGRAM}", "node02")]
     )
-    assert f"the permissions of {PROGRAM} denied it access" in text.splitlines()[0]
+    assert f"the permissions of {PROGRAM} were too strict" in text.splitlines()[0]
 
 
 def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
