@@ -75,7 +75,8 @@ class PlanReferences:
         self._with_actions = {number for number, step in enumerate(answer.plan, 1) if step.actions}
         self._saving = {number for number, step in enumerate(answer.plan, 1) if step.purpose is Purpose.PROTECT}
         self._by_work: dict[Hashable, list[int]] = defaultdict(list)
-        self._by_work_and_resource: dict[tuple[Hashable, str | None], list[int]] = defaultdict(list)
+        self._general_by_work: dict[Hashable, list[int]] = defaultdict(list)  # the steps that are on no resource
+        self._by_resource: dict[str, list[int]] = defaultdict(list)
         self._by_step: dict[Step, list[int]] = defaultdict(list)
         self._goals: dict[int, _Goal] = {}
         goals: dict[Hashable, _Goal] = {}
@@ -83,8 +84,10 @@ class PlanReferences:
             self._by_step[step].append(number)
             for work in self._work[number]:
                 self._by_work[work].append(number)
-                for name in step.resources or [None]:
-                    self._by_work_and_resource[work, name].append(number)
+                if not step.resources:
+                    self._general_by_work[work].append(number)
+            for name in step.resources:
+                self._by_resource[name].append(number)
             if (key := _goal_of(step)) is not None:
                 self._goals[number] = goals.get(key) or goals.setdefault(key, _Goal(frozenset(step.restores), []))
                 self._goals[number].numbers.append(number)
@@ -151,7 +154,9 @@ class PlanReferences:
         """Return the steps that do `work`.  If `resources` are given, steps on other resources are left out."""
         if not resources:
             return self._by_work.get(work, [])
-        return [number for name in (None, *resources) for number in self._by_work_and_resource.get((work, name), ())]
+        on_resources = (number for name in resources for number in self._by_resource.get(name, ()))
+        own = [number for number in on_resources if work in self._work[number]]
+        return [*self._general_by_work.get(work, ()), *own]
 
     def _common_steps(self, goal: _Goal) -> list[int]:
         """Return the steps towards `goal`; if it joins many resources, only those that are no finding's own."""
