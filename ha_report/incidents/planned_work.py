@@ -348,7 +348,9 @@ def unexplained_until_us(data: ClusterData, stop: Fact) -> int | None:
     if stop.follows or stop.is_intended:
         return None
     decision = decision_to_strand(data, stop)
-    if decision is None or decision.aborts or request_before(data, stop):
+    if decision is None:
+        return None
+    if decision.aborts or request_before(data, stop):  # the files show a failure, a change or a request behind it
         return None
     if facts_during(data, (decision.time_us - SETTLED, order_of(stop)), FactKind.FAILED):
         return None

@@ -154,7 +154,8 @@ def test_a_late_stop_belongs_to_the_failure_that_aborted_the_transition(listed):
         result(200, "stop"),
         result(210, "start"),
     )["incidents"]
-    assert [each["service"] for each in incident["services"]] == ["shop", "disk"]
+    # The files leave open which outage was longer, so the service that failed comes first.
+    assert [each["service"] for each in incident["services"]] == ["disk", "shop"]
 
 
 def test_a_move_whose_stop_fails_keeps_its_request_and_begins_with_the_stop(tmp_path):

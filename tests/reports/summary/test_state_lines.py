@@ -6,6 +6,7 @@ import inspect
 
 import pytest
 
+from ha_report.answer import overall_lines, state_lines, trouble_lines
 from ha_report.answer.state_lines import state_lines_of
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.common.phrases import duration_text
@@ -143,11 +144,8 @@ def test_a_service_that_runs_where_it_has_an_error_may_be_out_of_reach(node, ans
 
 
 def test_each_text_can_be_found_by_the_translators():
-    calls = [
-        node
-        for node in ast.walk(ast.parse(inspect.getsource(inspect.getmodule(state_lines_of))))
-        if isinstance(node, ast.Call)
-    ]
+    trees = [ast.parse(inspect.getsource(module)) for module in (state_lines, trouble_lines, overall_lines)]
+    calls = [node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.Call)]
     phrases = [call for call in calls if getattr(call.func, "id", "") == "Phrase"]
     assert len(phrases) > 20
     assert [call.lineno for call in phrases if not isinstance(call.args[0], ast.Constant)] == []
