@@ -147,7 +147,7 @@ def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int)
         if finished and (job := latest_by_name.get(program_stem(finished))) and job.end_us is None:
             job.end_us = message.second_us
         elif activity := _activity_started_by(message):
-            if activity.name not in _managed_units(data) and not _ROUTINE_PROGRAM.match(activity.name):
+            if activity.name not in configured_units(data) and not _ROUTINE_PROGRAM.match(activity.name):
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity
         elif message.program and (writer := _writer_of(message.program, message.second_us, latest_by_name)):
@@ -157,7 +157,8 @@ def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int)
 
 
 @per_cluster
-def _managed_units(data: ClusterData) -> set[str | None]:
+def configured_units(data: ClusterData) -> set[str | None]:
+    """Return the systemd units that the resources in the configuration of `data` manage."""
     return {unit_name(resource.agent) for resource in configured_resources(data)}
 
 

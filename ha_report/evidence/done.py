@@ -5,7 +5,6 @@ from functools import cache
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import configured_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import FILE, NODE_KINDS, PACKAGE, Change
 from ha_report.cluster.nodes.unit_setup import unit_name
@@ -23,6 +22,7 @@ from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.copies.model import CopyState
 from ha_report.copies.states import copy_at
+from ha_report.evidence.activities import configured_units
 from ha_report.evidence.bystanders import bystanders_of
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.harmless_changes import is_harmless_timing
@@ -158,8 +158,7 @@ def _is_done_on_primary(data: ClusterData, trouble: Trouble, change: Change) -> 
 
 @per_cluster
 def _managed_units(data: ClusterData) -> set[str | None]:
-    configured = {unit_name(resource.agent) for resource in configured_resources(data)}
-    return configured | {unit_name(row.agent) for row in data.resources}
+    return configured_units(data) | {unit_name(row.agent) for row in data.resources}
 
 
 def _jobs(
