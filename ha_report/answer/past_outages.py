@@ -9,7 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, outermost, total_length
+from ha_report.incidents.model import Incident, ServiceOutage, outermost, total_length, worst_outage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.wording.resource_sentences import how_often
 from ha_report.wording.times import for_how_long, time_formatter
@@ -73,7 +73,7 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
 
     `first` is the first of the incidents that the outages belong to.
     """
-    longest = max(outages, key=lambda outage: likely_length_us(outage.length))
+    longest = worst_outage(outages, first.troubles)
     names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
     down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
     own = [outage for outage in outages if outage.service == longest.service]

@@ -94,17 +94,11 @@ class Incident(NamedTuple):
 
     @property
     def main_outage(self) -> ServiceOutage | None:
-        """The longest ongoing outage, or else the longest of all.  In a tie, the service that failed first wins."""
+        """The longest ongoing outage, or else the worst of all."""
         ongoing = [outage for outage in self.outages if outage.end is None]
-        longest_first = sorted(ongoing or self.outages, key=_comparable_length_us, reverse=True)
-        if not longest_first:
-            return None
-        longest = longest_first[0]
-        if ongoing or not self.troubles:
-            return longest
-        failed = self.troubles[0].resource
-        tied = (outage for outage in longest_first if _was_down(outage, failed) and _is_tied_with(outage, longest))
-        return next(tied, longest)
+        if ongoing:
+            return max(ongoing, key=_comparable_length_us)
+        return worst_outage(self.outages, self.troubles) if self.outages else None
 
     @property
     def downtimes(self) -> dict[str, Bounds]:
@@ -147,6 +141,15 @@ def last_end_us(outage: ServiceOutage) -> int:
     return max(fact.span[1] for fact in outage.facts)
 
 
+def worst_outage(outages: Iterable[ServiceOutage], troubles: Iterable[Fact]) -> ServiceOutage:
+    """Return the longest of `outages`.  In a tie, a service with one of the `troubles` wins over a bystander."""
+    longest_first = sorted(outages, key=_comparable_length_us, reverse=True)
+    longest = longest_first[0]
+    failed = {trouble.resource for trouble in troubles}
+    tied = (outage for outage in longest_first if _was_down(outage, failed) and _is_tied_with(outage, longest))
+    return next(tied, longest)
+
+
 def _comparable_length_us(outage: ServiceOutage) -> int:
     """Return the length by which outages are compared.  A gap in the logs does not make one longer."""
     if outage.seen_from_us or outage.seen_until_us:
@@ -154,9 +157,9 @@ def _comparable_length_us(outage: ServiceOutage) -> int:
     return likely_length_us(outage.length)
 
 
-def _was_down(outage: ServiceOutage, resource: str | None) -> bool:
-    """Say whether `resource` certainly was down in `outage`."""
-    return any(fact.kind is FactKind.DOWN and fact.resource == resource for fact in outage.facts)
+def _was_down(outage: ServiceOutage, resources: set[str | None]) -> bool:
+    """Say whether one of `resources` certainly was down in `outage`."""
+    return any(fact.kind is FactKind.DOWN and fact.resource in resources for fact in outage.facts)
 
 
 def _is_tied_with(outage: ServiceOutage, longest: ServiceOutage) -> bool:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ha_report.answer.past_outages import recovered_lines
 from ha_report.incidents.all_incidents import incidents_of
 from tests.incidents.pacemaker_lines import idle, result
 from tests.incidents.small_cluster import cluster, fenced
@@ -21,3 +22,5 @@ def test_the_service_that_failed_comes_first_unless_another_was_down_for_longer(
     ) as data:
         [incident] = incidents_of(data)
         assert incident.main_outage.service == service
+        [line] = recovered_lines(data, incident, is_healthy=False)
+        assert line.full_text.startswith(f"Was down: {service},")
