@@ -4,12 +4,12 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
-from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.core import Source, has_name
 from ha_report.cluster.nodes.node_paths import is_below
 from ha_report.common.phrases import format_time
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Inquiry
-from ha_report.evidence.activities import activities_before
+from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.knowledge.actions import Verb
@@ -22,27 +22,39 @@ _MAX_SERVICES = 2
 
 
 def services_naming(data: ClusterData, trouble: Trouble, directory: str) -> Iterator[Part]:
-    """Yield the latest services whose command names a file below a directory, and whose end systemd had not logged."""
+    """Yield the latest services whose command or messages name a path in `directory`, and whose end is not logged."""
     node, failed_us = trouble.node, trouble.time_us
     if node is None or failed_us is None or not directory.startswith("/") or directory == "/":
         return
     booted_us = max((boot.time_us for boot in boots_by_node(data).get(node, ()) if boot.time_us < failed_us), default=0)
     last_runs = {activity.name: activity for activity in activities_before(data, node, failed_us)}
-    running = [
-        (activity, path)
-        for activity in last_runs.values()
-        if activity.name.endswith(".service") and activity.change is None and activity.begin_us >= booted_us
-        and not activity.is_stop and activity.end_us is None
-        for path in [path for path in Message(activity.texts[0].words).paths if is_below(path, directory)][:1]
-    ]  # fmt: skip
-    for activity, path in running[-_MAX_SERVICES:]:
+    suspects = []
+    for activity in last_runs.values():
+        if _is_running_service(activity, booted_us) and (mention := _first_mention(activity, directory)):
+            suspects.append((activity, *mention))
+    for activity, path, source in suspects[-_MAX_SERVICES:]:
         sentence = Phrase(
             "{unit}, which names {path}, started at {time}, and the log does not show it ending.",
             unit=activity.name,
             path=path,
             time=format_time(activity.begin_us),
         )
-        yield Part(Aspect.CAUSE, sentence, quotes(data, [activity.texts[0].source]))
+        yield Part(Aspect.CAUSE, sentence, quotes(data, [source]))
+
+
+def _is_running_service(activity: Activity, booted_us: int) -> bool:
+    """Say whether `activity` is a service that started after `booted_us`, and whose end is not logged."""
+    is_service = activity.name.endswith(".service") and activity.change is None and not activity.is_stop
+    return is_service and activity.begin_us >= booted_us and activity.end_us is None
+
+
+def _first_mention(activity: Activity, directory: str) -> tuple[str, Source] | None:
+    """Return the first path in `directory` that `activity` names, and the line that does."""
+    for text in activity.texts:
+        for path in Message(text.words).paths:
+            if is_below(path, directory):
+                return path, text.source
+    return None
 
 
 def steps_after_reboot(inquiry: Inquiry, symptom: Symptom, steps: Steps) -> Steps:
