@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources, properties_of
 from ha_report.cluster.time_tolerances import LOG_LAG, QUICK_COMMAND
 from ha_report.common.phrases import duration_text, listed
+from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.effects import OUTAGES
@@ -30,11 +31,27 @@ def deadline_lines(data: ClusterData, now_us: int | None = None) -> Iterator[Sta
     first_by_node: dict[str, Deadline] = {}
     for deadline in sorted(telling, key=lambda each: each.pending.operation != "stop"):
         first_by_node.setdefault(deadline.pending.node, deadline)
-    for deadline in list(first_by_node.values())[:_MAX_LINES]:
-        pending = deadline.pending
-        response = _response_clause(data, pending, after_timeout(data, pending))
+    untold = list(first_by_node.values())
+    for _ in range(_MAX_LINES):
+        if not untold:
+            return
+        deadline, pending = untold[0], untold[0].pending
+        alike = [other for other in untold if _differs_only_in_node(data, deadline, other)]
+        untold = [other for other in untold if other not in alike]
+        nodes = listed(sorted(each.pending.node for each in alike), _MAX_NAMES)
+        response = _response_clause(data, pending, nodes)
         facts = facts_of_resource(data, pending.resource, FactKind.RAN, FactKind.FAILED, *OUTAGES)[-1:]
         yield StateLine("doubtful", Phrase("Deadline"), _sentence(data, deadline, response, now_us), ids_of(*facts))
+
+
+def _differs_only_in_node(data: ClusterData, deadline: Deadline, other: Deadline) -> bool:
+    """Say whether one line can tell both `deadline` and `other`, as when a clone is starting on several nodes."""
+    first, second = deadline.pending, other.pending
+    if (first.resource, first.operation, deadline.timeout_ms) != (second.resource, second.operation, other.timeout_ms):
+        return False
+    if abs((deadline.time_us or 0) - (other.time_us or 0)) >= SECOND:
+        return False
+    return _response_clause(data, first, first.node) == _response_clause(data, second, first.node)
 
 
 def _is_worth_telling(deadline: Deadline, now_us: int | None) -> bool:
@@ -72,11 +89,12 @@ def _operation_phrase(pending: PendingOperation) -> str:
     return Phrase("the {operation} of {resource}", operation=operation, resource=pending.resource)
 
 
-def _response_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout) -> str:
-    """Return what the cluster does after `pending` has timed out, with the other services that this takes down."""
-    action = _action_clause(data, pending, after)
+def _response_clause(data: ClusterData, pending: PendingOperation, nodes: str) -> str:
+    """Return what the cluster does on `nodes` after `pending` has timed out, with the other services that go down."""
+    after = after_timeout(data, pending)
+    words = {"resource": pending.resource, "node": nodes}
+    action = _action_clause(data, pending, after, words)
     if after.is_assumed and after.lacks_fence_device:  # as far as the status shows
-        words = {"resource": pending.resource, "node": pending.node}
         return Phrase("the cluster fences {node} if it can, or else leaves {resource} blocked", **words)
     if after.is_assumed and after.response:
         action = Phrase("by default {action}", action=action)
@@ -98,9 +116,8 @@ def _other_services(data: ClusterData, pending: PendingOperation, resources: Seq
     return list(dict.fromkeys(service.name for service in services if service and service != own))
 
 
-def _action_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout) -> str:
+def _action_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout, words: dict[str, str]) -> str:
     """Return what the cluster does about the failure of `pending`, by the on-fail policy in `after`."""
-    words = {"resource": pending.resource, "node": pending.node}
     match after.response:
         case OnFail.FENCE_NODE if after.lacks_fence_device:
             return Phrase("{resource} stays blocked, as the cluster has no device to fence {node}", **words)
@@ -117,13 +134,12 @@ def _action_clause(data: ClusterData, pending: PendingOperation, after: AfterTim
         case OnFail.DEMOTE:
             return Phrase("the cluster demotes {resource} on {node}", **words)
         case OnFail.RESTART | OnFail.BAN if pending.operation != "stop":
-            return _recovery_clause(data, pending, after)
+            return _recovery_clause(data, pending, after, words)
     return Phrase("the cluster treats it as failed")
 
 
-def _recovery_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout) -> str:
+def _recovery_clause(data: ClusterData, pending: PendingOperation, after: AfterTimeout, words: dict[str, str]) -> str:
     """Return where the cluster restarts the resource of `pending`, as far as `after` tells."""
-    words = {"resource": pending.resource, "node": pending.node}
     if pending.operation in MIGRATIONS:
         return Phrase("the cluster stops {resource} on both nodes to recover it", **words)
     if after.nodes is None:

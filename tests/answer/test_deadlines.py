@@ -199,6 +199,14 @@ def test_fencing_is_not_promised_if_the_status_shows_no_device(tmp_path):
     assert "the cluster fences red if it can, or else leaves db blocked" in unwrapped(printed("show", tmp_path))
 
 
+def test_operations_of_two_resources_get_a_line_each(tmp_path):
+    status = STATUS.format(now="10:04:25", role="Stopping").replace("nginx):\t Started red", "nginx):\t Stopping blue")
+    (tmp_path / "crm_mon.txt").write_text(status)
+    text = unwrapped(printed("show", tmp_path))
+    assert "stop of db times out, by default the cluster fences red" in text
+    assert "stop of web times out, by default the cluster fences blue" in text
+
+
 def test_no_node_is_predicted_without_a_cib(tmp_path):
     assert "the cluster stops db on red to recover it" in screen_on_log(tmp_path, request("demote"), "Demoting")
 

@@ -26,6 +26,7 @@ STATES = [
         "start of redis was still under way on node01, node02 and node03",
         "Check the promotion scores",
     ),
+    ("redis-commands-renamed", "stops redis on node01, node02 and node03", "stops redis on node03"),
     (
         "redis-replicaof-on-primary",
         "Was down: redis-clone, for 23 s to 36 s",
