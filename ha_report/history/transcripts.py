@@ -64,6 +64,16 @@ def earlier_snapshots(data: ClusterData) -> list[Snapshot]:
     return snapshots
 
 
+def replaced_failure_lines(data: ClusterData) -> set[Source]:
+    """Return the lines of the failed actions in those statuses of the sessions in `data` that later ones have replaced."""
+    lines: set[Source] = set()
+    for transcript in transcripts_of(data).values():
+        for status in transcript.statuses:
+            if status.is_outdated:
+                lines.update(status.failures)
+    return lines
+
+
 def _is_whole(snapshot: Snapshot) -> bool:
     has_nodes = bool(snapshot.nodes) and all(node.state for node in snapshot.nodes)
     return has_nodes and not (snapshot.lacks_resources or snapshot.is_cut_off or has_not_joined(snapshot))

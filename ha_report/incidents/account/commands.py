@@ -18,6 +18,7 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.settings.lineage import lineage_of
+from ha_report.history.transcripts import replaced_failure_lines
 from ha_report.incidents.typed_requests import actions_of, clears_other_operation
 from ha_report.knowledge.actions import Action, Verb
 
@@ -97,7 +98,12 @@ def _is_shown_after(data: ClusterData, ban: Fact, time_us: int) -> bool:
 
 def _lists_failure(data: ClusterData, status: Snapshot, ban: Fact) -> bool:
     """Say whether `status` has a fail count or a failed action for the resource and the node of `ban`."""
-    listed = [each for each in data.failed_operations if any(source.file == status.file for source in each.sources)]
+    replaced = replaced_failure_lines(data)
+    listed = [
+        operation
+        for operation in data.failed_operations
+        if any(source.file == status.file and source not in replaced for source in operation.sources)
+    ]
     counts = {(base_name(count.resource), count.node) for count in status.fail_counts}
     operations = {(base_name(operation.resource), operation.node) for operation in listed}
     return (ban.resource, ban.node) in counts | operations

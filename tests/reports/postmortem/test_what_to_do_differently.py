@@ -119,18 +119,33 @@ def test_an_old_failure_is_not_said_to_stand_after_a_clean_up_that_only_sudo_sho
     assert state in row
 
 
-def test_an_old_failure_stands_if_a_status_without_fail_counts_lists_it_after_the_clean_up(tmp_path):
-    status = [
+OLD_FAILURE = [
+    "Failed Resource Actions:",
+    "* shop_start_0 on node02 'error' (1): call=9, status=complete, last-rc-change='Mon Nov 23 00:00:02 2026'",
+]
+
+
+def status_at(time):
+    return [
+        "[root@node01 ~]# crm_mon -1",
         "Current DC: node01 (version 2.0.1) - partition with quorum",
-        "Last updated: Mon Nov 23 01:30:00 2026",
+        f"Last updated: Mon Nov 23 {time} 2026",
         "Online: [ node01 node02 ]",
         " shop\t(ocf::heartbeat:Dummy):\tStarted node01",
-        "Failed Resource Actions:",
-        "* shop_start_0 on node02 'error' (1): call=9, status=complete, last-rc-change='Mon Nov 23 00:00:02 2026'",
     ]
-    folder = stranded_by_old_failure(tmp_path, sudo(1300, "pcs resource cleanup shop"), **{"crm_mon.txt": status})
+
+
+@pytest.mark.parametrize(
+    ("session", "stands"),
+    [
+        ([*status_at("01:30:00"), *OLD_FAILURE], True),
+        ([*status_at("00:21:00"), *OLD_FAILURE, *status_at("01:30:00")], False),
+    ],
+)
+def test_an_old_failure_stands_only_if_a_status_after_the_clean_up_lists_it(tmp_path, session, stands):
+    folder = stranded_by_old_failure(tmp_path, sudo(1300, "pcs resource cleanup shop"), **{"session.txt": session})
     [row] = [row for row in review(folder) if row.startswith("| An earlier failure")]
-    assert "Still stands" in row
+    assert ("Still stands" in row) == stands
 
 
 def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
