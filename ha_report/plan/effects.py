@@ -153,4 +153,6 @@ def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
     waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
     if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):
         return ()
-    return tuple(step.in_place_of(waiting[-1]) for step in remedies(data, Reason("maintenance-mode", "")))
+    restores = tuple(dict.fromkeys(name for step in waiting for name in step.restores))
+    steps = remedies(data, Reason("maintenance-mode", ""))
+    return tuple(replace(step.in_place_of(waiting[-1]), restores=restores) for step in steps)

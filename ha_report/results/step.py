@@ -162,7 +162,7 @@ class Step:
 
     @cached_property
     def resources(self) -> frozenset[str]:
-        """The resources that its commands read or change.
+        """The resources that the step's commands read or change.
 
         If a command has a blank, those of the alternatives count too: the value to fill in depends on them.
         """
@@ -171,7 +171,7 @@ class Step:
 
     @property
     def has_blank(self) -> bool:
-        """Whether the reader must fill in a value in a command of its first choice."""
+        """Whether the reader must fill in a value in a command of the step's first choice."""
         return any(command.blanks for command in self.commands)
 
     @cached_property

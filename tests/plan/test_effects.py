@@ -1,12 +1,14 @@
 """Each step is tried on the settings, and a CIB that they contradict is not rehearsed."""
 
+from dataclasses import replace
+
 import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.history.settings.folds import is_put_in_standby, nodes_in_standby
 from ha_report.knowledge.actions import Action, Verb
-from ha_report.plan.effects import effective_steps
+from ha_report.plan.effects import effective_steps, end_of_maintenance
 from ha_report.plan.starting_state import starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step, commands_in
@@ -134,6 +136,12 @@ def test_a_step_that_changes_a_default_in_the_cib_stays(tmp_path):
 def test_the_steps_that_restore_a_service_end_maintenance_mode(tmp_path, banner):
     actions = [action for step in planned(paste(tmp_path, banner=banner)) if step.restores for action in step.actions]
     assert [action.name for action in actions].count("maintenance-mode") == bool(banner)
+
+
+def test_the_end_of_maintenance_mode_serves_each_service_that_waits_for_it(tmp_path):
+    with data_of(paste(tmp_path, banner=MAINTENANCE)) as data:
+        restoring = [replace(clean_up(data, name), restores=(name,)) for name in ("vip", "web")]
+        assert {step.restores for step in end_of_maintenance(data, restoring)} == {("vip", "web")}
 
 
 @pytest.mark.parametrize(
