@@ -20,6 +20,7 @@ from ha_report.common.phrases import offset_text
 from ha_report.common.times import is_known, local
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
+from ha_report.wording.times import is_vague
 from reports.content.differences_table import differences_table
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
@@ -165,6 +166,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "time": partial(time_element, day=day),
         "local": partial(local, zone=report.zone),
         "number": number_html,
+        "is_vague": is_vague,
         "size": size_text,
         "offset": offset_text,
         "result": result_text,

@@ -12,13 +12,15 @@ from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.nodes.fence_devices import candidate_devices
-from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import HoldCause, Operation
+from ha_report.history.changes.last_edits import edits_in_statuses
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.periods import history_of
@@ -113,13 +115,29 @@ def _earlier_states(
         is_older = fact.begin.earliest_us is None or order_of(fact) < begin_us - SLOW_COMMAND
         # The spare was already closed, as by a forgotten standby, and not by this incident's own failures.
         was_already_closed = is_of_spare and is_state and is_older and not _is_effect(fact, incident)
-        if was_already_closed:
+        if was_already_closed and not _may_have_begun_later(data, fact, incident):
             spares.append(fact)
     arrival = run_after(data, outage.facts[-1])
     released = [fact for fact in spares if arrival and fact.node == arrival.node]
     if _began_with_start(incident):
         return released
     return released or spares
+
+
+def _may_have_begun_later(data: ClusterData, state: Fact, incident: Incident) -> bool:
+    """Say whether the absence or standby `state` may have begun after `incident` did, in a time that no log covers.
+
+    A status shows a state, but not since when.  A standby is in doubt only if the "Last change" is of that time, too.
+    """
+    begin_us, seen_us = incident.begin.time_us, order_of(state)
+    if begin_us is None or seen_us <= begin_us + ROUNDING:
+        return False
+    coverage = coverage_of(data)
+    if any(coverage.covers(node, begin_us, seen_us) for node in coverage.nodes):
+        return False
+    if state.kind is FactKind.STANDBY:
+        return any(begin_us < edit.time_us <= seen_us for edit in edits_in_statuses(data))
+    return state.kind is FactKind.ABSENT
 
 
 def _is_effect(state: Fact, incident: Incident) -> bool:

@@ -26,6 +26,7 @@ from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
+from ha_report.wording.times import enclosing_bounds
 from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
@@ -163,8 +164,11 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
 def _planned_entry(data: ClusterData, work: Incident, incident_by_request: Mapping[str, int | None]) -> IncidentEntry:
     account = account_of(data, work, (), RecoveryCourse())
     entry = _entry(data, work, account, account.links[0].statement.text)
-    if work.request and work.request.kind in _MODES and work.request.time_us == work.begin.time_us:
-        entry = entry._replace(begin=work.request.begin)  # it may have begun at any time between two statuses
+    if work.request and work.request.time_us == work.begin.time_us:  # it may have begun anywhere between two statuses
+        if work.request.kind in _MODES:
+            entry = entry._replace(begin=work.request.begin)
+        elif work.request.kind is FactKind.ABSENT:  # the node's services may have stopped before it left
+            entry = entry._replace(begin=enclosing_bounds([entry.begin, work.request.begin]))
     if not entry.response and work.request and (number := incident_by_request.get(work.request.id)):
         return entry._replace(response=Phrase("see incident {number}", number=str(number)))
     return entry
