@@ -1,6 +1,6 @@
 """Rewords texts for readers outside the team: without the names of people."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
@@ -14,6 +14,7 @@ _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
 _SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
 _SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
 _PLACEHOLDER_AFTER_FULL_STOP = lazy_compile(r"\. \{(\w+)")
+_PLACEHOLDER_AFTER_PLACEHOLDER = lazy_compile(r"\{(\w+)\} (?=\{(\w+))")
 _HOME = lazy_compile(r"(?<=/home/)[\w.@-]+")
 
 
@@ -48,6 +49,13 @@ def _without_sudo_line(text: str) -> str:
     return Phrase("[a use of sudo]")
 
 
+def _sentence_openers(template: str, words: Mapping[str, object]) -> list[str]:
+    """Return the placeholders of `template` that follow a full stop: its own, or that of a phrase among the `words`."""
+    sentences = {name for name, word in words.items() if isinstance(word, Phrase) and word.endswith(".")}
+    after_sentences = [name for before, name in _PLACEHOLDER_AFTER_PLACEHOLDER.findall(template) if before in sentences]
+    return [*_PLACEHOLDER_AFTER_FULL_STOP.findall(template), *after_sentences]
+
+
 def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool) -> str:
     """Replace the user names `accounts` in a text; `is_first` is true if the text begins a sentence."""
     if not isinstance(text, Phrase) or not any(account in text for account in (*accounts, "root")):
@@ -59,7 +67,7 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
         )
         return Phrase.joined(parts, text.gap)
     words: dict[str, str] = {}
-    sentence_openers = _PLACEHOLDER_AFTER_FULL_STOP.findall(text.template)
+    sentence_openers = _sentence_openers(text.template, text.words)
     for name, word in text.words.items():
         follows_label = (text.template, name) == ("{label}: {text}", "text")
         is_subject = text.template.startswith("{" + name)

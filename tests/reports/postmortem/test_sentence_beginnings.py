@@ -13,6 +13,11 @@ RAN = Phrase("{user} ran it", user="root")
     ("text", "expected"),
     [
         (Phrase("{title}. {why}", title="It stopped", why=RAN), "It stopped. The root account ran it"),
+        (Phrase("{title} {why}", title=Phrase("It stopped."), why=RAN), "It stopped. The root account ran it"),
+        (
+            Phrase("{title} {why}", title=Phrase("It stopped after"), why=RAN),
+            "It stopped after the root account ran it",
+        ),
         (
             Phrase("It logged {message} after {what}", message='"Failed. root ran it"', what=RAN),
             'It logged "Failed. root ran it" after the root account ran it',
