@@ -158,6 +158,22 @@ def test_a_mapped_address_gets_the_pseudonym_of_its_ipv4_address():
     assert b"db8:77:" not in members()["messages"]
 
 
+def test_the_map_has_a_resource_whose_name_runs_into_its_address():
+    written("in/cib.xml", cib(primitive("r192.168.7.64", "IPaddr2", ip="192.168.7.64") + primitive("heron", "Dummy")))
+    shared()
+    resources = json.loads(Path("bug-report.map.json").read_text())["resources"]
+    assert list(resources) == ["r192.168.7.64"]
+    assert f'<primitive id="{resources["r192.168.7.64"]}"'.encode() in members()["cib.xml"]
+    assert "168.7.64" not in everything_public()
+
+
+def test_a_resource_goes_from_all_phrases_but_not_from_the_name_of_its_agent():
+    written("in/cib.xml", cib(primitive("partner", "Dummy") + primitive("az", "azure-events-az")))
+    shared("pacemaker-schedulerd[949]:  warning: partner cannot run on kyoto7")
+    assert f"{stand_ins()['partner']} cannot run".encode() in members()["messages"]
+    assert b'type="azure-events-az"' in members()["cib.xml"]
+
+
 def test_the_nodes_of_a_container_bundle_keep_its_name():
     bundle = '<bundle id="cache"><podman image="redis" replicas="1"/></bundle>'
     written("in/cib.xml", cib(bundle, '<node_state id="cache-0" uname="cache-0" remote_node="true"/>'))

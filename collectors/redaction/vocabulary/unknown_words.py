@@ -29,6 +29,10 @@ _POSITION_OR_DIGEST = lazy_compile(r"(?:0x)?(?:0{6}.*|[fF]{8}.*)|0x(?:5[56]|7f)[
 _PART_OF_ADDRESS = lazy_compile(r"[0-9a-f]{2,4}|[0-9A-F]{2,4}")
 _IN_ADDRESS = lazy_compile(r"(?<=[0-9A-Fa-f:]:)|(?<=\d\.)|\w+:[0-9A-Fa-f:]")
 _OPTION = lazy_compile(r"(?<=\s-)[A-Za-z]{2,3}(?![\w-])")
+_ISO_DURATION = lazy_compile(r"P(?=.*\d)(?:\d{1,5}[YMWDHS]){0,4}(?:T(?:\d{1,5}[HMS]){1,3})?")
+_LABEL_OF_DURATION = lazy_compile(
+    r"(?:interval|timeout|delay|delay[_-](?:base|max)|dampen|lifetime)(?:\" value)?(?:=|: )[\"']?\Z"
+)
 _PSEUDONYM = lazy_compile(r"(?i)(?:host|user|domain|cluster|org|account|(?<!pass)word)\d+")
 _DESCRIPTION = lazy_compile(r"description\d{1,4}")
 _LIKE_STAND_IN = lazy_compile(STAND_IN)
@@ -135,7 +139,7 @@ class WordFinder:
         return Find(begin, end, _kind_by_place(line, tokens[index]))
 
     def _is_name(self, line: str, token: Token) -> bool:
-        """Return whether `token` is a name anywhere, or at this place in `line`, as a part of the id of a resource."""
+        """Return whether `token` is a name anywhere, or at this place in `line`, as the id of a resource or a part of one."""
         places = self._places_in_ids.get(token.text, ())
         return token.text.lower() in self._names or any(
             line.startswith(resource, token.begin - offset) for resource, offset in places if offset <= token.begin
@@ -172,13 +176,14 @@ def _places_in_ids(resources: Iterable[str], vocabulary: Vocabulary) -> dict[str
     """Return where the ids of `resources` have words that ha-report looks for: each id, with zeros, and the offset.
 
     Such a word stays in phrases.  But "vip_partner cannot run" has no phrase, or the resource would get two names.
+    For the same reason, a word that is a whole id stays nowhere.
     """
     places = defaultdict(list)
     for resource in {name.translate(_AS_ZEROS) for name in resources}:
         line = f"/{resource}"  # an id does not begin a sentence
         tokens = tokens_in(line)
         for index, (begin, _, word, _) in enumerate(tokens):
-            if word != resource and word.lower() in vocabulary.own:
+            if word.lower() in vocabulary.own:
                 before, after = neighbours(line, tokens, index)
                 if not vocabulary.is_in_phrase(before, word, after):
                     places[word].append((resource, begin - 1))
@@ -194,11 +199,13 @@ def _kind_of_number(line: str, token: Token) -> Kind | None:
 
 
 def _is_known_by_place(line: str, token: Token) -> bool:
-    """Return whether `token` is a few options of a command, a build, or a part of an address, which has its pseudonym."""
+    """Return whether `token` is a command's options, a build, a duration, or a part of an address with its pseudonym."""
     if _PART_OF_ADDRESS.fullmatch(token.text) and _IN_ADDRESS.match(line, token.begin):
         return True
     if _HEXADECIMAL.fullmatch(token.text) and line.endswith(("Build: ", "build "), 0, token.begin):
         return True
+    if _ISO_DURATION.fullmatch(token.text):  # without its label, P1D may be a system of SAP
+        return _LABEL_OF_DURATION.search(line, max(0, token.begin - 64), token.begin) is not None
     return _OPTION.match(line, token.begin) is not None
 
 

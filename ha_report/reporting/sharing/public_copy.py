@@ -31,6 +31,7 @@ from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources, known_nodes
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.workers import Workers
 from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.manifest_updates import note_changes
@@ -39,6 +40,7 @@ from ha_report.reporting.sharing.name_order import resource_prefixes
 from ha_report.reporting.sharing.published_digests import cib_with_digests, has_digests, with_matching_digests
 
 _COST_OF_DIGESTS = 4  # of a CIB that has them, compared with a log of its size
+_WORD_JOINED_TO_ADDRESS = lazy_compile(r"[A-Za-z]\d{1,3}(?:[._-]\d{1,3}){3}")
 
 
 @dataclass(frozen=True)
@@ -49,6 +51,7 @@ class PublicNames:
     stand_ins: StandIns
     prefixed: PrefixedNames
     unused_words: list[str]  # that were to be kept, but would not have been replaced
+    resources: Collection[str] = ()  # their real names
 
     def applied_to(self, text: bytes) -> bytes:
         """Return `text`, which has its pseudonyms, as it is published."""
@@ -73,7 +76,11 @@ class PublicNames:
     def as_json(self) -> str:
         """Return the private map."""
         stand_ins = {encoded(word): encoded(stand_in) for word, stand_in in self.stand_ins.by_word.items()}
-        return _pseudonyms_of(self.cleaner).as_json(stand_ins=stand_ins, resources=self.prefixed.by_real_name)
+        # The stand-in of r192 takes a number from the address in r192.168.0.7, so no other table leads back to that name.
+        with_addresses = filter(_WORD_JOINED_TO_ADDRESS.search, self.resources)
+        resources = {encoded(name): encoded(self.of_name(name)) for name in with_addresses}
+        resources |= self.prefixed.by_real_name
+        return _pseudonyms_of(self.cleaner).as_json(stand_ins=stand_ins, resources=resources)
 
 
 def public_names(
@@ -88,7 +95,8 @@ def public_names(
     resources = cleaner.pseudonymised("\n".join(real_resources)).split("\n")
     taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
     own_names = _own_names(data, pseudonyms, resources)
-    finder = WordFinder(software_words(), taken, _logins(pseudonyms), own_names, resources)
+    ids = set(resources) - _words_of_agents(data)  # an agent must keep its name, even if a resource is called after it
+    finder = WordFinder(software_words(), taken, _logins(pseudonyms), own_names, ids)
 
     found = FoundWords(measures=set(_node_ids(pseudonyms)))
     for word in words_found_in(finder, b"\n".join(encoded(f"/{name}") for name in resources)).kinds:
@@ -107,7 +115,7 @@ def public_names(
     found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
     likenesses = Likenesses(misspelt_stand_ins(data, found.kinds), dict(zip(real_resources, resources, strict=False)))
     stand_ins = stand_ins_for(finder, found, taken, software_words().own, likenesses)
-    public = PublicNames(cleaner, stand_ins, PrefixedNames(), [])
+    public = PublicNames(cleaner, stand_ins, PrefixedNames(), [], real_resources)
     if kept_words:
         replaced = set(map(plain_form, stand_ins.by_word))
         unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
@@ -137,13 +145,14 @@ def _own_names(data: ClusterData, pseudonyms: Pseudonyms, resources: list[str]) 
     names = [*resources, data.cluster.name or "", *(name.decode("utf-8", "replace") for name in pseudonyms.users)]
     names += (host_and_domain(encoded(node))[0].decode("utf-8", "replace") for node in known_nodes(data))
     words = {word.lower() for word in words_in("\n".join(names)) if word.isalpha() and len(word) > 1}
-    return frozenset(words - software_words().own - _words_of_agents(data))
+    programs = {word.lower() for word in _words_of_agents(data) if word in software_words().free}
+    return frozenset(words - software_words().own - programs)
 
 
 def _words_of_agents(data: ClusterData) -> set[str]:
-    """Return the free words in the names of the agents and units in `data`: a resource is often called after its program."""
+    """Return the words in the names of the agents and units in `data`: a resource is often called after its program."""
     agents = {row.agent or "" for row in data.resources} | {row.agent or "" for row in configured_resources(data)}
-    return {word.lower() for word in words_in(" ".join(agents)) if word in software_words().free}
+    return set(words_in(" ".join(agents)))
 
 
 def _node_ids(pseudonyms: Pseudonyms) -> Iterator[str]:

@@ -95,6 +95,17 @@ def test_a_resource_has_one_name_whatever_stands_beside_it():
     assert published(text, ["vip2_partner", "partner_vip"]) == expected
 
 
+def test_a_resource_whose_id_is_one_word_of_a_phrase_has_one_name():
+    text = "start of partner failed\nstart operation for partner on host1\npartner cannot run"
+    assert published(text, ["partner"]) == text.replace("partner", "word1")
+
+
+def test_a_duration_stays_only_after_its_label():
+    durations = '<op interval="P10S" timeout="PT1M30S"/> <nvpair name="failure-timeout" value="P1D"/>'
+    assert published(durations) == durations
+    assert published(f"{durations} SID=P1D timeout=P1Dx7") == f"{durations} SID=X01 timeout=id1"
+
+
 def test_a_resource_that_is_called_after_a_phrase_leaves_it_alone():
     assert published("link-partner cannot answer", ["link-partner"]) == "link-partner cannot answer"
 
