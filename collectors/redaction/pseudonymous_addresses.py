@@ -23,7 +23,14 @@ from ha_report.common.safe_regex import lazy_compile
 _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
-_IN_NAME = rb"(?:(?<=[A-Za-z])|(?<=[A-Za-z]\.))(?=10\.|172\.|192\.168\.)"  # of a resource: vip10.1.2.3, vip.10.1.2.3
+# In the name of a resource.  A version that is joined to a word has a "v", a dot or a single digit first.
+_IN_NAME = b"|".join(
+    (
+        rb"(?:(?<=[A-Za-z])|(?<=[A-Za-z]\.))(?=10\.|172\.|192\.168\.)",  # web.10.1.2.3
+        rb"(?i:(?<=ip)|(?<=ip\.))",  # vip5.1.2.3
+        rb"(?<=[A-Za-z])(?<!\b[vV])(?=\d\d)",  # web85.1.2.3
+    )
+)
 _AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
 _BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
 IPV4 = lazy_compile(

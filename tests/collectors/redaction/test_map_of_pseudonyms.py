@@ -16,6 +16,16 @@ def test_an_address_of_any_kind_is_replaced(address):
     assert address.encode() not in replaced
 
 
+@pytest.mark.parametrize("name", ["r192.168.7.9", "web.10.1.2.3", "ip85.12.33.44", "VIP5.12.33.44", "web85.12.33.44"])
+def test_an_address_that_is_joined_to_a_name_is_replaced(name):
+    assert Addresses(b"key").pseudonymise(name.encode()) != name.encode()
+
+
+@pytest.mark.parametrize("version", [b"v11.5.7.2", b"openssl1.1.1.4", b"libdb.so.12.1.3.4"])
+def test_a_version_that_is_joined_to_a_name_stays(version):
+    assert Addresses(b"key").pseudonymise(version) == version
+
+
 def test_names_that_every_machine_has_stay():
     pseudonyms = Pseudonyms()
     pseudonyms.learn("hosts", b"127.0.0.1 localhost\n10.0.0.1 backup kyoto\n")
