@@ -29,6 +29,7 @@ FAILURES = {
     "stop-block": (("r_app", "stop", "node02", 1), ("stop-failed", "r_app", "node02")),
     "promote-fail": (("p_state", "promote", "node01", 1), ("promote-failed", "p_state", "node01")),
 }
+WITHOUT_CAUSE = ("stop-block",)  # the lab's agent just fails
 WITH_THREE = ("nic-none-one", "stop-block")
 
 
@@ -41,7 +42,9 @@ def check_scenario(lab, scenario, dest):
     assert list(nodes_of(dest)) == [f"node{number:02d}" for number in range(1, lab.nodes + 1)]
     failure, cause = FAILURES[scenario]
     assert {(base(resource), *rest) for resource, *rest in failures_of(dest)} == {failure}
-    assert first_finding(dest) == cause
+    finding = first_finding(dest)
+    assert (finding["rule"], base(finding["resource"]), finding["node"]) == cause
+    assert finding["confidence"] in ((None,) if scenario in WITHOUT_CAUSE else ("certain", "likely"))
     assert failure[0] in (dest / "index.html").read_text()
 
 
@@ -50,9 +53,7 @@ def base(resource):
 
 
 def first_finding(folder):
-    finding = json.loads((folder / "report.json").read_text())["findings"][0]
-    assert finding["confidence"] in ("certain", "likely")
-    return finding["rule"], base(finding["resource"]), finding["node"]
+    return json.loads((folder / "report.json").read_text())["findings"][0]
 
 
 @pytest.mark.parametrize(
