@@ -105,8 +105,11 @@ def address_correction_steps(data: ClusterData, failure: Failure) -> Iterator[St
         "If nic names an interface that {nodes|the node} lacks, remove nic. The agent then finds the interface by its network:",
         **words,
     )
-    by_hand = Step(Phrase("If ip, cidr_netmask or broadcast of {resource} is not valid, correct it.", **words))
-    yield Step.run(sentence, *delete_parameter(data, resource, "nic")).or_else(by_hand)
+    correction = Step.run(
+        Phrase("If ip, cidr_netmask or broadcast is not valid, or a link-local address lacks nic, set that parameter:"),
+        *set_parameter(data, resource, Blank("NAME"), Blank("VALUE")),
+    )
+    yield Step.run(sentence, *delete_parameter(data, resource, "nic")).or_else(correction)
 
 
 def correction_steps(data: ClusterData, resource: str, name: str | None, reason: str) -> Iterator[Step]:
