@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
 from parsers.logs.anchor_search import Finder, deferred_finder
-from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, lines_with_hits
+from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, count_newlines, lines_with_hits
 
 BLOCK = 1 << 19  # bytes read at a time
 _CHECKPOINT_BYTES = 1 << 18  # bytes between line number checkpoints
@@ -51,7 +51,7 @@ class Scanner:
             before = bisect_right(candidates, block_offset + end, key=_BY_OFFSET)
             if before and candidates[before - 1].begin - block_offset > counted_to:
                 counted_to, lines = candidates[before - 1].begin - block_offset, candidates[before - 1].number - 1
-            lines += block.count(b"\n", counted_to, end)
+            lines += count_newlines(block[counted_to:end])
             counted_to = end
             self.checkpoints.append((block_offset + end, lines))
         self.checkpoints.pop()  # the end of the block

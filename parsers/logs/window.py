@@ -15,6 +15,7 @@ from typing import NamedTuple
 from ha_report.cluster.time_tolerances import AROUND_WINDOW, LARGEST_DISORDER, MAX_ZONE_OFFSET
 from ha_report.common.processes import map_in_processes, may_fork
 from ha_report.common.times import SECOND, instant
+from parsers.logs.newlines import count_newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
 from parsers.logs.timestamps_and_year_rollover import LineTime, rollovers_before, years_to_add
 
@@ -78,19 +79,19 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
 def count_lines_before(path: Path, end: int, jobs: int) -> int:
     """Return how many lines appear before the byte `end` of a file; `jobs` processes share the counting."""
     if jobs == 1 or not may_fork():
-        return _count_newlines(path, (0, end))
+        return _lines_in(path, (0, end))
     parts = list(pairwise(end * part // jobs for part in range(jobs + 1)))
-    return sum(map_in_processes(partial(_count_newlines, path), parts, jobs, range(jobs)))
+    return sum(map_in_processes(partial(_lines_in, path), parts, jobs, range(jobs)))
 
 
-def _count_newlines(path: Path, part: tuple[int, int]) -> int:
+def _lines_in(path: Path, part: tuple[int, int]) -> int:
     begin, end = part
     buffer, lines = bytearray(_READ_SIZE), 0
     with path.open("rb", buffering=0) as file:
         file.seek(begin)
         view = memoryview(buffer)
         while begin < end and (bytes_read := file.readinto(view[: min(_READ_SIZE, end - begin)])):
-            lines += buffer.count(b"\n", 0, bytes_read)
+            lines += count_newlines(buffer[:bytes_read])
             begin += bytes_read
     return lines
 
