@@ -74,7 +74,7 @@ class PlanReferences:
         self._clean_ups = {number for number, step in enumerate(answer.plan, 1) if step.is_clean_up}
         self._with_actions = {number for number, step in enumerate(answer.plan, 1) if step.actions}
         self._saving = {number for number, step in enumerate(answer.plan, 1) if step.purpose is Purpose.PROTECT}
-        self._by_work: dict[Hashable, list[int]] = defaultdict(list)
+        self._by_work: dict[Hashable, set[int]] = defaultdict(set)
         self._general_by_work: dict[Hashable, list[int]] = defaultdict(list)  # the steps that are on no resource
         self._by_resource: dict[str, list[int]] = defaultdict(list)
         self._by_step: dict[Step, list[int]] = defaultdict(list)
@@ -83,7 +83,7 @@ class PlanReferences:
         for number, step in enumerate(answer.plan, 1):
             self._by_step[step].append(number)
             for work in self._work[number]:
-                self._by_work[work].append(number)
+                self._by_work[work].add(number)
                 if not step.resources:
                     self._general_by_work[work].append(number)
             for name in step.resources:
@@ -133,7 +133,7 @@ class PlanReferences:
         other services, a finding on resources gets none whose commands are for other resources.
         """
         own = _resources_of(finding)
-        numbers = {number for work in _asked_by(finding) for number in self._steps_doing(work, own)}
+        numbers = self._steps_doing(_asked_by(finding), own)
         for goal in {goal for name in finding.claim.outages for goal in self._goals_by_resource.get(name, ())}:
             numbers.update(self._common_steps(goal))
         saving = () if numbers.isdisjoint(self._with_actions) else self._saving
@@ -150,13 +150,16 @@ class PlanReferences:
         is_on_others = bool(step.resources) and step.resources.isdisjoint(resources)
         return is_on_others and step.purpose is not Purpose.REJOIN and number in self._asked
 
-    def _steps_doing(self, work: Hashable, resources: set[str]) -> list[int]:
-        """Return the steps that do `work`.  If `resources` are given, steps on other resources are left out."""
-        if not resources:
-            return self._by_work.get(work, [])
-        on_resources = (number for name in resources for number in self._by_resource.get(name, ()))
-        own = [number for number in on_resources if work in self._work[number]]
-        return [*self._general_by_work.get(work, ()), *own]
+    def _steps_doing(self, works: Iterable[Hashable], resources: set[str]) -> set[int]:
+        """Return the steps that do any of `works`.  If `resources` are given, steps on other resources are left out."""
+        on_resources = {number for name in resources for number in self._by_resource[name]}
+        numbers: set[int] = set()
+        for work in works:
+            if resources:
+                numbers.update(self._general_by_work[work], self._by_work[work] & on_resources)
+            else:
+                numbers.update(self._by_work[work])
+        return numbers
 
     def _common_steps(self, goal: _Goal) -> list[int]:
         """Return the steps towards `goal`; if it joins many resources, only those that are no finding's own."""
