@@ -65,16 +65,25 @@ def _valid_messages(data: ClusterData, trouble: Trouble, period: TimeRange) -> l
     return valid_for(data, trouble, of_attempt(data, trouble, logged))
 
 
-@per_cluster
 def _search(data: ClusterData, trouble: Trouble, period: TimeRange) -> SearchedMessages:
-    return distinct_node_messages(data, trouble.node, period, voice_of(data, trouble).may_have_written)
+    searched = distinct_node_messages(data, trouble.node, period, voice_of(data, trouble).may_have_written)
+    _skipped_by_search(data)[trouble, period] = searched.skipped
+    return searched
+
+
+@per_cluster
+def _skipped_by_search(_data: ClusterData) -> dict[tuple[Trouble, TimeRange], frozenset[str]]:
+    """Return the logs that each search so far has skipped.  The messages of thousands of searches would fill the memory."""
+    return {}
 
 
 def partly_searched_logs(data: ClusterData, trouble: Trouble) -> frozenset[str]:
     """Return the logs that had too many lines around `trouble` to be searched in full for what its service said."""
     if trouble.period is None or not (trouble.resource or trouble.speakers):
         return frozenset()
-    return _search(data, trouble, since_known_well(data, trouble, trouble.period)).skipped
+    period = since_known_well(data, trouble, trouble.period)
+    skipped = _skipped_by_search(data).get((trouble, period))
+    return _search(data, trouble, period).skipped if skipped is None else skipped
 
 
 def error_shapes(data: ClusterData, trouble: Trouble) -> frozenset[Shape] | None:
@@ -82,7 +91,7 @@ def error_shapes(data: ClusterData, trouble: Trouble) -> frozenset[Shape] | None
     if trouble.period is None:
         return frozenset()
     voice = voice_of(data, trouble)
-    messages, skipped = distinct_node_messages(data, trouble.node, trouble.period, voice.may_have_written)
+    messages, skipped = _search(data, trouble, trouble.period)
     errors = (message for message in messages if message.level in _ERROR_LEVELS or is_complaint(message.text))
     return None if skipped else frozenset(message.shape for message in errors if voice.wrote(message))
 

@@ -44,13 +44,13 @@ class Voice:
         return _tags_by_unit(self.data).get(self.unit, set())
 
     @cached_property
-    def _any_name(self) -> re.Pattern[str]:
+    def _lower_names(self) -> set[str]:
         names = filter(None, (self.resource, self.unit, *self.names, *self._tags))
-        return re.compile("|".join(re.escape(name.lower()) for name in names))
+        return {name.lower() for name in names} or {""}  # without a name, any line may be its own
 
     def may_have_written(self, line: str) -> bool:
         """Say quickly whether a line is worth parsing."""
-        return self._any_name.search(line.lower()) is not None and is_outside_cluster(line)
+        return any(map(line.lower().__contains__, self._lower_names)) and is_outside_cluster(line)
 
     def wrote(self, message: LogMessage) -> bool:
         """Say whether a message is the resource's own."""
