@@ -95,6 +95,9 @@ def install_steps(first: Failure, nodes: str, missing: str | None) -> Iterator[S
 
 def address_correction_steps(data: ClusterData, failure: Failure) -> Iterator[Step]:
     """Yield the steps for an address whose agent rejects a parameter in `failure`, without saying which."""
+    if failure.agent_type == "IPaddr":  # without nic, the old agent takes eth0 instead of finding the interface
+        yield from correction_steps(data, failure.resource, None, "")
+        return
     resource, words = failure.resource, {"resource": failure.resource, "nodes": failure.node}
     yield Step.search(
         Phrase("Compare the parameters of {resource} with the networks and links of {nodes|the node}:", **words),
