@@ -30,6 +30,7 @@ from ha_report.results.step import Purpose, Step, Steps, without_void
 # Their first process is root and opens the logs.  An account that owned the directory could have it follow a link.
 _OPEN_FILES_AS_ROOT = frozenset({"apache", "apache2", "httpd", "nginx", "symlink"})
 _MAKES_DIRECTORY = lazy_compile(r"\bmkdir\b")
+_WANTS_STATE_DIRECTORY = lazy_compile(r"cannot create \S+ \(does not start with ")  # ocf_mkstatedir()
 # One file under the names that distributions give it.
 _NAMESAKES = (("/etc/httpd/conf/httpd.conf", "/etc/apache2/apache2.conf", "/etc/apache2/httpd.conf"),)
 # Where the packages of a major version of PostgreSQL have its programs: Debian's, and those of postgresql.org for Red Hat.
@@ -80,9 +81,11 @@ def _directory_to_create(inquiry: Inquiry, path: str, missing: str) -> str | Non
     settings = {**defaults_of(inquiry.data, inquiry.trouble), **inquiry.parameters}
     if any("data" in name.lower() and is_below(value, missing) for name, value in settings.items()):
         return None  # a log or a socket often lies among the data
+    messages = [message for message in inquiry.messages if path in message.paths]
+    if any(_WANTS_STATE_DIRECTORY.search(each.words) for each in messages):
+        return path
     if missing == path:
         return path if is_output(path) and "." not in posixpath.basename(path) else None
-    messages = (message for message in inquiry.messages if path in message.paths)
     is_made = path in cluster_links(inquiry.data) or any(_MAKES_DIRECTORY.search(each.words) for each in messages)
     return posixpath.dirname(path) if is_output(path) or is_made else None
 
