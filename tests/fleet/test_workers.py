@@ -87,14 +87,18 @@ def test_killing_one_of_two_workers_does_not_change_the_result(tmp_path, bundles
     running = subprocess.Popen(
         [sys.executable, *map(str, command)], env=ENVIRONMENT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
     )
-    progress = []
+    progress, problems = [], []
     for line in running.stderr:
+        if line.startswith("ha-report:"):
+            problems.append(line)
+            continue
         progress.append(line)
         if int(line.split()[0]) >= BUNDLES // 3 and victim.poll() is None:
             victim.send_signal(signal.SIGKILL)
             victim.wait()
     output, _ = running.communicate()
     assert victim.returncode == -signal.SIGKILL, "it was killed while there was work"
+    assert ["broken.tar.gz: damaged" in line for line in problems] == [True]
     assert progress[-1] == f"{BUNDLES} of {BUNDLES} bundles\n"
     assert output == f"{tmp_path / 'by-dask'}: {BUNDLES} analysed, 1 of them could not be read.\n"
     assert running.returncode == 3
@@ -111,8 +115,9 @@ def test_without_a_scheduler_local_cores_are_used(tmp_path, bundles):
     )  # fmt: skip
     index(tmp_path / "here", bundles)
     assert files_of(tmp_path / "index") == files_of(tmp_path / "here")
+    (bundles / "broken.tar.gz").unlink()  # it would be tried again
     again = ha_report("fleet", "index", bundles, "--into", tmp_path / "index")
-    assert again.stdout == f"{tmp_path / 'index'}: 0 analysed, {BUNDLES} unchanged.\n"
+    assert again.stdout == f"{tmp_path / 'index'}: 0 analysed, {BUNDLES - 1} unchanged.\n"
     assert again.stderr == "", "no worker was started"
 
 
