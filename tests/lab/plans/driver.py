@@ -32,6 +32,7 @@ ENDINGS = ("stop", "move", "restart", "demote")
 FIXES = ("change machine", "change cluster", "set parameter", "edit operation")
 COULD_NOT_RUN = (64, TIMED_OUT, 126, 127)
 MISUSE = re.compile(r"(?im)^usage:|(?:unrecognized|unknown|invalid) option|syntax error|not been booted with systemd")
+ASKS_FOR_SIZE = re.compile(r"data on (?P<node>\S+) is not known\. Run (?P<command>du .*) there, and set copy_kb")
 
 
 def is_runnable(command: Entry) -> bool:
@@ -159,6 +160,12 @@ class Driver:
         assert done.returncode in ANSWERED, done.stderr
         return Result(0, done.stdout)
 
+    def enter_size(self, node: str, script: str, question: re.Match[str]) -> None:
+        """Measure the primary's data, and enter its size in `script` on `node`, as the script's `question` says."""
+        size_kb = self.cluster.on(question["node"], question["command"]).split()[0]
+        self.note(f"{question['node']}$ {question['command']}\n{size_kb}")
+        self.cluster.on(node, f"sed -i 's/^copy_kb=.*/copy_kb={size_kb}/' /root/{script}")
+
     def run(self, step: Entry, command: Entry) -> Iterator[str]:
         script, machines = command.get("script"), self.machines_of(command)
         text = f"sh /root/{script}" if script else command["command"]
@@ -174,6 +181,9 @@ class Driver:
                 result = self.run_from_outside(text, node)
             else:
                 result = self.cluster.attempt("exec", node, "bash", "-c", text, stdin="y\n")  # crm and pcs may ask
+            if script and (question := ASKS_FOR_SIZE.search(result.output)):
+                self.enter_size(node, script, question)
+                result = self.cluster.attempt("exec", node, "bash", "-c", text, stdin="y\n")
             self.done.append(result.output if script else text)
             self.note(f"{node}$ {text}  [{command['effect']}; status {result.status}]\n{result.output[-1000:]}")
             if has_failed(step, command, result):
