@@ -29,7 +29,7 @@ FAILURES = {
     "stop-block": (("r_app", "stop", "node02", 1), ("stop-failed", "r_app", "node02")),
     "promote-fail": (("p_state", "promote", "node01", 1), ("promote-failed", "p_state", "node01")),
 }
-WITHOUT_CAUSE = ("stop-block",)  # the lab's agent just fails
+WITHOUT_CAUSE = ("stop-block", "promote-fail")  # the lab's agents just fail
 WITH_THREE = ("nic-none-one", "stop-block")
 
 
