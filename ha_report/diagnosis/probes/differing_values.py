@@ -6,6 +6,7 @@ The value is then the fault, and the missing path or the taken port is only its 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import has_name
 from ha_report.cluster.model.node_system import ConfigLine
 from ha_report.cluster.nodes.node_network import ip_of
@@ -43,10 +44,18 @@ def differing_value_faults(inquiry: Inquiry, faults: Sequence[Fault]) -> Iterato
     if inquiry.node != inquiry.trouble.node:
         return
     sure_faults = [fault for fault in faults if fault.confidence in (CERTAIN, LIKELY)]  # no other points to a value
+    by_culprit = grouped(sure_faults, lambda fault: fault.culprit.rstrip("/"))
     for differing in _differing_values(inquiry):
-        confidence = _confidence_in(inquiry, differing, sure_faults)
+        nearby = [fault for path in _with_parents(differing.value) for fault in by_culprit.get(path, ())]
+        confidence = _confidence_in(inquiry, differing, nearby)
         if confidence and _can_take_peer_value(inquiry, differing):
             yield _fault(inquiry, differing, confidence)
+
+
+def _with_parents(value: str) -> list[str]:
+    """Return `value` and, if that is a path, each directory above.  The root is the empty string."""
+    parts = value.split("/")
+    return ["/".join(parts[:count]) for count in range(len(parts), 0, -1)]
 
 
 def _confidence_in(inquiry: Inquiry, differing: _DifferingValue, faults: Sequence[Fault]) -> Confidence | None:
