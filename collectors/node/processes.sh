@@ -17,12 +17,15 @@ name_process() {
     process_name=${process_name#*\(} process_name=${process_name%\)*}
 } 2>/dev/null
 
-# Succeeds if the process whose directory is $1 is alive, does more than print its version, and is not in a container.
+# Succeeds if the process whose directory is $1 is alive, does more than describe itself, and is not in a container.
+# pcs and crm ask the daemons for their metadata, and resource agents ask for the version, also on a stopped node.
 is_daemon_here() {
     local daemon_words
     # Before bash 4.3, `read` would lose all after the first NUL.
     daemon_words=$(tr -d '\000' <"$1/cmdline")
-    case $daemon_words in '' | *--features | *--version | *heartbeat-V | *corosync-v) return 1 ;; esac
+    case $daemon_words in
+    '' | *metadata | *--features | *version | *-\$ | *heartbeat-V | *corosync-v) return 1 ;;
+    esac
     is_outside_containers "$1"
 } 2>/dev/null
 

@@ -186,12 +186,17 @@ def test_a_cluster_that_does_not_become_idle_is_no_gap(collect, collect_in_proce
     [
         ("pacemakerd -f", "0"),
         ("pacemakerd --features", "1"),
+        ("pacemakerd -$", "1"),
+        ("pacemakerd --version", "1"),
+        ("pacemaker-controld", "0"),
+        ("pacemaker-controld metadata", "1"),
+        ("crmd version", "1"),
         ("pacemakerd -f -V", "0"),  # verbose
         ("heartbeat -V", "1"),
         ("corosync -v", "1"),
     ],
 )
-def test_a_daemon_that_only_prints_its_version_is_not_running(node, shell, command, status):
+def test_a_daemon_that_only_describes_itself_is_not_running(node, shell, command, status):
     name = f"daemon{os.getpid()}"  # no other test may take it for a daemon of the cluster
     daemon = node.write(name, "#!/bin/sh\necho started; read -r _\n", 0o755)
     with subprocess.Popen([daemon, *command.split()], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
