@@ -14,7 +14,7 @@ _REASONS = {
     Question.HELD: Phrase("its node lacked the address"),
     Question.CARRIER: Phrase("the interface of its address had no link"),
     Question.TOGETHER: Phrase("the address and its service ran on different nodes"),
-    Question.LISTENER: Phrase("it did not listen on its address"),
+    Question.LISTENER: Phrase("the service did not listen on its address"),
     Question.FIREWALL: Phrase("the firewall blocked its ports"),
 }
 

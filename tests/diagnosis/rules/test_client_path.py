@@ -460,7 +460,7 @@ def test_a_restart_of_the_network_is_named_but_dates_nothing(tmp_path):
             "together",
             "ran on different nodes",
         ),
-        ([*SERVED, bound_to("10.0.1.1:80")], "listener", "did not listen on its address"),
+        ([*SERVED, bound_to("10.0.1.1:80")], "listener", "the service did not listen on its address"),
         ([*SERVED, firewall()], "firewall", "blocked its ports"),
     ],
 )
