@@ -97,7 +97,8 @@ def check_alone(data: ClusterData, resource: str, address: str) -> Check:
     if resource in multi_node_resources(data) or tie_of(data, resource).is_balanced:
         return Check(Question.ALONE)
     holders = [(network, row) for network, row in holders_of(data, address) if not _is_cut_off(network, row)]
-    sources, nodes = tuple(row.source for _, row in holders), tuple(network.node for network, _ in holders)
+    sources = tuple(row.source for _, row in holders)
+    nodes = tuple(sorted(network.node for network, _ in holders))
     if len(holders) <= 1:
         return Check(Question.ALONE, Verdict.HOLDS if len(last_networks(data)) > 1 else Verdict.UNKNOWN, sources)
     is_one_collection = len({network.collection for network, _ in holders}) == 1

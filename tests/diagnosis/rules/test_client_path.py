@@ -376,6 +376,12 @@ def test_an_address_that_moved_between_the_looks_at_two_nodes_is_not_held_twice(
     assert screen.startswith("Running, but may not work") == is_told
 
 
+@pytest.mark.parametrize(("first", "second"), [("node01", "node02"), ("node02", "node01")])
+def test_the_holders_of_an_address_are_listed_by_name_whichever_was_seen_first(first, second, tmp_path):
+    _, screen = shown(tmp_path, *SERVED, TWICE, status(time="09:59:58", node=first), status(node=second))
+    assert "is up on node01 and node02 at once" in screen
+
+
 def test_an_address_that_left_with_its_service_may_have_moved_after_the_status(tmp_path):
     state, _ = shown(tmp_path, *SERVED, FLUSHED, TWICE, listening(), listening(WEB, node="node02"))
     assert state is PluginStatus.OK
