@@ -1,9 +1,9 @@
 # Development and CI tasks. Run `make` to list them.
 
-# The default python3 of RHEL 8 and 9 and of SLES 15 is too old, but a newer one can be installed beside it.
+# The default python3 of a distribution may be too old, but a newer one can be installed beside it.
 ifndef PYTHON
-PYTHON := $(shell for name in python3 python3.14 python3.13 python3.12 python3.11 python3.10; do \
-    $$name -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null && echo $$name && exit; done; echo python3)
+PYTHON := $(shell for name in python3 python3.15 python3.14; do \
+    $$name -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null && echo $$name && exit; done; echo python3)
 endif
 VENV := .venv
 BIN := $(VENV)/bin
@@ -47,7 +47,7 @@ help:
 	@echo '  make weekly            run what the release check leaves out; it takes hours'
 	@echo '  ... RESUME=1           repeat one of these complete runs, without the tests that have passed'
 	@echo 'Environment:'
-	@echo '  make venv              create .venv from the pinned requirements-dev.txt; PYTHON=python3.10 selects a version'
+	@echo '  make venv              create .venv from the pinned requirements-dev.txt; PYTHON=python3.15 selects a version'
 	@echo '  make newest            upgrade .venv to the newest versions that pyproject.toml allows'
 	@echo '  make lock              adapt requirements-dev.txt to pyproject.toml; ARGS=--upgrade also renews its pins'
 	@echo '  make audit             check the pinned dependencies for known vulnerabilities (needs pip-audit and a network)'
@@ -195,7 +195,7 @@ newest: $(EMPTY)
 
 # uv keeps the versions that its output file already pins.
 lock: $(TOOLS)
-	$(BIN)/uv pip compile --universal --python-version 3.10 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
+	$(BIN)/uv pip compile --universal --python-version 3.14 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
 	    --custom-compile-command 'make lock' --quiet --output-file requirements-dev.txt $(ARGS) pyproject.toml
 
 dist: $(TOOLS)

@@ -11,7 +11,7 @@ from checkouts import HERE, PACKAGES, Table
 from costs import Cost
 
 from ha_report.errors import PARTIAL
-from tests.lab.live import UNITLAB, Lab
+from tests.lab.live import PYTHON, UNITLAB, Lab
 
 NODES = ("node01", "node02")
 ROUNDS = 3
@@ -100,9 +100,9 @@ def _install(lab: Lab, table: Table) -> dict[str, str]:
     for number, (name, root) in enumerate(table.roots.items()):
         folder = f"/opt/checkout-{number}"
         packed = subprocess.run(["tar", "-cf", "-", *PACKAGES], cwd=root, check=True, stdout=subprocess.PIPE).stdout
-        unpack = f"mkdir {folder}; tar -xf - -C {folder}; /usr/bin/python3 -m compileall -q {folder} /opt/ha-report"
+        unpack = f"mkdir {folder}; tar -xf - -C {folder}; {PYTHON} -m compileall -q {folder} /opt/ha-report"
         lab("exec", NODES[0], "sh", "-ec", unpack, data=packed)
-        programs[name] = f"PYTHONPATH={folder}:/opt/ha-report /usr/bin/python3 -m ha_report"
+        programs[name] = f"PYTHONPATH={folder}:/opt/ha-report {PYTHON} -m ha_report"
     return programs
 
 

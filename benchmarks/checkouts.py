@@ -22,7 +22,7 @@ PACKAGES = ("ha_report", "parsers", "collectors", "reports")
 PROGRAM = "import sys; sys.modules.update(dict.fromkeys({})); from ha_report.__main__ import main; main()"
 PACK = """
 import bz2, gzip, lzma, shutil, sys
-from ha_report.files.zstandard import zstd
+from compression import zstd
 packer, options = {
     "gz": (gzip, {"compresslevel": 6}), "zst": (zstd, {}), "xz": (lzma, {"preset": 1}), "bz2": (bz2, {})
 }[sys.argv[2].rpartition(".")[2]]
@@ -185,7 +185,7 @@ class Table:
         figures = {name: [getattr(cost, field) for cost in rounds] for name, rounds in costs.items()}
         here = figures.pop(HERE)
         own = median(here)
-        ratios = {name: f"{median(map(truediv, here, other)):.2f}" for name, other in figures.items()}
+        ratios = {name: f"{median(map(truediv, here, other, strict=False)):.2f}" for name, other in figures.items()}
         of_commits = [ratios.pop(name, "") for name in self.roots if name != HERE]
         others = ", ".join(f"{ratio} × {name}" for name, ratio in ratios.items())
         figure = f"{own:.0f} MB" if field == "megabytes" else f"{own:.{1 if own >= 1 else 3}f} s"

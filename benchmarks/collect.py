@@ -38,7 +38,7 @@ INCOMPLETE = 3  # the exit status of collect when an item took too long
 IDLE_S = 15
 LOGOUT_S = 12  # systemd ends a user's manager 10 s after the logout; until then, the next login would cost less
 NODES = ("node01", "node02")
-NODE_PYTHON = "/usr/bin/python3"  # what a node of the lab has; the folder of the checkout it may not see
+NODE_PYTHON = os.path.realpath(sys.executable)  # a node may not see the folder of the checkout
 THERE = "/opt/ha-report"
 COLLECT = ("-m", "ha_report", "collect")
 

@@ -96,7 +96,7 @@ def _stopped(command: Command) -> Iterator[_Run]:
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=output,
-            preexec_fn=os.setpgrp,  # noqa: PLW1509 -- `process_group` needs Python 3.11
+            process_group=0,
         ) as process,
     ):
         try:

@@ -21,7 +21,7 @@ import sys
 import tempfile
 import threading
 import time
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 from ha_report.diagnosis.engine import findings_of
@@ -44,7 +44,7 @@ def bundle_of(capture, dest, cluster, nodes, day):
     shift = (day - CAPTURED).days
     # With a digit or a letter behind it, it is part of another name.
     names = re.compile(b"|".join(rb"(?<![\w-])" + re.escape(old.encode()) + rb"(?![\w-])" for old in nodes))
-    moved = datetime(day.year, day.month, day.day, 3, tzinfo=timezone.utc).timestamp()
+    moved = datetime(day.year, day.month, day.day, 3, tzinfo=UTC).timestamp()
     for path in sorted(capture.rglob("*")):
         inside = path.relative_to(capture)
         copy = dest.joinpath(*(nodes.get(part, part) for part in inside.parts))

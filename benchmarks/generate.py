@@ -13,7 +13,7 @@ import os
 import random
 import re
 import sys
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple
@@ -27,7 +27,7 @@ from ha_report.cluster.model.core import InputFile  # noqa: E402 - found by the 
 from parsers.logs.log_file import read_log  # noqa: E402
 from parsers.logs.parsed_log import ParsedLog  # noqa: E402
 
-BEGIN = datetime(2026, 9, 1, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 9, 1, tzinfo=UTC)
 PIECE = 16 << 20
 LINES_A_SECOND = 10
 CLUSTER_LINES_A_GIGABYTE = 10_000

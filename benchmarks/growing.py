@@ -9,11 +9,11 @@ import io
 import random
 import shutil
 import tarfile
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from itertools import count, cycle
 from pathlib import Path
 
-BEGIN = datetime(2026, 9, 1, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 9, 1, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
 MONTH = timedelta(days=30)
 INCIDENTS_IN = {"month": 50, "calm-month": 1}

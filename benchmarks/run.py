@@ -17,7 +17,8 @@ import shutil
 import sys
 import tempfile
 import time
-from datetime import datetime, timedelta, timezone
+from compression import zstd
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -26,7 +27,6 @@ import generate
 from measure import ROOT, Took, as_text, medians_of, peak_mib, seconds
 
 from ha_report.common.processes import cores
-from ha_report.files.zstandard import zstd
 from parsers.logs.message_matching import pattern_table
 from parsers.logs.window import ReadWindow, find_section
 
@@ -179,13 +179,13 @@ def window(bench):
     """Ten minutes of the largest log."""
     size = bench.sizes[-1]
     path = bench.log("syslog", size)
-    last = datetime.fromtimestamp(path.stat().st_mtime, timezone.utc)
+    last = datetime.fromtimestamp(path.stat().st_mtime, UTC)
     at = generate.BEGIN + (last - generate.BEGIN) / 2
     end = at + timedelta(minutes=10)
     command = bench.ours(path, "--from", at.isoformat(), "--to", end.isoformat(), "--timezone", "UTC")
     took = medians_of([seconds(command) for _ in range(bench.rounds)])
     bench.row(f"ten minutes of {size}, seconds", "< 1.2", took.wall, f"whole process: {took}")
-    times = ReadWindow(int(at.timestamp()) * 1_000_000, int(end.timestamp()) * 1_000_000, timezone.utc)
+    times = ReadWindow(int(at.timestamp()) * 1_000_000, int(end.timestamp()) * 1_000_000, UTC)
     finding = []
     for _ in range(9):
         began = time.perf_counter()

@@ -7,7 +7,7 @@ import argparse
 import sys
 import tempfile
 import time
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from itertools import cycle, islice
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from click.testing import CliRunner
 from ha_report.commands.main import main as commands
 
 LIMIT = 13
-BEGIN = datetime(2026, 5, 4, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 5, 4, tzinfo=UTC)
 BOTH = "Online: [ blue red ]"
 # A round of tests.  Each has a command, and the nodes and the place of the service in the status after it.
 TESTS = (

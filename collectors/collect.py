@@ -11,10 +11,10 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from collectors.node import collected_items, need_questions, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
@@ -31,7 +31,6 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS
 
 MAX_PARALLEL_NODES = 64  # no Pacemaker cluster is larger
 Wanted = Mapping[str, Collection[str] | None]
-_Request = TypeVar("_Request")
 
 
 class NodeProgress(NamedTuple):
@@ -116,10 +115,10 @@ class CollectionRun:
         except DECOMPRESSION_ERRORS as error:  # the bundle may be the only one that can be had
             self.check.failure = str(error)
 
-    def run_in_parallel(
+    def run_in_parallel[Request](
         self,
-        work: Callable[[NodeReceiver, _Request], None],
-        nodes: Iterable[tuple[NodeReceiver, _Request]],
+        work: Callable[[NodeReceiver, Request], None],
+        nodes: Iterable[tuple[NodeReceiver, Request]],
         meanwhile: Callable[[], object] = lambda: None,
     ) -> None:
         """Work on all nodes at the same time, and wait for them."""
@@ -185,7 +184,7 @@ class CollectionRun:
         def receive(member: stream.StreamMember) -> None:
             receiver.receive(member)
             if (member.kind, member.name) == ("status", "status"):
-                self.status_received_at = datetime.now(timezone.utc)
+                self.status_received_at = datetime.now(UTC)
             if reports_items and member.kind not in ("err", "status", stream.SIZES, stream.CLOCK):
                 report_progress(member.name)
 

@@ -71,5 +71,5 @@ def _traces_note(manifest: Manifest) -> str:
 def _user() -> str:
     try:
         return getpass.getuser()
-    except (KeyError, OSError):  # a container's user without a name
+    except KeyError, OSError:  # a container's user without a name
         return str(os.getuid())

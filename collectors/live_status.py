@@ -24,11 +24,11 @@ def local_output(command: Sequence[str]) -> bytes | None:
         return subprocess.run(  # noqa: S603 - one of the queries above
             command, check=True, capture_output=True, stdin=subprocess.DEVNULL, timeout=_LIMIT_S, env=environment
         ).stdout
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
 
 
-def remote_output(command: Sequence[str], node: str | None, access: "Access") -> bytes | None:
+def remote_output(command: Sequence[str], node: str | None, access: Access) -> bytes | None:
     """Like `local_output`, in a session on `node`, or here if it is None; raises UserError if the login fails."""
     from collectors import cluster_members  # noqa: PLC0415 - a healthy node needs none of the collector
     from collectors.node import conversation, item, program, stream  # noqa: PLC0415

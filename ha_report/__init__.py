@@ -3,9 +3,9 @@
 import sys
 
 # Python 3.6, the default of RHEL 8 and SLES 15, must be able to read this file.
-if sys.version_info < (3, 10):  # noqa: UP036
+if sys.version_info < (3, 14):  # noqa: UP036
     sys.exit(
-        f"ha-report needs Python 3.10 or later, and this is {sys.version_info[0]}.{sys.version_info[1]}: "
+        f"ha-report needs Python 3.14 or later, and this is {sys.version_info[0]}.{sys.version_info[1]}: "
         'use a newer one, or the portable tarball, which has its own (see "Install" in README.md).'
     )
 

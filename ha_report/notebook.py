@@ -1,7 +1,5 @@
 """Cluster data as DataFrames, for Python and notebooks: `ha_report.load`.  docs/python.md has examples."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
@@ -82,7 +80,13 @@ class Loaded:
     def incidents(self) -> pd.DataFrame:
         """One row for each incident, in order of time, with the downtime of the service that was hit hardest."""
         rows = pd.DataFrame(map(_incident_row, self.incident_rows), columns=_INCIDENT_COLUMNS)
-        types = {"number": int, "lasts": bool, "finding": "Int64", "least_seconds": float, "most_seconds": float}
+        types: dict[str, Any] = {
+            "number": int,
+            "lasts": bool,
+            "finding": "Int64",
+            "least_seconds": float,
+            "most_seconds": float,
+        }
         return _with_time_columns(rows.astype(types), "begin", "end")
 
     @cached_property
@@ -98,7 +102,7 @@ class Loaded:
     @cached_property
     def findings(self) -> pd.DataFrame:
         """One row for each finding, the root cause first; `evidence` has the lines that prove it."""
-        rows = list(map(_finding_row, self.conclusions, self.finding_steps))
+        rows = list(map(_finding_row, self.conclusions, self.finding_steps, strict=False))
         return _with_time_columns(pd.DataFrame(rows, columns=_FINDING_COLUMNS), "time")
 
     @cached_property

@@ -5,8 +5,6 @@
 What several of them need is made once.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import shutil

@@ -1,7 +1,5 @@
 """Manual pages from the commands' own help; man-pages(7), groff_man(7)."""
 
-from __future__ import annotations
-
 import runpy
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The program lies in a folder of its own, as its top-level packages are no names 
 has comes from there; the rest, which is compiled, is for the distribution's own version of Python.
 """
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 import os

@@ -46,7 +46,7 @@ class Layout:
     folder: str | None = None  # regex for the name of the bundle's directory
     early_folders: tuple[str, ...] = ()  # top-level directories that may precede the marker in an archive
 
-    def imitates(self, other: "Layout") -> bool:
+    def imitates(self, other: Layout) -> bool:
         """Return whether its nodes' directories can have the markers of `other`, such as crm.conf or ha-log.txt."""
         return self.paths is _HA_REPORT_PATHS and other.paths is _CRM_REPORT_PATHS
 

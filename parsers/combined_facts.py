@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import fields, replace
 from itertools import chain
-from typing import Any, TypeVar
+from typing import Any
 
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.configuration import (
@@ -15,8 +15,6 @@ from ha_report.cluster.model.configuration import (
     StackFacts,
 )
 from ha_report.cluster.model.core import Snapshot
-
-_Value = TypeVar("_Value")
 
 
 def combined_networks(parts: Sequence[NetworkFacts]) -> NetworkFacts:
@@ -101,5 +99,5 @@ def _joined_columns(parts: Sequence[Iterable[Any]]) -> list[tuple[Any, ...]]:
     return [tuple(chain.from_iterable(column)) for column in zip(*parts, strict=True)]
 
 
-def _last_values(tables: Iterable[dict[str, _Value]]) -> dict[str, _Value]:
+def _last_values[Value](tables: Iterable[dict[str, Value]]) -> dict[str, Value]:
     return {name: value for table in tables for name, value in table.items()}

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -84,7 +84,7 @@ class BundleFile:
     is_journal: bool = False  # it is a binary journal, and its text is journalctl's
     journal_damage: str | None = None  # why the journal was converted only in part
     is_scheduler_input: bool = False  # as Pacemaker has saved it; `head` is then only its first line
-    document: "ParsedDocument | None" = None  # of a scheduler input, which is read together with the others
+    document: ParsedDocument | None = None  # of a scheduler input, which is read together with the others
     folder: Path = field(init=False)  # of the original; `found` has the path of the converted text
 
     def __post_init__(self) -> None:
@@ -151,10 +151,10 @@ class BundleFile:
         """Return when the file was last written, in naive local time; the present if that is unknown."""
         try:
             moment = datetime.fromtimestamp(self.found.path.stat().st_mtime).astimezone()
-        except (OSError, OverflowError, ValueError):
+        except OSError, OverflowError, ValueError:
             moment = None
         if moment is None or moment.year <= _LAST_DUMMY_YEAR:
-            return int(datetime.now(timezone.utc).timestamp()) * SECOND
+            return int(datetime.now(UTC).timestamp()) * SECOND
         offset = moment.utcoffset() or timedelta(0)
         return int(moment.timestamp() + offset.total_seconds()) * SECOND
 

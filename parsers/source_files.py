@@ -114,8 +114,8 @@ def _found_file(path: Path, name: str, root: Path | None, names_by_inode: dict[t
             return FoundFile(path, name, unreadable="not a regular file")
         if not os.access(path, os.R_OK):
             return FoundFile(path, name, unreadable="permission denied")
-    except (OSError, RuntimeError) as problem:  # RuntimeError: a link that leads to itself, before Python 3.13
-        return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a broken link")
+    except OSError as problem:
+        return FoundFile(path, name, unreadable=problem.strerror or "a broken link")
     first = names_by_inode.setdefault((status.st_dev, status.st_ino), name)
     return FoundFile(path, name, same_as=None if first == name else first)
 
@@ -166,7 +166,7 @@ class MemberChoice:
                 layout_of([entry.name for entry in (unpacked / bundle.folder).iterdir()]) == bundle.layout
                 for bundle in self._bundles_with_skips
             )
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return False
 
     def _bundle_of(self, path: str) -> Bundle | None:

@@ -4,8 +4,6 @@ An example is a `console` block that begins with a command on a sample incident.
 """
 # ruff: noqa: INP001 - a script, no package
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -5,8 +5,6 @@ of templates, in the first argument of Phrase and of a Language in Python, and i
 """
 # ruff: noqa: INP001, T201 - a script, no package
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from contextlib import redirect_stderr

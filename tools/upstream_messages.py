@@ -23,7 +23,7 @@ from typing import Any, NamedTuple
 from ha_report.knowledge.base import built_in_symptoms, patterns
 from ha_report.knowledge.toml_files import read_data_file
 
-REGEX_PARSER = import_module("re._parser" if sys.version_info >= (3, 11) else "sre_parse")
+REGEX_PARSER = import_module("re._parser")
 SOURCE_FILE = re.compile(r"(?:^|/)[^./]+(?:\.(?:c|h|py|sh|pl|pm|ocf))?(?:\.in)?$")
 NOT_SHIPPED = re.compile(r"(?:^|/)(?:_?cts|tests?|docs?|documentation|man|po|xml|maint)/|regression")
 STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"')

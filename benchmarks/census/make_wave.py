@@ -9,7 +9,7 @@ import time
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 from benchmarks.census import hard_faults, lab
@@ -164,7 +164,7 @@ def _break(plan: Plan, scenario: Scenario) -> list[str]:
         return []
     _change(scenario, faults)
     time.sleep(3)
-    begin = datetime.now(timezone.utc).isoformat(timespec="seconds")
+    begin = datetime.now(UTC).isoformat(timespec="seconds")
     _change(scenario, distractions)
     return ["--from", begin]
 

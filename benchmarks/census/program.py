@@ -1,15 +1,10 @@
 """The description of a daemon: how to set it up, and what a fault can aim at."""
 
-import sys
+import tomllib
 from dataclasses import dataclass, field
 from pathlib import Path
 from posixpath import dirname
 from shlex import quote
-
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 FOLDER = Path(__file__).parent / "programs"
 

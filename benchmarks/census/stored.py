@@ -43,7 +43,7 @@ class Truth:
     unhealthy: list[str]  # resources that failed, but not provably of their fault
 
     @classmethod
-    def of(cls, wave: Path) -> "Truth":
+    def of(cls, wave: Path) -> Truth:
         """Read the truth of a wave."""
         fields = json.loads((wave / "truth.json").read_text())
         cases = {key: [Case(**case) for case in fields[key]] for key in ("failures", "survived")}

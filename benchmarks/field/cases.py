@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ from ha_report.commands.main import main
 ROOT = Path(__file__).resolve().parents[2]
 INCLUDED = ROOT / "tests/data/field"
 OUTSIDE = Path(os.environ.get("HA_REPORT_TEST_DATA") or ROOT.parent / "shared").resolve() / "field"
-END_OF_2026 = datetime(2026, 12, 31, 12, tzinfo=timezone.utc).timestamp()
+END_OF_2026 = datetime(2026, 12, 31, 12, tzinfo=UTC).timestamp()
 
 
 def cases_in(root: Path) -> dict[str, Path]:

@@ -8,6 +8,7 @@ import gzip
 import lzma
 import tarfile
 from collections.abc import Callable, Iterable, Iterator
+from compression import zstd
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import partial
@@ -21,7 +22,6 @@ from collectors.archives.destination import write_error
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.destination import REPORT_FILES, atomic_file, create_private_file
-from ha_report.files.zstandard import zstd
 
 # In a busy log, the preset's own depth of search saves a tenth, and takes three times as long.
 _XZ_FILTERS = ({"id": lzma.FILTER_LZMA2, "preset": 2, "depth": 2},)

@@ -251,7 +251,7 @@ class Unpacker(ABC):
         """Set a file's time to that in the archive: it gives the year to logs without one."""
         try:
             os.utime(descriptor, (mtime, mtime))
-        except (OverflowError, ValueError, OSError):
+        except OverflowError, ValueError, OSError:
             # The time is invalid, such as NaN.  Fall back to the archive's modification time.
             archive_mtime = os.fstat(self.source.file.fileno()).st_mtime
             os.utime(descriptor, (archive_mtime, archive_mtime))

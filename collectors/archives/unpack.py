@@ -65,7 +65,7 @@ def _check_member_count(path: Path, limits: UnpackLimits, skips: Callable[[str],
             deque(_unpacker_class(source)(source, Path(os.devnull), limits, count).wanted_members(), maxlen=0)
         except TooManyMembers:
             raise
-        except (tarfile.TarError, StopUnpacking):
+        except tarfile.TarError, StopUnpacking:
             return  # unpacking will reach the same damage
 
 

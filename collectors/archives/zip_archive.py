@@ -152,5 +152,5 @@ def _mtime(member: zipfile.ZipInfo) -> float:
     """Return a member's modification time; zip stores no zone, so the local one is assumed."""
     try:
         return time.mktime((*member.date_time, 0, 0, -1))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return 0

@@ -124,7 +124,7 @@ class NodeReceiver:
         self.hold(name, BytesIO(content).read, mtime)
         self.status[name] = ("0", None, "")
 
-    def take_over_gaps(self, second: "NodeReceiver", name: str) -> None:
+    def take_over_gaps(self, second: NodeReceiver, name: str) -> None:
         """Note the gaps that an item had in a second session, whose output is appended to this one's."""
         _, reasons = gaps.split_errors(second.errors.get(name, ""))
         if second.status.get(name, (bundle_format.TIMED_OUT,))[0] == bundle_format.TIMED_OUT:

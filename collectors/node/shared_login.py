@@ -52,5 +52,5 @@ def _output_of(access: Access, node: str, *options: str) -> bytes:
         return subprocess.run(  # noqa: S603 - the name is validated
             argv, stdin=subprocess.DEVNULL, capture_output=True, timeout=access.timeout_s, check=False
         ).stdout
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return b""

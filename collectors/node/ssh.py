@@ -50,7 +50,7 @@ class Access:
     idle_factor: int = IDLE_TIMEOUT_FACTOR
     sharing_options: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # by node; see shared_login.py
 
-    def for_node(self, node: str | None) -> "Access":
+    def for_node(self, node: str | None) -> Access:
         """Return the settings for one node."""
         if node not in self.lost_nodes:
             return self

@@ -12,11 +12,11 @@ import tarfile
 import time
 import zlib
 from collections.abc import Callable, Iterator
+from compression import zstd
 from contextlib import contextmanager
 from typing import IO, Any, NamedTuple, cast
 
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.files.zstandard import zstd
 
 FIRST_LINE = re.compile(
     rb"ha-report-stream 1 (?P<compressor>[a-z]+) (?P<time>\d{1,12})(?P<fraction>\.\d{1,12})?\S* (?P<node>\S+)(?: (?P<user_id>\d{1,10}))?\n"

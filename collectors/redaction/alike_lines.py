@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable, Iterable
 from itertools import chain, compress
-from typing import TypeVar
 
 from ha_report.common.literal_search import literal_finder
 from ha_report.common.safe_regex import lazy_compile
@@ -12,7 +11,6 @@ DIGITS_AS_ZERO = bytes.maketrans(b"123456789", b"000000000")
 _HEADER = lazy_compile(rb"(?:[A-Z][a-z]{2} [ 0]0 |0000-00-00T)00:00:00\S{0,20} [\w.-]{1,253} ")
 _NUMBERED = lazy_compile(rb"\D\d|\d\D|\d{9}")  # a short number alone is no name
 _MIN_BYTES = 1 << 16
-_Found = TypeVar("_Found", bytes, tuple[bytes, bytes])
 
 
 class AlikeLines:
@@ -32,7 +30,7 @@ class AlikeLines:
                     self._messages[shape] = shape[header.end() :]
         self.samples = b"\n".join(kept)
 
-    def search(self, find: Callable[[bytes], Iterable[_Found]]) -> list[_Found]:
+    def search[Found: (bytes, tuple[bytes, bytes])](self, find: Callable[[bytes], Iterable[Found]]) -> list[Found]:
         """Return what `find` finds in the whole text, once each.  Where a name has a digit, all alike lines are read."""
         found = dict.fromkeys(find(self.samples))
         names = chain.from_iterable((each,) if isinstance(each, bytes) else each for each in found)

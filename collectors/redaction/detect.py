@@ -75,7 +75,7 @@ class Secret(NamedTuple):
     context_begin: int  # where its name or its command begins
     mask: bytes = b""  # what replaces it, if not the usual mask
 
-    def moved(self, offset: int) -> "Secret":
+    def moved(self, offset: int) -> Secret:
         """Return the secret with its positions shifted by `offset`."""
         return self._replace(
             begin=self.begin + offset, end=self.end + offset, context_begin=self.context_begin + offset

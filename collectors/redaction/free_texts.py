@@ -62,7 +62,7 @@ class Descriptions:
         """How many have a pseudonym."""
         return len(self._pseudonyms)
 
-    def copy(self) -> "Descriptions":
+    def copy(self) -> Descriptions:
         """Return the same descriptions, to which further ones are added separately."""
         return Descriptions(dict(self._pseudonyms))
 

@@ -81,7 +81,7 @@ class HeldFile:
 
     def fill(self, contents: Iterator[bytes]) -> None:
         """Store the contents."""
-        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+        from compression import zstd  # noqa: PLC0415 - only when collecting
 
         for data in contents:
             if data:
@@ -90,14 +90,14 @@ class HeldFile:
 
     def peek(self) -> Iterator[bytes]:
         """Yield the contents, and keep them."""
-        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+        from compression import zstd  # noqa: PLC0415 - only when collecting
 
         for handle in self.blocks:
             yield zstd.decompress(self.store.get(handle))
 
     def take(self) -> Iterator[bytes]:
         """Yield the contents, and free each block."""
-        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - only when collecting
+        from compression import zstd  # noqa: PLC0415 - only when collecting
 
         for number, handle in enumerate(self.blocks):
             yield zstd.decompress(self.store.get(handle))

@@ -75,7 +75,7 @@ class Redactor:
         self._kept_secrets = 0
 
     @cached_property
-    def digests(self) -> "ExposingDigests":
+    def digests(self) -> ExposingDigests:
         """The digests in the files that cover a masked value; code that writes a bundle lets it learn them."""
         from collectors.redaction.exposing_digests import ExposingDigests  # noqa: PLC0415 - a report needs none
 

@@ -3,8 +3,6 @@
 Many top-level domains are also ordinary words or end file names, so the suffix alone proves nothing.
 """
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING
 

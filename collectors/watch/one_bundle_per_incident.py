@@ -32,7 +32,7 @@ def _parse_state(text: str) -> tuple[float, dict[str, float]]:
     try:
         incident_s, failures = json.loads(text)
         return float(incident_s), {str(name): float(time_s) for name, time_s in failures.items()}
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return 0.0, {}
 
 

@@ -40,7 +40,15 @@ def event_table(columns: Any, failures: Iterable[FailedOperation] = ()) -> Event
     # There may be a million events, so `map` works on whole columns.
     failure_flags = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
     ratings = [
-        *map(_severity_and_weight, columns.kind, columns.level, columns.operation, columns.interval_ms, failure_flags)
+        *map(
+            _severity_and_weight,
+            columns.kind,
+            columns.level,
+            columns.operation,
+            columns.interval_ms,
+            failure_flags,
+            strict=False,
+        )
     ]
     return EventTable(
         time_us=columns.time_us,

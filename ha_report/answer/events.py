@@ -179,7 +179,7 @@ def _failures_to_tell(data: ClusterData, choice: Choice, causes: Causes, blocks:
 
 def _add_surroundings(
     data: ClusterData,
-    table: "_Table",
+    table: _Table,
     incident: Incident | None,
     services: Sequence[ServiceObstacles],
     failures: dict[Fact, _Need],
@@ -199,7 +199,7 @@ def _add_surroundings(
 
 
 def _add_last_starts_and_stops(
-    data: ClusterData, table: "_Table", incident: Incident, services: Sequence[ServiceObstacles]
+    data: ClusterData, table: _Table, incident: Incident, services: Sequence[ServiceObstacles]
 ) -> None:
     """Add to `table` the last start or move of each of `services`, and any later stop that still lasts."""
     main_service = incident.main_outage.service if incident.main_outage else None

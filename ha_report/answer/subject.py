@@ -46,7 +46,7 @@ class Choice(NamedTuple):
     is_chosen: bool = False  # the user has named the incident
     has_old_failures: bool = False  # the logs may not reach back to them
 
-    def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> "Choice":
+    def with_each_finding(self, replaced: Callable[[Finding], Finding]) -> Choice:
         """Return a copy of this choice with `replaced` applied to each finding, for example to add the evidence."""
 
         def updated(subject: Subject) -> Subject:

@@ -145,7 +145,7 @@ def _resolve_link(link: TextFile, path: Path, files: Mapping[Path, TextFile]) ->
     """Resolve a symlink to another file of the bundle; the link itself is never opened."""
     try:
         target = files.get(path.resolve())
-    except (OSError, RuntimeError):  # RuntimeError: a link that leads to itself, before Python 3.13
+    except OSError:
         target = None
     if target is None:
         return TextFile(link.name, link.node, remarks=["a link that leads to no file of the bundle"], is_text=False)

@@ -1,7 +1,5 @@
 """The cluster's state before any simulated failure: its CIB, and what runs where."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Selects the operation durations and node pauses that came closest to their timeouts, for the audit's plot."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

@@ -1,15 +1,13 @@
 """The `ClusterData` with all data on one cluster, the parser output that it is built from, and its cache."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import timedelta, timezone, tzinfo
+from datetime import UTC, timedelta, tzinfo
 from functools import cached_property, wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from ha_report.cluster.config.cib_tree import CibReader
 from ha_report.cluster.line_map import LineMap, in_original_lines, with_moved_lines
@@ -47,10 +45,8 @@ if TYPE_CHECKING:
 
 # Returns the number of log lines before each of the sorted times; empty if the log can no longer be read.
 LineCounter = Callable[[Sequence[int]], list[int]]
-T = TypeVar("T")
 # For each skipped copy: the file that was kept and has all its lines, and the number of lines before them in that file.
 Copies = dict[str, tuple[str, int]]
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 LIVE_CIB = "cibadmin --query"  # among the sources, for the answer of a running cluster
 
@@ -162,7 +158,7 @@ class Series:
         """Return some files together with those that were skipped in their favour."""
         return files | {copy for copy, (kept, _) in self.copies.items() if kept in files}
 
-    def citing_kept_files(self, value: T) -> T:
+    def citing_kept_files[T](self, value: T) -> T:
         """Return a result on an earlier bundle, with the lines of skipped copies cited from the files that were kept."""
         return with_moved_lines(value, self.copies) if self.copies else value
 
@@ -221,7 +217,7 @@ class ClusterData:
     facts: list[FileFacts] = field(default_factory=list)  # in order of time, those without a time first
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
-    zone: tzinfo = timezone.utc  # the time zone of most log lines
+    zone: tzinfo = UTC  # the time zone of most log lines
     # False: the files do not reveal their time zone, so a time is right only when shown in `zone`, as it was written.
     # `zone` is then an unknown zone or, for logs that span a change of daylight saving time, that of this machine.
     has_zone: bool = True
@@ -319,7 +315,7 @@ def with_original_lines(data: ClusterData) -> ClusterData:
     )
 
 
-def per_cluster(function: Function) -> Function:
+def per_cluster[Function: Callable[..., Any]](function: Function) -> Function:
     """Cache the results of `function` in its first argument, a `ClusterData`.  The other arguments must be hashable.
 
     The function gets the data with all events, so that its result does not depend on --from and --to.
@@ -327,12 +323,12 @@ def per_cluster(function: Function) -> Function:
     return _cached(function, sees_whole=True)
 
 
-def per_window(function: Function) -> Function:
+def per_window[Function: Callable[..., Any]](function: Function) -> Function:
     """Like `per_cluster`, for a function that chooses what is shown."""
     return _cached(function, sees_whole=False)
 
 
-def _cached(function: Function, *, sees_whole: bool) -> Function:
+def _cached[Function: Callable[..., Any]](function: Function, *, sees_whole: bool) -> Function:
     @wraps(function)
     def cached(data: Any, *arguments: Any) -> Any:
         key = cached, arguments

@@ -3,8 +3,6 @@
 pandas is slow to load, so it is imported only when a frame is needed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

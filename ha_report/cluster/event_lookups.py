@@ -6,12 +6,12 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import lru_cache
 from itertools import accumulate, chain
 from operator import attrgetter
-from typing import Generic, TypeGuard, cast
+from typing import TypeGuard, cast
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.grouping import Row, grouped
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
-from ha_report.cluster.model.timed_event import AnyEvent, NodeEvent, TimedEvent, WriterEvent
+from ha_report.cluster.model.timed_event import NodeEvent, TimedEvent, WriterEvent
 from ha_report.cluster.time_order import MaybeTimed
 from ha_report.common.times import SECOND
 from ha_report.files.rotation import file_order
@@ -143,12 +143,12 @@ def has_time_and_writer(event: Event) -> TypeGuard[WriterEvent]:
     return event.time_us is not None and bool(event.writer)
 
 
-def between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[AnyEvent]:
+def between[AnyEvent: Event](events: list[AnyEvent], begin_us: int, end_us: int) -> list[AnyEvent]:
     """Return the events from `begin_us` to `end_us`; `events` must be sorted by time."""
     return events[bisect_left(events, begin_us, key=time_or_end) : bisect_right(events, end_us, key=time_or_end)]
 
 
-def timed_between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[TimedEvent]:
+def timed_between[AnyEvent: Event](events: list[AnyEvent], begin_us: int, end_us: int) -> list[TimedEvent]:
     """Like `between`, but never with the events without a time, which are sorted at END_OF_TIME."""
     return cast("list[TimedEvent]", between(events, begin_us, min(end_us, END_OF_TIME - 1)))
 
@@ -189,7 +189,7 @@ def file_rank(name: str) -> int:
     return next((rank for rank, log_name in enumerate(_LOGS_BY_DETAIL) if log_name in base), len(_LOGS_BY_DETAIL))
 
 
-def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
+def distinct_events[AnyEvent: Event](events: Iterable[AnyEvent]) -> list[AnyEvent]:
     """Return the events without those that repeat the same message of another file, in order of time.
 
     A repeat comes within a second, and has the same call id: a second start soon after the first has another.
@@ -235,14 +235,14 @@ def _is_run_again(result: Event, recent: list[Event]) -> bool:
     return any(_MESSAGE_KEY(each) == _MESSAGE_KEY(result) and time_or_end(each) < result.time_us for each in earlier)
 
 
-def _most_detailed_first(events: Iterable[AnyEvent]) -> Iterator[AnyEvent]:
+def _most_detailed_first[AnyEvent: Event](events: Iterable[AnyEvent]) -> Iterator[AnyEvent]:
     """Return the events file by file, those of the most detailed log first."""
     by_file = grouped(events, attrgetter("file"))
     files = sorted(by_file, key=lambda name: (file_rank(name), file_order(name)))
     return chain.from_iterable(sorted(by_file[file], key=attrgetter("line")) for file in files)
 
 
-class TimeIndex(Generic[Row]):
+class TimeIndex[Row]:
     """An interval index: finds the rows whose time span, ends included, overlaps a given span."""
 
     def __init__(self, rows: Iterable[Row], span_of: Callable[[Row], tuple[int, int]]) -> None:

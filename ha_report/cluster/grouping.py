@@ -2,13 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
-from typing import TypeVar
-
-Row = TypeVar("Row")
-Key = TypeVar("Key")
 
 
-def grouped(rows: Iterable[Row], key: Callable[[Row], Key]) -> dict[Key, list[Row]]:
+def grouped[Row, Key](rows: Iterable[Row], key: Callable[[Row], Key]) -> dict[Key, list[Row]]:
     """Group the rows by key, keeping the order of keys and rows."""
     groups: dict[Key, list[Row]] = defaultdict(list)
     for row in rows:
@@ -16,7 +12,7 @@ def grouped(rows: Iterable[Row], key: Callable[[Row], Key]) -> dict[Key, list[Ro
     return dict(groups)
 
 
-def in_runs(rows: Iterable[Row], continues: Callable[[list[Row], Row], bool]) -> list[list[Row]]:
+def in_runs[Row](rows: Iterable[Row], continues: Callable[[list[Row], Row], bool]) -> list[list[Row]]:
     """Return the rows in runs: each row that does not continue the run before it begins a new one."""
     runs: list[list[Row]] = []
     for row in rows:

@@ -7,9 +7,7 @@ from array import array
 from bisect import bisect_right
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
-from typing import Any, TypeVar, cast
-
-T = TypeVar("T")
+from typing import Any, cast
 
 
 class LineMap:
@@ -41,7 +39,7 @@ class LineMap:
 LineMaps = Mapping[str, LineMap]  # by the names of the files
 
 
-def in_original_lines(value: T, maps: LineMaps) -> T:
+def in_original_lines[T](value: T, maps: LineMaps) -> T:
     """Return `value`, rows and collections of rows, with the lines of the original files.
 
     A row that occurs several times stays one object, as pages refer to findings by their identity.
@@ -50,7 +48,7 @@ def in_original_lines(value: T, maps: LineMaps) -> T:
     return renumbered
 
 
-def with_moved_lines(value: T, moves: Mapping[str, tuple[str, int]]) -> T:
+def with_moved_lines[T](value: T, moves: Mapping[str, tuple[str, int]]) -> T:
     """Return rows and tuples of rows, with the lines of some files cited from other files, so many lines further down."""
     if not isinstance(value, tuple):
         return value
@@ -88,7 +86,7 @@ class _Renumberer:
         if not hasattr(value, "_fields"):
             return tuple(map(self.renumbered, value))
         if isinstance(getattr(value, "file", None), tuple):  # a table, with a column in each field
-            return value._replace(line=tuple(map(self._original, value.file, value.line)))
+            return value._replace(line=tuple(map(self._original, value.file, value.line, strict=False)))
         row = type(value)(*map(self.renumbered, value))
         if isinstance(getattr(row, "line", None), int) and getattr(row, "file", None) in self._maps:
             return row._replace(line=self._original(row.file, row.line))

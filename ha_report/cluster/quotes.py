@@ -1,7 +1,5 @@
 """Fetches lines of the input files by their numbers, to quote them.  Searching a log is left to `logs.reader`."""
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_left, bisect_right
 from collections import defaultdict

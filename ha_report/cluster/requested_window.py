@@ -5,7 +5,7 @@ one nearest to the logs, or else the latest in the past.
 """
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta, timezone, tzinfo
+from datetime import UTC, datetime, timedelta, tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window
@@ -38,7 +38,7 @@ class AskedWindow(NamedTuple):
 
     def today(self) -> Window:
         """Return the window for logs that include today.  Raises ValueError with a message for the user."""
-        return _window(*self.moments(datetime.now(timezone.utc)))
+        return _window(*self.moments(datetime.now(UTC)))
 
     def moments(
         self, now: datetime, logs: tuple[datetime, datetime] | None = None
@@ -67,7 +67,7 @@ class AskedWindow(NamedTuple):
             return self.today()
         zone = self.zone or logs_zone
         first, last = instant(period_us[0]).astimezone(zone), instant(period_us[1]).astimezone(zone)
-        window = _window(*self.moments(datetime.now(timezone.utc), (first, last)))
+        window = _window(*self.moments(datetime.now(UTC), (first, last)))
         if first.date() <= datetime.now(zone).date() <= last.date():
             return window
         begin, end = _on_day_of(last, self.begin), _on_day_of(last, self.end)
@@ -84,7 +84,7 @@ class AskedWindow(NamedTuple):
         """Return a hint at the zone in which a date was taken, if the logs have another one and the window misses them."""
         if self.zone or not (misses_files(data) and data.has_zone):
             return []
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         for text in (self.begin, self.end):
             if text is None or is_time_of_day(text):
                 continue
@@ -119,7 +119,7 @@ def _on_day_of(last: datetime, text: str | None) -> datetime | None:
     if text is None or not is_time_of_day(text):
         return None
     end_of_day = last.replace(hour=23, minute=59, second=59, microsecond=999_999)
-    return parse_time(text, end_of_day, last.tzinfo or timezone.utc)
+    return parse_time(text, end_of_day, last.tzinfo or UTC)
 
 
 def empty_window_caveats(data: ClusterData, window: Window) -> list[str]:

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Iterable
-from typing import NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 _BEFORE_ANY_TIME = -(1 << 62)
 
@@ -24,9 +24,6 @@ class MaybeTimed(Protocol):
         """Its time, if that is known."""
 
 
-Row = TypeVar("Row", bound=MaybeTimed)
-
-
 def untimed_first(row: MaybeTimed) -> int:
     """Sort key: by time, the rows without a time first.  Not a time to calculate with."""
     time_us = row.time_us
@@ -38,7 +35,7 @@ def known_times(rows: Iterable[MaybeTimed]) -> list[int]:
     return [row.time_us for row in rows if row.time_us is not None]
 
 
-def with_times(rows: Iterable[Row]) -> list[tuple[int, Row]]:
+def with_times[Row: MaybeTimed](rows: Iterable[Row]) -> list[tuple[int, Row]]:
     """Return the time and the row, for each row that has a time."""
     return [(row.time_us, row) for row in rows if row.time_us is not None]
 
@@ -63,7 +60,7 @@ def follows_within(earlier: MaybeTimed, later: MaybeTimed, limit_us: int) -> boo
     return earlier.time_us is not None and later.time_us - earlier.time_us <= limit_us
 
 
-def latest_rows(rows: Iterable[Row], limit_us: int) -> list[Row]:
+def latest_rows[Row: MaybeTimed](rows: Iterable[Row], limit_us: int) -> list[Row]:
     """Return the rows that are at most `limit_us` older than the latest one, without those that have no time."""
     timed = with_times(rows)
     if not timed:

@@ -1,7 +1,5 @@
 """The command `analyze`: writes a report on an incident into a folder."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import tzinfo
 from pathlib import Path

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -47,7 +47,7 @@ class CollectJob:
         return CollectionScope(
             begin_s=int(self.manifest.begin.timestamp()),
             end_s=int(self.manifest.end.timestamp()),
-            asked_s=int(datetime.now(timezone.utc).timestamp()),
+            asked_s=int(datetime.now(UTC).timestamp()),
             ha_logs=tuple(self.manifest.asked["ha_logs"]),
             extra_logs=tuple(self.manifest.asked["extra_logs"]),
             quick=self.manifest.asked["quick"],
@@ -68,7 +68,7 @@ class CollectJob:
 
 def fresh_job(options: CollectOptions, access: Access, known: cluster_members.ClusterNodes | None = None) -> CollectJob:
     """Return the job of a new bundle; if the nodes are `known`, none is asked for them."""
-    now = datetime.now(timezone.utc).astimezone()
+    now = datetime.now(UTC).astimezone()
     begin, end = _parse_window(options, now)
     if options.anonymize and not options.sanitize:
         raise click.UsageError("--anonymize also masks secrets: leave out --no-redact.")

@@ -4,8 +4,6 @@ pyarrow, duckdb, dask and fsspec are an extra, and slow to load, so the modules 
 are imported inside the commands.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, closing, nullcontext

@@ -13,7 +13,7 @@ _OTHER = "Other"
 _HEADING_WIDTH = 72  # columns
 
 
-def in_group(heading: str, *options: "Decorator") -> "Decorator":
+def in_group(heading: str, *options: Decorator) -> Decorator:
     """Combine option decorators into one; --help lists them in the given order under `heading`."""
 
     def decorate(command: Callable[..., Any]) -> Callable[..., Any]:

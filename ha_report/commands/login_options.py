@@ -1,7 +1,5 @@
 """The options of all commands that reach nodes over ssh."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import warnings

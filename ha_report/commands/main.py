@@ -136,7 +136,7 @@ class _Commands(click.Group):
             context.fail(f"No such command or file {arguments[0]!r}.{_HINTS.get(arguments[0], hint)}")
         return super().resolve_command(context, arguments)
 
-    def shell_complete(self, context: click.Context, incomplete: str) -> "list[CompletionItem]":
+    def shell_complete(self, context: click.Context, incomplete: str) -> list[CompletionItem]:
         from click.shell_completion import CompletionItem  # noqa: PLC0415 - only for the shell
 
         if incomplete.startswith("-"):

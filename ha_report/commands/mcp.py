@@ -22,7 +22,6 @@ from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.fleet.optional_packages import MissingExtra, install_instructions
 
 PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
-_OLDEST_PYTHON = (3, 11)  # that both packages support
 _INTERACTIVE_HINT = (
     "ha-report mcp is meant to be started by an assistant, and now waits for its requests. Ctrl-D ends it."
 )
@@ -82,8 +81,6 @@ def mcp(
 
 
 def _require_packages() -> None:
-    if sys.version_info[:2] < _OLDEST_PYTHON:
-        raise MissingExtra("ha-report mcp needs Python 3.11 or later.\nInstall ha-report with a newer Python.")
     for module, package in (("mcp", "mcp"), ("re2", "google-re2")):
         if importlib.util.find_spec(module) is None:
             raise MissingExtra(f"{package} is not installed. {install_instructions('what assistants need', PACKAGES)}")

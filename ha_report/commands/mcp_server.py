@@ -32,7 +32,7 @@ _Jobs = SimpleQueue[_Job | None]  # None: the client has gone
 _POLL_INTERVAL_S = 0.5
 
 
-class _Server(MCPServer[None]):  # type: ignore[misc, unused-ignore]  # Python 3.10 has no SDK
+class _Server(MCPServer[None]):
     """Rejects unknown tool arguments, which the SDK would silently ignore."""
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> Any:

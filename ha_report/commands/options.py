@@ -242,7 +242,7 @@ def refuse_cluster_without_files(cluster: str | None) -> None:
         raise click.UsageError("--cluster chooses among files: leave it out, or give a SOURCE.")
 
 
-def terminal(language: str) -> "Terminal":
+def terminal(language: str) -> Terminal:
     """Return the colour, language and width settings for standard output."""
     from reports.terminal.style import Terminal  # noqa: PLC0415 - a plugin wraps no text
 

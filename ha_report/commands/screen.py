@@ -54,7 +54,7 @@ def has_piped_input() -> bool:
     """Return whether standard input is a pipe or a redirected file."""
     try:
         mode = os.fstat(sys.stdin.fileno()).st_mode
-    except (AttributeError, OSError, ValueError):  # closed, or no file at all
+    except AttributeError, OSError, ValueError:  # closed, or no file at all
         return False
     return stat.S_ISFIFO(mode) or stat.S_ISREG(mode)
 

@@ -63,7 +63,7 @@ class ViewOptions(NamedTuple):
     unread: tuple[str, ...] = ()  # a message for each part of the given files that could not be read
 
     @property
-    def terminal(self) -> "Terminal":
+    def terminal(self) -> Terminal:
         """The settings for standard output."""
         note = None
         if self.scripts:
@@ -97,7 +97,7 @@ class Printout(NamedTuple):
 
     text: str
     exit_status: int | None  # None: it depends on whether everything could be read
-    scripts: Sequence["Script"] = ()  # only if they are to be written
+    scripts: Sequence[Script] = ()  # only if they are to be written
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -207,7 +207,7 @@ def answer_on(
     return Printout(text, status, _scripts_of_plan(data, diagnosis, question, mask) if view.scripts else ())
 
 
-def _scripts_of_plan(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> list["Script"]:
+def _scripts_of_plan(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> list[Script]:
     from reports.findings.remedy_steps import numbered, scripts_in  # noqa: PLC0415
 
     summary = mask(build_summary(data, diagnosis.findings, version=__version__, question=question))

@@ -59,7 +59,7 @@ class LiveState(NamedTuple):
         return self.login.node_among(node.name for node in self.data.nodes)
 
     @property
-    def without_look(self) -> "LiveState":
+    def without_look(self) -> LiveState:
         """The state as Pacemaker alone reports it."""
         return self._replace(data=self.cib_data or self.data, files={})
 

@@ -58,7 +58,7 @@ def look_at(live: LiveState, *, addresses: bool, databases: bool, among: Collect
     return files
 
 
-def files_from(live: LiveState, items: Mapping[str, list["Item"]]) -> dict[str, dict[str, bytes]]:
+def files_from(live: LiveState, items: Mapping[str, list[Item]]) -> dict[str, dict[str, bytes]]:
     """Return the outputs of each node's items.  A node's name must be able to name a directory."""
     from collectors import look  # noqa: PLC0415 - as above
 

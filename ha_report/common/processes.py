@@ -7,13 +7,10 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import cache
 from threading import Thread, active_count
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from concurrent.futures import Executor
-
-Task = TypeVar("Task")
-Result = TypeVar("Result")
 
 
 def cores() -> int:
@@ -41,7 +38,7 @@ def may_fork() -> bool:
     return sys.platform == "linux" and active_count() == 1
 
 
-def map_in_processes(
+def map_in_processes[Task, Result](
     work: Callable[[Task], Result], tasks: Sequence[Task], processes: int, order: Sequence[int]
 ) -> Iterator[Result]:
     """Yield the result of `work` for each task, in task order; forked workers start the tasks in `order`.
@@ -61,7 +58,7 @@ def map_in_processes(
 
 
 @contextmanager
-def forked_pool(processes: int) -> Iterator["Executor"]:
+def forked_pool(processes: int) -> Iterator[Executor]:
     """Yield a pool whose processes are forked for its first task, and end with the context."""
     # Only large inputs need them, and they load 25 modules.
     from concurrent.futures.process import ProcessPoolExecutor  # noqa: PLC0415

@@ -136,7 +136,7 @@ class _LazyPattern:
         return value
 
 
-def lazy_compile(regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
+def lazy_compile[AnyStr: (bytes, str)](regex: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Compile `regex` on first use.
 
     Compiling takes about 0.3 ms per regex, and a bundle needs only a few of them.

@@ -14,17 +14,12 @@ Source: hb_report(8) and crm(8), "report".
 Internally, times are microseconds since 1970 in bulk data, and UTC datetimes elsewhere.
 """
 
-from __future__ import annotations
-
 import calendar
 import re
 import time
-from datetime import MAXYEAR, datetime, timedelta, timezone, tzinfo
+from datetime import MAXYEAR, UTC, datetime, timedelta, timezone, tzinfo
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
+from typing import Any, Self
 
 # Not compiled here, since only --from and --to need them.
 _AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])(?:\s+ago)?"
@@ -86,7 +81,7 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
         day = local - timedelta(days=1) if match["day"].lower() == "yesterday" else local
         return _parse_absolute(clock, day.replace(hour=23, minute=59, second=59, microsecond=999_999))
     if text.startswith("@") and text[1:].isdigit():
-        return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
+        return datetime.fromtimestamp(int(text[1:]), UTC).astimezone(zone)
     if text.startswith("cts:"):
         raise ValueError("CTS test numbers are not supported; give the time of the test")
     if lacks_year(text):
@@ -100,7 +95,7 @@ def lacks_year(text: str) -> bool:
     if re.fullmatch(_AGO, text.strip()):
         return False
     try:
-        one, other = (_parse_absolute(text, datetime(*day, tzinfo=timezone.utc)) for day in _TWO_LEAP_YEARS)
+        one, other = (_parse_absolute(text, datetime(*day, tzinfo=UTC)) for day in _TWO_LEAP_YEARS)
     except ValueError:
         return False
     return one.month == other.month and one.year != other.year
@@ -125,7 +120,7 @@ def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 
     try:
         if unit in ("hours", "minutes", "seconds"):
-            return (now.astimezone(timezone.utc) - timedelta(**{unit: number})).astimezone(now.tzinfo)
+            return (now.astimezone(UTC) - timedelta(**{unit: number})).astimezone(now.tzinfo)
         return now - relativedelta(**{unit: number})  # type: ignore[arg-type]
     except (OverflowError, ValueError) as error:
         raise ValueError(f"{text!r} is too long ago") from error
@@ -177,7 +172,7 @@ def _written_zone(default: tzinfo | None, name: str | None, offset_s: int | None
 SECOND = 1_000_000  # microseconds
 MILLISECOND = 1000
 MINUTE, HOUR, DAY = 60 * SECOND, 3600 * SECOND, 86_400 * SECOND
-EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MICROSECOND = timedelta(microseconds=1)
 
 
@@ -211,7 +206,7 @@ class TimeWord(str):
     time_us: int
     dated: bool
 
-    def __new__(cls, time_us: int, *, dated: bool = False, zone: tzinfo = timezone.utc) -> Self:
+    def __new__(cls, time_us: int, *, dated: bool = False, zone: tzinfo = UTC) -> Self:
         """Format the time in `zone`."""
         moment = instant(time_us).astimezone(zone)
         clock = moment.time().isoformat("seconds")

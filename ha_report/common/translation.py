@@ -5,15 +5,10 @@ English `str` that also keeps its template and arguments (`words`).  Outputs loo
 gettext does with message ids.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, NamedTuple
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
+from typing import Any, NamedTuple, Self
 
 _PLACEHOLDER = re.compile(r"\{(\w+)(?:\|([^{}]*))?\}")
 _VALUE_MARKER = re.compile("\0(\\d+)\0")

@@ -3,9 +3,9 @@
 from collections import deque
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, Any, Generic
+from typing import TYPE_CHECKING, Any
 
-from ha_report.common.processes import Result, Task, forked_pool, may_fork
+from ha_report.common.processes import forked_pool, may_fork
 
 if TYPE_CHECKING:
     from concurrent.futures import Executor, Future
@@ -16,7 +16,7 @@ _MAX_PROCESSES = 8  # the one that takes the results cannot keep more of them bu
 _inherited: dict[int, Callable[[Any], Any]] = {}  # the processes get their work by the fork, so it may be a closure
 
 
-class Workers(Generic[Task, Result]):
+class Workers[Task, Result]:
     """A context in which `work` is shared; at its end, all results have been taken.
 
     This process does the work if there is little, or if the others cannot be started or are killed.
@@ -31,7 +31,7 @@ class Workers(Generic[Task, Result]):
         self._pool: Executor | None = None
         self._stack = ExitStack()
 
-    def __enter__(self) -> "Workers[Task, Result]":
+    def __enter__(self) -> Workers[Task, Result]:
         return self
 
     def __exit__(self, error: type[BaseException] | None, *_: object) -> None:
@@ -52,7 +52,7 @@ class Workers(Generic[Task, Result]):
         while self._pending:
             self._take_next()
 
-    def _submit(self, task: Task) -> "Future[Result] | None":
+    def _submit(self, task: Task) -> Future[Result] | None:
         if self._processes == 1 or self._total_bytes < MIN_SHARED_BYTES or not (self._pool or may_fork()):
             return None
         try:
@@ -61,7 +61,7 @@ class Workers(Generic[Task, Result]):
                 self._stack.callback(_inherited.pop, id(self))
                 self._pool = self._stack.enter_context(forked_pool(self._processes))
             return self._pool.submit(_do_inherited, id(self), task)
-        except (OSError, RuntimeError):  # no semaphores, no further processes, or one was killed
+        except OSError, RuntimeError:  # no semaphores, no further processes, or one was killed
             self._processes = 1
             return None
 

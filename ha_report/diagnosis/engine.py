@@ -3,8 +3,6 @@
 A claim is a rule's finding before this selection. It is identified by its number, the index in the list of all claims.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from operator import itemgetter

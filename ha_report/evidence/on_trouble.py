@@ -131,7 +131,7 @@ class LazyEvidence:
         return differing_lines_by_path(self._data, node, peer)
 
     @cached_property
-    def wait(self) -> "LastingWait | None":
+    def wait(self) -> LastingWait | None:
         """What the recorder saw the failed run wait for; for a lost node, its corosync."""
         if not self._data.recorder_files:
             return None
@@ -145,7 +145,7 @@ class LazyEvidence:
         return stated_wait_in(self._data, self._trouble)
 
     @cached_property
-    def silence(self) -> "NodeSilence | None":
+    def silence(self) -> NodeSilence | None:
         """What the recorder saw a lost node do."""
         if not self._data.recorder_files:
             return None

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from enum import Enum
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
@@ -25,8 +25,6 @@ from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.time_bounds import Bounds
 
-_Key = TypeVar("_Key")
-_Specifics = TypeVar("_Specifics", bound=Specifics)
 _INTENDED = (StopCause.DISABLED, StopCause.REMOVED, HoldCause.DISABLED, HoldCause.REMOVED)
 
 
@@ -121,7 +119,7 @@ class Fact(NamedTuple):
         longest_us = None if first_begin is None or last_end is None else watch.most_us(first_begin, last_end)
         return Bounds(shortest_us, longest_us)
 
-    def specifics_as(self, expected: type[_Specifics]) -> _Specifics:
+    def specifics_as[Expected: Specifics](self, expected: type[Expected]) -> Expected:
         """Return the specifics of a fact whose kind the caller knows."""
         if not isinstance(self.specifics, expected):
             raise TypeError(f"a fact of the kind {self.kind.value} has no {expected.__name__}")
@@ -189,7 +187,7 @@ class Fact(NamedTuple):
         """The specifics without how it ended, which does not matter for whether two facts are alike."""
         return self.specifics._replace(is_back_alone=False) if isinstance(self.specifics, NodeExit) else self.specifics
 
-    def with_onset(self, onset: Onset) -> "Fact":
+    def with_onset(self, onset: Onset) -> Fact:
         """Return an absence as if it had begun in another way."""
         return self._replace(specifics=self.specifics_as(NodeExit)._replace(onset=onset))
 
@@ -209,7 +207,7 @@ def sorted_with_ids(facts: Iterable[Fact]) -> list[Fact]:
     return [Fact(*fact[:-1], f"{fact.kind.value}-{number}") for number, fact in enumerate(ordered, 1)]
 
 
-def with_ids_by_key(facts: Mapping[_Key, Fact]) -> dict[_Key, Fact]:
+def with_ids_by_key[Key](facts: Mapping[Key, Fact]) -> dict[Key, Fact]:
     """Give facts their ids as `sorted_with_ids` does, and keep each under its key."""
     keys = sorted(facts, key=lambda key: order_of(facts[key]))
     return dict(zip(keys, sorted_with_ids(facts[key] for key in keys), strict=True))

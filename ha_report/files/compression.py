@@ -116,7 +116,7 @@ def _standard_decoder(kind: str, file: BinaryIO) -> Any:
         file.seek(0)
     if kind != "zstd":
         return _STANDARD_DECODERS[kind](file)
-    from ha_report.files.zstandard import zstd  # noqa: PLC0415 - few files need it
+    from compression import zstd  # noqa: PLC0415 - few files need it
 
     return zstd.ZstdFile(file)
 
@@ -152,7 +152,7 @@ class _SmallBzip2Files:
             self._contents[data] = lambda: content
             self._size += len(data) + len(content)
             return
-        from ha_report.files.zstandard import zstd  # noqa: PLC0415 - as above
+        from compression import zstd  # noqa: PLC0415 - as above
 
         packed = zstd.compress(content, level=1)
         self._contents[data] = lambda: zstd.decompress(packed)

@@ -174,5 +174,5 @@ def free_temporary_bytes() -> int:
     """Return the free space in the temporary directory."""
     try:
         return shutil.disk_usage(gettempdir()).free
-    except (OSError, AttributeError):  # not every platform can tell
+    except OSError, AttributeError:  # not every platform can tell
         return 0

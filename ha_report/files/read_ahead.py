@@ -17,7 +17,7 @@ from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compres
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
 _BLOCK_BYTES, _MAX_BLOCKS = 1 << 20, 32
-_started_streams: dict[Path, "ReadAhead"] = {}
+_started_streams: dict[Path, ReadAhead] = {}
 
 
 class _LargeReadFile(io.FileIO):

@@ -13,5 +13,5 @@ def short_hash(parts: Iterable[bytes], size: int) -> str:
     data = b"".join(parts)
     try:
         return hashlib.blake2b(data, digest_size=size, usedforsecurity=False).hexdigest()
-    except (AttributeError, TypeError, ValueError):
+    except AttributeError, TypeError, ValueError:
         return hashlib.sha256(data).digest()[:size].hex()

@@ -11,7 +11,7 @@ from typing import Any
 from ha_report.errors import UserError
 
 # As in pyproject.toml, which an installed program does not have.
-PACKAGES = ("dask>=2024.4", "distributed>=2024.4", "duckdb>=1.2", "fsspec>=2024.2", "pyarrow>=15")
+PACKAGES = ("dask>=2027.1", "distributed>=2027.1", "duckdb>=2.0", "fsspec>=2027.1", "pyarrow>=27.0")
 
 
 class MissingExtra(UserError):

@@ -88,7 +88,7 @@ def is_fleet_report(marker: Path) -> bool:
     """Return whether a file is the fleet.json of such a report."""
     try:
         return bool(json.loads(marker.read_text("utf-8"))["schema"] == SCHEMA)
-    except (OSError, ValueError, LookupError, TypeError):
+    except OSError, ValueError, LookupError, TypeError:
         return False
 
 

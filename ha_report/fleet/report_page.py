@@ -4,7 +4,7 @@ import json
 import shlex
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -80,7 +80,7 @@ class FleetPage(NamedTuple):
     def period(self) -> str:
         """The times that were asked for, such as " from 2026-11-01 00:00 UTC"; "" for all."""
         bounds = ("from", self.filters.since), ("until", self.filters.until)
-        return "".join(f" {word} {time.astimezone(timezone.utc):%Y-%m-%d %H:%M} UTC" for word, time in bounds if time)
+        return "".join(f" {word} {time.astimezone(UTC):%Y-%m-%d %H:%M} UTC" for word, time in bounds if time)
 
     @property
     def cluster_versions(self) -> list[dict[str, Any]]:
@@ -125,7 +125,7 @@ def page_of(index: Path, filters: Filters) -> FleetPage:
 def rows_as_dicts(answer: QueryResult) -> list[dict[str, Any]]:
     """Return rows as dicts by column; times are aware."""
     return [
-        {name: value.replace(tzinfo=timezone.utc) if isinstance(value, datetime) else value for name, value in pairs}
+        {name: value.replace(tzinfo=UTC) if isinstance(value, datetime) else value for name, value in pairs}
         for pairs in (zip(answer.columns, row, strict=True) for row in answer.rows)
     ]
 

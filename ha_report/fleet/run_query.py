@@ -7,7 +7,7 @@ DuckDB may read only the index, so SQL from others can neither read other files 
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -144,7 +144,7 @@ def _words_in(sql: str) -> set[str]:
 def _naive_utc(value: Any) -> Any:
     """Return a time in UTC without its zone, as the views have it; any other value as it is."""
     if isinstance(value, datetime):
-        return value.astimezone(timezone.utc).replace(tzinfo=None)
+        return value.astimezone(UTC).replace(tzinfo=None)
     return value
 
 
@@ -212,7 +212,7 @@ def _naive_times(relation: Any) -> Any:
 def json_value(value: Any) -> Any:
     """Return a value that JSON can hold; times are in ISO 8601, in UTC."""
     if isinstance(value, datetime):
-        return value.replace(tzinfo=timezone.utc).isoformat()
+        return value.replace(tzinfo=UTC).isoformat()
     if isinstance(value, Decimal):
         return float(value)
     if isinstance(value, list | tuple):

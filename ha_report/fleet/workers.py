@@ -39,9 +39,7 @@ LOW_OVERHEAD_CONFIG = {
 }
 
 
-def analyse_all(
-    tasks: Iterable[Task], *, address: str | None, processes: int | None
-) -> Generator[AnalysedBundle, None, None]:
+def analyse_all(tasks: Iterable[Task], *, address: str | None, processes: int | None) -> Generator[AnalysedBundle]:
     """Yield the results of `tasks` in the order in which they are finished."""
     waiting = iter(tasks)
     first = next(waiting, None)

@@ -120,7 +120,7 @@ def _monitors_that_found_demotion(data: ClusterData, results: Sequence[Event]) -
     }
 
 
-def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: "_LoggedResults") -> bool:
+def _fills_gap(data: ClusterData, event: Event, coverage: Coverage, logged: _LoggedResults) -> bool:
     """Say whether the DC's line `event` shows a result that the executing node's own log lacks.
 
     - A request whose node was lost counts unless that node logged an answer.

@@ -22,7 +22,7 @@ class Bounds(NamedTuple):
             return None
         return self.latest_us - self.earliest_us
 
-    def is_near(self, other: "Bounds", tolerance_us: int) -> bool:
+    def is_near(self, other: Bounds, tolerance_us: int) -> bool:
         """Say whether two times are at most `tolerance_us` apart, or both unknown."""
         time_us, other_us = self.time_us, other.time_us
         if time_us is None or other_us is None:

@@ -1,7 +1,5 @@
 """Compares two findings by their times and their incidents, to tell whether one can have caused the other."""
 
-from __future__ import annotations
-
 from math import inf
 
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT

@@ -2,18 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable
-from typing import TypeVar
-
-_Item = TypeVar("_Item", bound=Hashable)
 
 
-def representatives(items: Iterable[_Item], links: Iterable[tuple[_Item, _Item]]) -> dict[_Item, _Item]:
+def representatives[Item: Hashable](items: Iterable[Item], links: Iterable[tuple[Item, Item]]) -> dict[Item, Item]:
     """Map each of `items` to the first item of the same connected component, given the edges in `links`."""
     neighbours = defaultdict(list)
     for one, other in links:
         neighbours[one].append(other)
         neighbours[other].append(one)
-    first_by_item: dict[_Item, _Item] = {}
+    first_by_item: dict[Item, Item] = {}
     for first in items:
         pending = [first]
         while pending:

@@ -11,13 +11,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import cache, lru_cache, wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from ha_report.knowledge.model import Affected, CausalLink, KnownIssue, Pattern, Refusal, Symptom, symptom_from
 from ha_report.knowledge.row_steps import Shell, parse_built_in_command
 from ha_report.knowledge.toml_files import INDEX
-
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 
 @dataclass(eq=False)  # it is the key of caches
@@ -47,7 +45,7 @@ def using_site(rows: Site | None) -> Iterator[None]:
         _SITE.reset(token)
 
 
-def cached_by_site(size: int = 2) -> Callable[[Function], Function]:
+def cached_by_site[Function: Callable[..., Any]](size: int = 2) -> Callable[[Function], Function]:
     """Return `lru_cache` for a function whose result depends on the site's rows, too."""
 
     def decorate(function: Function) -> Function:

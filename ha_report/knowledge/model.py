@@ -279,7 +279,7 @@ class Symptom:
         names = frozenset(_PLACEHOLDER.findall(self.title))
         return names | {"nodeid"} if "peer" in names else names
 
-    def follows_from(self, other: "Symptom") -> bool:
+    def follows_from(self, other: Symptom) -> bool:
         """Say whether this row names `other` as its cause."""
         return other.id != self.id and any(fnmatchcase(other.id, pattern) for pattern in self.follows)
 

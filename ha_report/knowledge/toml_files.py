@@ -1,7 +1,6 @@
 """Reads the TOML files of symptoms into plain tables."""
 
 import re
-import sys
 import unicodedata
 from collections.abc import Mapping
 from functools import cache
@@ -21,11 +20,8 @@ _POSITION = lazy_compile(r" \(at line (\d+), column (\d+)\)$")
 
 def parse_toml(text: str) -> dict[str, Any]:
     """Parse a TOML text.  Raises ValueError if it is invalid."""
-    # Imported here, as a report on a healthy cluster reads no TOML.
-    if sys.version_info >= (3, 11):
-        import tomllib  # noqa: PLC0415
-    else:
-        import tomli as tomllib  # noqa: PLC0415
+    import tomllib  # noqa: PLC0415 - a report on a healthy cluster reads no TOML
+
     try:
         content: dict[str, Any] = tomllib.loads(text)
     except ValueError as problem:

@@ -4,14 +4,12 @@ It masks the data, not the rendered output: that is escaped, wrapped, truncated 
 a secret or break its syntax.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from io import BytesIO
 from itertools import groupby
 from pathlib import PurePath
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from collectors.redaction.comments import without_file_comments
 from collectors.redaction.detect import MASK
@@ -41,7 +39,6 @@ if TYPE_CHECKING:
     from ha_report.cluster.cluster_data import ClusterData
     from ha_report.cluster.model.core import Evidence
 
-T = TypeVar("T")
 _KEY_MARKER = lazy_compile(rb"-----(?:BEGIN|END) [A-Z0-9 ]{0,40}PRIVATE KEY-----")
 
 
@@ -76,7 +73,7 @@ class Mask:
 
                 learn_names(pseudonyms, data, settings)
 
-    def __call__(self, rows: T) -> T:
+    def __call__[T](self, rows: T) -> T:
         """Return `rows` masked, at any depth; a secret found in one text is masked in all of them."""
         walker = TextWalker()
         walker.collect(rows)

@@ -1,7 +1,5 @@
 """Collects the hosts, users and networks of a cluster, and replaces them with pseudonyms in outputs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Collects the values to mask in a cluster's configurations, units and process lists, which outputs may quote."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

@@ -12,7 +12,7 @@ from functools import cache, partial
 from itertools import chain, compress, islice
 from operator import attrgetter, is_, is_not, itemgetter
 from types import NoneType
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from ha_report.cluster.model.configuration import Description
 from ha_report.cluster.model.core import Evidence
@@ -22,8 +22,6 @@ from ha_report.knowledge.actions import Action
 from ha_report.masking.secret_blanks import with_secret_as_blank
 from ha_report.results.command import Command
 from parsers.text.xml_tree import XmlElement
-
-T = TypeVar("T")
 
 
 class TextKind(Enum):
@@ -80,7 +78,7 @@ class TextWalker:
         """Note the texts of `data`."""
         self._walk_column([data], TextKind.OTHER)
 
-    def replaced(self, data: T, texts: Replacements, values: Mapping[tuple[str, str], str]) -> T:
+    def replaced[T](self, data: T, texts: Replacements, values: Mapping[tuple[str, str], str]) -> T:
         """Return the collected `data` with replacements; unchanged objects keep their identity, and shared rows stay shared.
 
         `values` maps (name, value) to a replacement that applies only in records with that name.
@@ -139,7 +137,7 @@ class TextWalker:
         new = self._new_texts.get(text_kind)
         if not new or not any(map(new.__contains__, distinct)):
             return texts
-        return [*map(new.get, texts, texts)]
+        return [*map(new.get, texts, texts, strict=False)]
 
     def _walk_str_subclass(self, text: str, text_kind: TextKind) -> str:
         """Process a subclass of str: the arguments of a Phrase, or the text and attributes of another."""
@@ -149,8 +147,8 @@ class TextWalker:
             text_kind = TextKind.DESCRIPTION
         names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
-        new = [self._walk_strings(old[:1], text_kind)[0], *map(self._walk_value, names, old[1:])]
-        if all(map(is_, old, new)):
+        new = [self._walk_strings(old[:1], text_kind)[0], *map(self._walk_value, names, old[1:], strict=False)]
+        if all(map(is_, old, new, strict=False)):
             return text
         rebuilt = str.__new__(type(text), new[0])
         for name, value in zip(names, new[1:], strict=True):
@@ -184,7 +182,7 @@ class TextWalker:
         distinct = _each_once(rows)
         old = _columns_of(kind, distinct)
         new = self._walk_columns(kind, distinct, old)
-        changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
+        changed = [map(is_not, old[name], new[name], strict=False) for name in old if new[name] is not old[name]]
         if not changed:
             return rows
         flags = [*map(any, zip(*changed, strict=True))]
@@ -196,11 +194,11 @@ class TextWalker:
                 replace(row, **dict(zip(new, now, strict=True))) for row, now in zip(originals, values, strict=True)
             )
         if kind is Command:
-            rebuilt = map(with_secret_as_blank, originals, rebuilt)
+            rebuilt = map(with_secret_as_blank, originals, rebuilt, strict=False)
         self._originals += originals
         for row, replacement in zip(originals, rebuilt, strict=True):
             self._replaced_rows.setdefault(id(row), replacement)
-        return [*map(self._replaced_rows.get, map(id, rows), rows)]
+        return [*map(self._replaced_rows.get, map(id, rows), rows, strict=False)]
 
     def _walk_columns(
         self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]
@@ -238,7 +236,11 @@ class TextWalker:
             return collections
         members = iter(new)
         parts = ((collection, list(islice(members, len(collection)))) for collection in distinct)
-        changed = {id(collection): kind(part) for collection, part in parts if not all(map(is_, collection, part))}
+        changed = {
+            id(collection): kind(part)
+            for collection, part in parts
+            if not all(map(is_, collection, part, strict=False))
+        }
         return [changed.get(id(collection), collection) for collection in collections]
 
     def _walk_mappings(self, mappings: Sequence[Mapping[Any, Any]], text_kind: TextKind) -> Sequence[Any]:
@@ -255,7 +257,7 @@ def encoded(text: str) -> bytes:
     return text.encode("utf-8", "surrogatepass")
 
 
-def _each_once(values: Sequence[T]) -> list[T]:
+def _each_once[T](values: Sequence[T]) -> list[T]:
     """Drop repeats of the same object: the tabs of many incidents may share one large finding."""
     return [*dict(zip(map(id, values), values, strict=True)).values()]
 
@@ -267,7 +269,7 @@ def _columns_of(kind: Any, rows: Sequence[Any]) -> dict[str, Sequence[Any]]:
 
 
 def _original_if_unchanged(old: Sequence[Any], new: Sequence[Any]) -> Sequence[Any]:
-    return old if all(map(is_, old, new)) else new
+    return old if all(map(is_, old, new, strict=False)) else new
 
 
 @cache

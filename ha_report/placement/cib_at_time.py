@@ -1,7 +1,5 @@
 """Finds and evaluates the CIB for a given time: a scheduler input, or the CIB that was collected."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple

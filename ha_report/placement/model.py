@@ -3,8 +3,6 @@
 The terms are those of Pacemaker's documentation.  Source of the semantics: Pacemaker's include/crm/common/scheduler*.h.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from enum import IntEnum

@@ -5,7 +5,7 @@ lib/pengine/status.c (cluster_status); of the order of resources: lib/pacemaker/
 """
 
 from collections.abc import Mapping
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
@@ -55,8 +55,8 @@ def read_at_execution_date(root: Element, now: datetime | None) -> ClusterModel:
     """Read a CIB at the time of its execution-date, or else at `now`."""
     execution_date = whole_number(root.attrib.get("execution-date"))
     if execution_date is not None and 0 <= execution_date < _MAX_TIMESTAMP:
-        now = datetime.fromtimestamp(execution_date, now.tzinfo if now else timezone.utc)
-    return read_cluster(IndexedCib(root), now or datetime.now(timezone.utc))
+        now = datetime.fromtimestamp(execution_date, now.tzinfo if now else UTC)
+    return read_cluster(IndexedCib(root), now or datetime.now(UTC))
 
 
 def scheduler_result(cluster: ClusterModel, assigner: Assigner) -> SchedulerResult:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from ha_report.cluster.clocks.steps import steps_in_running_cluster
 from ha_report.cluster.cluster_data import Readings
@@ -14,7 +14,6 @@ from ha_report.common.times import SECOND, TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.reading.clock_skew import ClockSkew, clock_skews
 
-_Row = TypeVar("_Row", bound=tuple[Any, ...])
 _Shifts = Mapping[str | None, int]  # microseconds to add, by node
 _MAX_STEPS = 3  # the latest ones are named
 
@@ -73,7 +72,7 @@ def _add(time_us: int | None, shift_us: int) -> int | None:
     return None if time_us is None else time_us + shift_us
 
 
-def _shifted(row: _Row, shift_us: int) -> _Row:
+def _shifted[Row: tuple[Any, ...]](row: Row, shift_us: int) -> Row:
     """Return a row, or a tuple of rows, with all fields shifted whose names end in _us."""
     if not shift_us:
         return row

@@ -3,8 +3,6 @@
 The archive modules are imported on demand, because they load tarfile and zipfile.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

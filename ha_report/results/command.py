@@ -1,7 +1,5 @@
 """A command that a report suggests, with its tool, machine, effect and action."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple

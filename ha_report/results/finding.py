@@ -17,7 +17,7 @@ class Links(NamedTuple):
 
     number: int | None = None  # among all claims of the diagnosis
     caused_by: int | None = None  # the number of the claim that caused it
-    repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
+    repeats: tuple[Finding, ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
     incidents: tuple[int, ...] = ()  # the incidents that it is about, as numbered without a window
     placed_by: tuple[str, ...] = ()  # ids of the facts by which it belongs to these
     long_standing: tuple[str, ...] = ()  # those of them that had long held when its trouble began
@@ -112,10 +112,10 @@ class Finding(NamedTuple):
             return self.claim.reasoning.basis
         return Basis.NONE if self.claim.is_cause_unknown else Basis.STATED
 
-    def with_links(self, links: Links) -> "Finding":
+    def with_links(self, links: Links) -> Finding:
         """Return the same conclusion and wording with other `links`."""
         return self._replace(links=links)
 
-    def reworded(self, **texts: Any) -> "Finding":
+    def reworded(self, **texts: Any) -> Finding:
         """Return the same conclusion and links with other `texts`, which are fields of `FindingWording`."""
         return self._replace(wording=self.wording._replace(**texts))

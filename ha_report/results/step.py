@@ -1,7 +1,5 @@
 """A step of a remedy or a plan: a sentence with its commands, its purpose, and what the cluster does after it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
@@ -232,7 +230,7 @@ Steps = tuple[Step, ...]
 
 def _are_identical(new: Sequence[object], old: Sequence[object]) -> bool:
     """Say whether `new` holds the very objects of `old`.  Equal commands may still differ in their translations."""
-    return len(new) == len(old) and all(map(is_, new, old))
+    return len(new) == len(old) and all(map(is_, new, old, strict=False))
 
 
 def without_void(steps: Iterable[Step]) -> Steps:

@@ -1,7 +1,5 @@
 """Builds the report, plain data that all outputs show, from a `ClusterData` and its findings."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from ha_report.answer.blocks import findings_that_need_clues

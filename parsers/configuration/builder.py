@@ -63,7 +63,7 @@ class Settings:
             self.values[name] = value
             self.sources[name] = source
 
-    def add_missing(self, other: "Settings") -> None:
+    def add_missing(self, other: Settings) -> None:
         """Add the settings of `other` that are missing here."""
         self.values = other.values | self.values
         self.by_rule = other.by_rule | self.by_rule
@@ -82,7 +82,7 @@ class ResourceDraft:
         self.operations: list[ConfiguredOperation] = []
         self.children: list[str] = []
 
-    def inherit(self, template: "ResourceDraft") -> None:
+    def inherit(self, template: ResourceDraft) -> None:
         """Add the template's settings and operations that are missing here; operations are compared by name and role."""
         self.agent = self.agent or template.agent
         self.parameters.add_missing(template.parameters)

@@ -7,7 +7,7 @@
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Configuration
@@ -68,7 +68,7 @@ def resource_rows(top: Resource) -> ResourceRows:
 def cluster_model_of(root: XmlElement) -> ClusterModel:
     """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
     time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
-    return read_cluster(IndexedCib(cib_tree.as_complete_cib(root)), time or datetime.now(timezone.utc))
+    return read_cluster(IndexedCib(cib_tree.as_complete_cib(root)), time or datetime.now(UTC))
 
 
 def read(

@@ -111,7 +111,7 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
 
 def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
     """Yield the pairs of consecutive naive times that may span a DST transition."""
-    if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - IDLE_LOG:
+    if max(map(abs, map(sub, times_us[1:], times_us, strict=False)), default=0) < HOUR - IDLE_LOG:
         return
     for before_us, after_us in pairwise(times_us):
         if before_us != after_us and before_us // HOUR % 24 in _TRANSITION_HOURS:

@@ -75,7 +75,7 @@ def scanner() -> Scanner:
 
 
 @cached_by_site()
-def message_matcher() -> "MessageMatcher":
+def message_matcher() -> MessageMatcher:
     """Return the matcher whose cache serves all logs."""
     return MessageMatcher()
 

@@ -1,7 +1,5 @@
 """The content of one log, in columns: its events, and the clues to when and where it was written."""
 
-from __future__ import annotations
-
 from array import array
 from collections import Counter
 from dataclasses import dataclass, field

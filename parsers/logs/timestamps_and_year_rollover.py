@@ -38,13 +38,13 @@ class LineTime(NamedTuple):
     absolute: bool  # its zone is known
     dated: bool  # its year is known
 
-    def in_year(self, years: int) -> "LineTime":
+    def in_year(self, years: int) -> LineTime:
         """Return this time with `years` added to a provisional year."""
         if self.dated:
             return self
         return self._replace(time_us=add_years(self.time_us, years))
 
-    def after_rollovers(self, rollovers: int) -> "LineTime":
+    def after_rollovers(self, rollovers: int) -> LineTime:
         """Return this time as it is read after `rollovers` more year rollovers."""
         if self.dated:
             return self
@@ -137,7 +137,7 @@ class FileClock:
         self.last_month, self.rollovers = position
         self._last_second = None
 
-    def continue_from(self, previous: "FileClock") -> int:
+    def continue_from(self, previous: FileClock) -> int:
         """Merge the state of the clock of the file's preceding part; return the year rollovers before this part."""
         rollovers = previous.rollovers
         if previous.last_month is not None and self.first_month is not None:

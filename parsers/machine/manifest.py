@@ -17,7 +17,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     try:
         nodes = json.loads(text)["nodes"]
         return MachineFacts(nodes=tuple(_node(node, lines, file) for node in nodes))
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+    except ValueError, LookupError, TypeError, AttributeError, RecursionError:
         return MachineFacts()
 
 

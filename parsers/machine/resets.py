@@ -59,5 +59,5 @@ def _booted_us(row: re.Match[str], time: NodeTime) -> int | None:
     second = int(row["hour"]) * 3600 + int(row["minute"]) * 60 + int(row["second"] or 0)
     try:
         return time.instant(LogTimestamp(int(row["year"] or 0), month, int(row["day"]), second, 0, None))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None

@@ -16,7 +16,6 @@ ipneigh.c; net-tools' lib/interface.c of 1.60 and 2.10.
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from ha_report.cluster.model.configuration import Address, Interface, Neighbour, NetworkFacts, Route
 from ha_report.cluster.model.core import Source
@@ -35,8 +34,6 @@ _VALID_LAST_LINE = lazy_compile(
 _PARTIAL_LINE = lazy_compile(
     r"\d+(?::|$)|(?:l|li|lin|i|in|ine|v|va|val|vali|valid_?|valid_l)$|link|valid_lf|inet(?!.* scope \w)"
 )  # the start of a truncated line
-
-_Merged = TypeVar("_Merged", Interface, Address)
 
 
 def read(lines: Sequence[str], file: str) -> NetworkFacts:
@@ -89,14 +86,14 @@ def is_truncated(text: str) -> bool:
     return "\\" not in last and bool(is_unfinished or (not text.endswith("\n") and _PARTIAL_LINE.match(last)))
 
 
-def _merge_by_key(rows: Iterable[tuple[object, _Merged]]) -> tuple[_Merged, ...]:
+def _merge_by_key[Merged: (Interface, Address)](rows: Iterable[tuple[object, Merged]]) -> tuple[Merged, ...]:
     """Return one row for each key; later rows fill the missing fields of the first."""
-    merged: dict[object, _Merged] = {}
+    merged: dict[object, Merged] = {}
     for key, row in rows:
         merged[key] = _fill_missing_fields(merged[key], row) if key in merged else row
     return tuple(merged.values())
 
 
-def _fill_missing_fields(row: _Merged, later: _Merged) -> _Merged:
+def _fill_missing_fields[Merged: (Interface, Address)](row: Merged, later: Merged) -> Merged:
     missing = [name for name, value in row._asdict().items() if value is None]
     return row._replace(**{name: getattr(later, name) for name in missing})

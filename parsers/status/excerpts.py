@@ -40,7 +40,7 @@ class Excerpt:
         """Whether the excerpt lists a node or a resource."""
         return bool(self.snapshot.nodes or self.snapshot.resources)
 
-    def add(self, later: "Excerpt") -> None:
+    def add(self, later: Excerpt) -> None:
         """Join an excerpt that does not contradict this one."""
         own, other = self.snapshot, later.snapshot
         own.nodes += other.nodes

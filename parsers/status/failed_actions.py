@@ -13,7 +13,7 @@ People cut entries short, so the first two shapes are accepted as long as they r
 """
 
 import re
-from datetime import timezone, tzinfo
+from datetime import UTC, tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import COMPLETE, OperationRecord, Source
@@ -99,7 +99,7 @@ class FailedAction(NamedTuple):
         """The number of valid fields; the correct way to join an entry's lines gives the highest."""
         present = sum(value is not None for value in self) + self.is_complete
         has_status = self.status is not None and self.status.lower() in STATUS_WORDS
-        has_time = read_time(self.time, timezone.utc) is not None
+        has_time = read_time(self.time, UTC) is not None
         return present + has_status + has_time
 
     def record(self, zone: tzinfo, source: Source) -> OperationRecord:

@@ -63,7 +63,7 @@ class StatusHeader:
         versions = {"pacemaker": self.version} if self.version else {}
         return ClusterFacts(self.name, self.stack, self.dc, self.quorum, versions)
 
-    def complete_from(self, other: "StatusHeader") -> None:
+    def complete_from(self, other: StatusHeader) -> None:
         """Take over the fields that only another header has."""
         for name, value in vars(other).items():
             if getattr(self, name) is None:

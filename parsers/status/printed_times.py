@@ -7,7 +7,7 @@ actions of Pacemaker 2.0.3 to 2.1.1, and XML, ISO 8601 with a zone ("2022-04-20 
 """
 
 import re
-from datetime import datetime, timedelta, timezone, tzinfo
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -40,7 +40,7 @@ def read_time(text: str | None, zone: tzinfo) -> int | None:
     try:
         moment = _ctime(match, zone) if match["month"] else _iso(match, zone)
         return microseconds(moment) if moment.year in YEARS else None
-    except (ValueError, OverflowError):  # the 31st of June
+    except ValueError, OverflowError:  # the 31st of June
         return None
 
 
@@ -57,7 +57,7 @@ def offset_in_status(text: str) -> PrintedOffset | None:
     if not times:
         return None
     printed, offset = max(times)
-    printed_us, status_us = read_time(printed, timezone.utc), latest_date(text)
+    printed_us, status_us = read_time(printed, UTC), latest_date(text)
     age_us = status_us - printed_us if status_us and printed_us else 0
     return PrintedOffset(offset_s(offset), is_recent=age_us <= OFFSET_HOLDS_FOR)
 
@@ -81,7 +81,7 @@ def _ctime(match: re.Match[str], zone: tzinfo) -> datetime:
     hour, minute, second = map(int, match["clock"].split(":"))
     month = MONTH_NAMES.index(match["month"]) + 1
     if match["zone"] in ("UTC", "GMT"):
-        zone = timezone.utc
+        zone = UTC
     return datetime(int(match["year"]), month, int(match["day"]), hour, minute, second, tzinfo=zone)
 
 

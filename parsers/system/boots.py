@@ -8,7 +8,7 @@ the dump.
 """
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from itertools import pairwise
 
 from ha_report.cluster.model.core import Source
@@ -50,9 +50,9 @@ def _parse_time(text: str, time: NodeTime, zone: str = "") -> int | None:
 
     try:
         written: datetime = parse(text)
-        default_zone = timezone.utc if zone == "UTC" else time.zone
+        default_zone = UTC if zone == "UTC" else time.zone
         return microseconds(written.replace(tzinfo=written.tzinfo or default_zone))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

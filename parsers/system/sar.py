@@ -8,7 +8,7 @@ Sources: sar(1), and the expected outputs in sysstat's tests.
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from datetime import datetime, timezone, tzinfo
+from datetime import UTC, datetime, tzinfo
 from functools import lru_cache, partial
 from itertools import pairwise
 from typing import NamedTuple
@@ -119,7 +119,7 @@ def _midnight_us(banner: re.Match[str], file: str) -> int | None:
     else:
         month, day, year = first, second, third
     try:
-        return microseconds(datetime(2000 + year % 100, month, day, tzinfo=timezone.utc))
+        return microseconds(datetime(2000 + year % 100, month, day, tzinfo=UTC))
     except ValueError:
         return None
 
@@ -180,7 +180,7 @@ class _Report:
         for measure, columns, compute in formulas:
             try:
                 value = round(compute(*[_number(row.cells[column]) for column in columns]), 2)
-            except (ValueError, ZeroDivisionError):
+            except ValueError, ZeroDivisionError:
                 continue
             if 0 <= value < _MAX_VALUE:
                 yield Metric(self._host, measure, device, row.begin_us, row.end_us, value, self._file, row.line)

@@ -6,8 +6,6 @@ refused: Pacemaker writes none, and they can make a small file grow without end 
 (https://docs.python.org/3/library/xml.html#xml-security).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple

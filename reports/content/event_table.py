@@ -57,7 +57,7 @@ class EventTable(NamedTuple):
         """Return the number of the first row with the highest weight among `numbers`."""
         return max(sorted(numbers), key=self.weight.__getitem__)
 
-    def with_rows(self, rows: Iterable[EventRow]) -> "EventTable":
+    def with_rows(self, rows: Iterable[EventRow]) -> EventTable:
         """Return the table with more rows at its end."""
         flat = [(row.time and microseconds(row.time), *row[1:7], *row.source, row.weight) for row in rows]
-        return EventTable(*map(add, self, zip(*flat, strict=True))) if flat else self
+        return EventTable(*map(add, self, zip(*flat, strict=True), strict=False)) if flat else self

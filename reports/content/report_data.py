@@ -137,7 +137,7 @@ class Lane(NamedTuple):
     kind: str  # "node", "resource", "group", "clone", "partitions", "changes", ...
     bars: tuple[Bar, ...] = ()
     marks: tuple[Mark, ...] = ()
-    members: tuple["Lane", ...] = ()  # lanes that are folded into this one
+    members: tuple[Lane, ...] = ()  # lanes that are folded into this one
     note: str | None = None  # the agent of a resource
     instance_of: str | None = None  # the cloned resource, if the lane has the name of a node that ran it
     departures: tuple[
@@ -257,13 +257,13 @@ class Report(Summary):
     facts: tuple[WordedFact, ...] = ()
     placement: tuple[Placement, ...] = ()
     services: tuple[tuple[str, str], ...] = ()  # each resource of the status, with the name of its service
-    charts: tuple["NodeCharts", ...] = ()
-    copies: tuple["CopyPeriod", ...] = ()
-    replication_gaps: tuple["GapEntry", ...] = ()
-    downtime: tuple["DowntimeRow", ...] = ()
+    charts: tuple[NodeCharts, ...] = ()
+    copies: tuple[CopyPeriod, ...] = ()
+    replication_gaps: tuple[GapEntry, ...] = ()
+    downtime: tuple[DowntimeRow, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
-    placement_answers: "ClusterAnswers | None" = None  # None: no CIB shows the state of the nodes
+    placement_answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
     stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     postmortem: Postmortem | None = None
@@ -273,7 +273,7 @@ class Report(Summary):
     tabs: tuple[IncidentTab, ...] = ()
     ticket: TicketDetails = TicketDetails()  # noqa: RUF009 - a tuple
 
-    def on_tab(self, tab: IncidentTab) -> "Report":
+    def on_tab(self, tab: IncidentTab) -> Report:
         """Return the report with the contents of a tab, and without the parts that cover the whole period."""
         return replace(
             self,

@@ -39,7 +39,7 @@ def _safe_column(column: Sequence[Any]) -> Iterable[Any]:
     """Return `column` with the texts escaped; few of them change."""
     texts = (value for value in set(column) if isinstance(value, str))
     escaped = {text: safe for text in texts if (safe := formula_safe(text)) != text}
-    return map(escaped.get, column, column) if escaped else column
+    return map(escaped.get, column, column, strict=False) if escaped else column
 
 
 def csv_text(rows: Iterable[Iterable[object]]) -> str:

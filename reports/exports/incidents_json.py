@@ -1,7 +1,5 @@
 """An incident in report.json, in the output of `list`, and in `ha_report.load`."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from ha_report.common.times import utc

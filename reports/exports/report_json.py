@@ -3,8 +3,6 @@
 Each event, failure and finding is on a line of its own, so that line tools can compare two reports.
 """
 
-from __future__ import annotations
-
 import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,7 @@
 """Lays out the chosen clues of a finding with its own parts.  The labels say only what a clue is."""
 
 from collections.abc import Collection, Iterator, Sequence
-from datetime import timezone
+from datetime import UTC
 from itertools import groupby
 from typing import NamedTuple
 
@@ -116,4 +116,4 @@ def _time_word(clue: Clue, evidence: TroubleEvidence) -> str:
     if clue.time is None:
         return ""
     is_other_day = any(time.date() != clue.time.date() for time in (evidence.time, evidence.as_of) if time)
-    return TimeWord(microseconds(clue.time), dated=is_other_day, zone=clue.time.tzinfo or timezone.utc)
+    return TimeWord(microseconds(clue.time), dated=is_other_day, zone=clue.time.tzinfo or UTC)

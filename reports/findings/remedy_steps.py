@@ -1,7 +1,5 @@
 """Steps as all outputs lay them out: numbered, under headings, and with labels on their commands."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby

@@ -59,7 +59,7 @@ class TemplateCache(jinja2.FileSystemBytecodeCache):
         """Read a compiled template, if there is a valid one."""
         try:
             super().load_bytecode(bucket)
-        except (OSError, ValueError, EOFError, TypeError):
+        except OSError, ValueError, EOFError, TypeError:
             bucket.reset()
 
     def dump_bytecode(self, bucket: Bucket) -> None:

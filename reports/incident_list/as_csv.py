@@ -33,10 +33,10 @@ class _Row(NamedTuple):
     begin_earliest_utc: str | None = None
     begin_latest_utc: str | None = None
 
-    def with_begin_bounds(self, begin: Bounds) -> "_Row":
+    def with_begin_bounds(self, begin: Bounds) -> _Row:
         return self._replace(begin_earliest_utc=_time(begin.earliest_us), begin_latest_utc=_time(begin.latest_us))
 
-    def with_downtime(self, length: Bounds) -> "_Row":
+    def with_downtime(self, length: Bounds) -> _Row:
         least, most = (None if bound_us is None else _number(bound_us / SECOND) for bound_us in length)
         return self._replace(downtime_least_s=least, downtime_most_s=most)
 

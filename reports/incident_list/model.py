@@ -192,7 +192,7 @@ class IncidentList(NamedTuple):
     incidents: tuple[IncidentEntry, ...]
     overview: Overview
     notes: tuple[str, ...]
-    replication_gaps: tuple["GapEntry", ...] = ()
+    replication_gaps: tuple[GapEntry, ...] = ()
     repairs_us: tuple[int | None, ...] = ()  # for each gap, by when its replica was no longer behind
     has_other_trouble: bool = False  # a note tells of one that belongs to no incident
     misses_files: bool = False  # the period lies before or after all that they cover

@@ -214,7 +214,7 @@ class Answer(NamedTuple):
         return *(finding for finding in own if finding), *self.other_troubles
 
     @property
-    def from_first_fault(self) -> "Answer":
+    def from_first_fault(self) -> Answer:
         """The same answer with the first fault as its headline, as the postmortem and the verdict have it."""
         if self.first_fault is None:
             return self

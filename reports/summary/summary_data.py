@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, tzinfo
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import NamedTuple, Self
 
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
 from ha_report.common.safe_regex import lazy_compile
@@ -17,12 +17,7 @@ from ha_report.results.finding import Finding
 from reports.summary.answer_data import Answer, Headline, StateLine
 from reports.text.local_times import in_zone, lacks_date
 
-T = TypeVar("T")
-
 CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 # A line of the CIB, or a logged change to it whose content is on the following lines.
 _BARE_XML = lazy_compile(r'^\s*<|<\w+ id="[^"]*"/>$')
@@ -112,14 +107,14 @@ class Summary:
         return frozenset(fact for line in self.state_lines if line.kind == "bad" for fact in line.facts)
 
     @cached_property
-    def in_local_time(self) -> "Self":
+    def in_local_time(self) -> Self:
         """A copy with all times, including those in sentences, in the time zone of the cluster's logs.
 
         A time that is not on the day on which the files end has its date.
         """
         return self.with_local_times(self)
 
-    def with_local_times(self, data: T) -> T:
+    def with_local_times[T](self, data: T) -> T:
         """Return `data` with its times as `in_local_time` has them."""
         return in_zone(data, self.zone, self._undated_day)
 

@@ -2,16 +2,13 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from ha_report.common.translation import Phrase
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import Summary
 
-S = TypeVar("S", bound=Summary)
 
-
-def without_told_state(summary: S, told: Sequence[StateLine]) -> S:
+def without_told_state[S: Summary](summary: S, told: Sequence[StateLine]) -> S:
     """Return a summary whose state lines only add to those that were `told`.  They keep their facts."""
     if not told:
         return summary

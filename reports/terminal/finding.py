@@ -122,7 +122,7 @@ def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterat
         yield from lines
 
 
-def lines_command(report: "Report", arguments: Sequence[str], terminal: Terminal) -> Iterator[str]:
+def lines_command(report: Report, arguments: Sequence[str], terminal: Terminal) -> Iterator[str]:
     """Yield the command that prints the logs around a trouble whose cause is not confirmed."""
     if not arguments or (time := report.time_to_look_at) is None:
         return
@@ -152,7 +152,7 @@ def quoted_line(line: Evidence, marked: Sequence[str], terminal: Terminal) -> It
     yield from terminal.marked(terminal.wrapped(line.text, "    "), marked)
 
 
-def story_lines(step: "StoryStep", report: Summary, terminal: Terminal) -> Iterator[str]:
+def story_lines(step: StoryStep, report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield one step of the story; failures and recoveries have a sign, for readers without colours."""
     sign = {"error": "!", "good": "+"}.get(step.severity, " ")
     time = terminal.say.text(clock_text(step.time, common_day(report.window)))

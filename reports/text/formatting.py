@@ -5,7 +5,7 @@ Texts with words in them are Phrases, which every output translates into its lan
 
 import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
-from datetime import date, datetime, timezone
+from datetime import UTC, date, datetime
 from functools import cache, lru_cache
 from itertools import takewhile
 from typing import Any
@@ -63,7 +63,7 @@ def convert_column(convert: Callable[[Any], str], column: Sequence[Hashable]) ->
 
 def iso_time(time: datetime) -> str:
     """Return a time in UTC: "2026-11-23T02:01:35.575000+00:00"."""
-    return time.astimezone(timezone.utc).isoformat()
+    return time.astimezone(UTC).isoformat()
 
 
 def count_text(number: int, noun: str) -> str:
@@ -122,7 +122,7 @@ def clock_text(time: datetime | None, day: date | None) -> str:
 
 def time_word(time: datetime, *, dated: bool) -> TimeWord:
     """Return `time` to the second, in its own zone, as a word of a sentence."""
-    return TimeWord(microseconds(time), dated=dated, zone=time.tzinfo or timezone.utc)
+    return TimeWord(microseconds(time), dated=dated, zone=time.tzinfo or UTC)
 
 
 def clock_phrase(time: datetime | None, day: date | None) -> str:

@@ -2,22 +2,20 @@
 
 from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
-from datetime import date, datetime, timedelta, timezone, tzinfo
+from datetime import UTC, date, datetime, timedelta, timezone, tzinfo
 from functools import cache, partial
 from operator import is_
-from typing import Any, TypeVar
+from typing import Any
 
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import with_words
-
-T = TypeVar("T")
 
 # These fields of a report are large, and their times are not displayed.
 _UNCONVERTED_FIELDS = ("events", "copies", "placement", "downtime")
 _TYPES_WITHOUT_TIMES = frozenset({type(None), bool, int, float, str})  # not their subclasses, such as Phrase
 
 
-def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
+def in_zone[T](data: T, zone: tzinfo, day: date | None = None) -> T:
     """Return nested data with every time converted to `zone`, including the times within sentences.
 
     With `day`, those on other days get their dates.
@@ -34,7 +32,7 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
             value if isinstance(value, tuple) else [getattr(value, name) for name in _converted_fields(value.__class__)]
         )
         new = [*map(converted, old)]
-        return value if all(map(is_, old, new)) else _rebuilt(value, new)
+        return value if all(map(is_, old, new, strict=False)) else _rebuilt(value, new)
 
     def converted(value: Any) -> Any:
         if type(value) in _TYPES_WITHOUT_TIMES:
@@ -49,7 +47,7 @@ def in_zone(data: T, zone: tzinfo, day: date | None = None) -> T:
             return {converted(key): converted(item) for key, item in value.items()}
         return value
 
-    return data if zone is timezone.utc and day is None else converted(data)
+    return data if zone is UTC and day is None else converted(data)
 
 
 @cache

@@ -96,7 +96,7 @@ class SvgWriter:
     _lengths: dict[timedelta, str] = field(default_factory=dict)
     _bar_words: dict[tuple[object, ...], _BarWords] = field(default_factory=dict)
 
-    def for_excerpt(self, layout: TimelineLayout) -> "SvgWriter":
+    def for_excerpt(self, layout: TimelineLayout) -> SvgWriter:
         """Return a writer for a part of the timeline.  It leaves the length of an outage to the state above it."""
         return replace(self, layout=layout, excerpt_of=self.layout.timeline)
 

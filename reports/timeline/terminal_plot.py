@@ -101,7 +101,7 @@ def can_encode_plot(encoding: str) -> bool:
     """Return whether an encoding has the characters of the plot."""
     try:
         "".join((*BLOCKS, *STATE_SIGNS.values(), *MARK_SIGNS.values())).encode(encoding)
-    except (UnicodeEncodeError, LookupError):
+    except UnicodeEncodeError, LookupError:
         return False
     return True
 

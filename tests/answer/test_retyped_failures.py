@@ -1,6 +1,6 @@
 """Text under "Failed Actions" is read if it has a resource, an operation and a result, and is quoted otherwise."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -34,7 +34,7 @@ def shown(folder, text):
     ],
 )
 def test_a_resource_an_operation_and_a_result_are_enough(line, expected, tmp_path):
-    [failure] = read(f"{STATUS}{line}".splitlines(), "status.txt", timezone.utc).operations
+    [failure] = read(f"{STATUS}{line}".splitlines(), "status.txt", UTC).operations
     assert (failure.resource, failure.operation, failure.node, failure.rc, failure.status) == ("data_fs", *expected)
     assert "no failure" not in shown(tmp_path, line).lower()
 

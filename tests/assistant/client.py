@@ -5,10 +5,8 @@ import sys
 from contextlib import contextmanager
 from pathlib import Path
 
-import pytest
-
-mcp = pytest.importorskip("mcp", reason="the SDK needs Python 3.11")
-from_thread = pytest.importorskip("anyio.from_thread")
+import mcp
+from anyio import from_thread
 
 PROGRAM = str(Path(sys.executable).with_name("ha-report"))
 

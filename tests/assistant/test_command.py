@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -84,7 +85,7 @@ def test_without_the_extra_it_says_how_to_install_it(monkeypatch):
 
 
 def test_the_packages_are_those_of_the_extra():
-    project = pytest.importorskip("tomllib").loads((ROOT / "pyproject.toml").read_text())["project"]
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     assert [package.partition(";")[0] for package in project["optional-dependencies"]["mcp"]] == list(PACKAGES)
 
 

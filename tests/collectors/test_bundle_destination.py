@@ -1,7 +1,7 @@
 """Where a bundle may be written, what -Z replaces, and how it is packed."""
 
 import tarfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -14,7 +14,7 @@ from ha_report.files.compression import compression_of
 from tests.collectors.collecting import files_below
 from tests.support.archives import member, tar_of
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 
 
 @pytest.fixture

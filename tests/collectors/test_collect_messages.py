@@ -1,6 +1,6 @@
 """What `collect` says while nodes send, and when they have."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -13,7 +13,7 @@ from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.collect_result import finish
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 STEPS = [
     NodeProgress("node01", "", 0, 0.0),
     NodeProgress("node01", "cib.xml", 99_000, 0.5),

@@ -1,6 +1,6 @@
 """What `collect` is going to ask of which node, and what --retry makes of two attempts.  Nothing is run here."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import click
 import pytest
@@ -19,7 +19,7 @@ from ha_report.errors import DestinationExists
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from tests.collectors.collecting import files_below
 
-NOW = datetime(2020, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2020, 11, 23, tzinfo=UTC)
 NO_SSH = "./no-ssh"
 ASKED = {"ha_logs": [], "extra_logs": [], "quick": False, "log_limit": 200, "secrets": [], "sanitize": True}
 CAME, LATE = ItemRecord("time.txt", "ok", 0, 10), ItemRecord("dmesg.txt", "timed-out")

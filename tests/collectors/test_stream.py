@@ -3,12 +3,12 @@
 import gzip
 import os
 import time
+from compression import zstd
 
 import pytest
 
 from collectors.node import stream
 from collectors.node.stream import StreamLimits
-from ha_report.files.zstandard import zstd
 from tests.support.archives import link, member, tar_of
 
 FIRST_LINE = b"ha-report-stream 1 none 1795399295.25 node01 0\n"

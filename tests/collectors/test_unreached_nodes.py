@@ -6,7 +6,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -24,7 +24,7 @@ from ha_report.files.bundle_format import Manifest, NodeRecord
 
 pytestmark = pytest.mark.bulk
 
-NOW = datetime(2026, 11, 23, 14, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, 14, tzinfo=UTC)
 SILENCE, DENIAL = "Connection timed out", "root@node02: Permission denied (publickey,password)."
 ONLINE, OFFLINE = "Online: [ node01 node02 ]", "Online: [ node01 ]\nOFFLINE: [ node02 ]"
 BACK, AS_USER = "When node02 is back, run: ha-report collect --retry x", "--retry x -u USER --sudo"

@@ -1,6 +1,6 @@
 """The configuration in crm's words, which collecting makes of the CIB that came."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -11,7 +11,7 @@ CIB = """<cib epoch="7"><configuration><crm_config/><nodes><node id="1" uname="n
 <primitive id="r_ip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="r_ip-a">
 <nvpair id="r_ip-a-ip" name="ip" value="{ip}"/></instance_attributes></primitive></resources><constraints/>
 </configuration><status/></cib>"""
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 
 
 def bundle_of(folder, **nodes):

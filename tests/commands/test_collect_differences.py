@@ -1,12 +1,12 @@
 """What differs between the nodes of a bundle is in one file, which no report takes for a document."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.commands.collect_differences_and_description import write_differences
 from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.reading.read_sources import read_cluster_data
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 COROSYNC = "totem {{\n\tversion: 2\n\ttoken: {token}\n}}\nnodelist {{\n\tnode {{\n\t\tname: node01\n\t}}\n}}\n"
 CIB = '<cib epoch="{epoch}"><configuration><crm_config/></configuration><status/></cib>'
 

@@ -3,7 +3,7 @@
 import shlex
 import shutil
 import time
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -32,7 +32,7 @@ def run(tmp_path, monkeypatch):
 def logs_of_the_morning(monkeypatch):
     def collect(dest, _scope, _cib, *_rest):
         shutil.copytree(demo.path("morning"), dest)
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now)
 
     monkeypatch.setattr(status_collection, "collect", collect)
@@ -146,7 +146,7 @@ def test_status_says_how_to_include_an_online_node_that_ssh_cannot_reach(run, mo
     def collect(dest, *_):
         (dest / "blue").mkdir(parents=True)
         shutil.copy("cib.xml", dest / "blue")
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         return Manifest("1", None, now, now, now, nodes=[NodeRecord("red", problem=explain_failure(error, 255, "red"))])
 
     monkeypatch.setattr(status_collection, "collect", collect)

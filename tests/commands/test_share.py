@@ -10,7 +10,7 @@ import stat
 import subprocess
 import sys
 import tarfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from itertools import product
 from pathlib import Path
 
@@ -43,7 +43,7 @@ def collected(folder, files):
     for name, text in files.items():
         path = Path(written(f"{folder}/kyoto7/{name}", text))
         items.append(ItemRecord(name, OK, 0, path.stat().st_size, sha256_of([path])))
-    begin, end = (datetime(2026, 5, 4, hour, tzinfo=timezone.utc) for hour in (1, 11))
+    begin, end = (datetime(2026, 5, 4, hour, tzinfo=UTC) for hour in (1, 11))
     Manifest("1", "acmeprod", begin, end, end, nodes=[NodeRecord("kyoto7", COMPLETE, items=items)]).save(Path(folder))
     written(f"{folder}/description.txt", "\nBy: ha-report 1, as root@kyoto7\n  window:  01:00 to 11:00\n")
     return folder

@@ -2,7 +2,7 @@
 
 import json
 import tarfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
@@ -83,7 +83,7 @@ def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unre
     def collect(dest, _scope, cib, *_rest):
         (dest / "red").mkdir(parents=True)
         (dest / "red/cib.xml").write_bytes(cib)
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         node = NodeRecord("blue", state=COMPLETE, items=[ItemRecord("STOPPED", "date", 0, bytes=29)])
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now, asked={}, nodes=[node])
 

@@ -1,6 +1,6 @@
 """Which resources `status` leaves unexamined, and what it says of items that it did not get."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -32,7 +32,7 @@ def status(tmp_path, monkeypatch):
         scopes.append(scope)
         (dest / "red").mkdir(parents=True)
         (dest / "red/cib.xml").write_bytes(cib)
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         node = NodeRecord("red", state=COMPLETE, items=[ItemRecord("dmesg.txt", TIMED_OUT)])
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now, nodes=[node])
 

@@ -4,7 +4,7 @@ import json
 import re
 import shutil
 import time
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -157,7 +157,7 @@ def test_progress_is_shown_on_a_terminal(status, monkeypatch, is_terminal):
 def bundles(status, tmp_path, monkeypatch):  # noqa: ARG001 - it writes the ssh that this one replaces
     """Let this machine be the node, with a line for each hour; return the logs and manifests that are read."""
     Path("ssh").write_text('#!/bin/sh\nfor command; do :; done\nexec sh -c "$command"\n')
-    times = {age: datetime.fromtimestamp(time.time() - age * HOUR, timezone.utc) for age in range(100, -1, -1)}
+    times = {age: datetime.fromtimestamp(time.time() - age * HOUR, UTC) for age in range(100, -1, -1)}
     Path("log").mkdir()
     Path("log/messages").write_text("".join(f"{at:%FT%T}+00:00 red app[9]: age {age}\n" for age, at in times.items()))
     program, bundles = collect.program, []
@@ -233,7 +233,7 @@ def test_a_message_that_no_fact_confirms_is_not_enough(outage):
 def test_a_wrong_line_is_enough_unless_an_edit_in_the_unread_hours_may_have_led_to_it(
     tmp_path, edited_s, other_edited_s, is_enough
 ):
-    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=UTC).timestamp())
     times = {"/etc/tally/tally.conf": failed_s - edited_s, "/usr/bin/tally": failed_s - other_edited_s}
     rows = (f"-rwxr-xr-x\tuid=0(root)\tgid=0(root)\t{at}\t{at}\t5\t-\t{path}\n" for path, at in times.items())
     settings = "# ha-report: service-config\n==> /etc/tally/tally.conf\nADDRESS=192.0.20.76\n\n"
@@ -243,7 +243,7 @@ def test_a_wrong_line_is_enough_unless_an_edit_in_the_unread_hours_may_have_led_
 
 
 def test_an_edit_on_another_node_does_not_explain_a_wrong_line(tmp_path):
-    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+    failed_s = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=UTC).timestamp())
 
     def changed(path, ago_s):
         at = failed_s - ago_s

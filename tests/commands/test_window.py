@@ -2,7 +2,7 @@
 
 import gzip
 import os
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from click.testing import CliRunner
@@ -56,10 +56,10 @@ def test_a_compressed_log_that_today_does_not_need_is_read_for_the_last_day(tmp_
 
 
 def test_a_time_of_day_is_today_if_the_logs_include_today():
-    now = datetime.now(timezone.utc)
+    now = datetime.now(UTC)
     period = microseconds(now - timedelta(days=3)), microseconds(now + timedelta(days=3))
-    asked = AskedWindow("00:00", None, timezone.utc)
-    assert asked.for_logs(period, timezone.utc) == asked.today()
+    asked = AskedWindow("00:00", None, UTC)
+    assert asked.for_logs(period, UTC) == asked.today()
 
 
 @pytest.mark.parametrize(
@@ -124,7 +124,7 @@ def test_a_date_without_a_year_is_the_one_of_the_logs(tmp_path, begin, end, reso
     ],
 )
 def test_without_logs_a_date_without_a_year_is_the_latest_in_the_past(begin, end, expected):
-    moments = AskedWindow(begin, end, timezone.utc).moments(datetime(2027, 1, 1, 12, tzinfo=timezone.utc))
+    moments = AskedWindow(begin, end, UTC).moments(datetime(2027, 1, 1, 12, tzinfo=UTC))
     assert " ".join(str(moment.date()) for moment in moments) == expected
 
 
@@ -149,6 +149,6 @@ def test_the_zone_of_a_date_that_misses_the_logs_is_named(tmp_path, begin, is_na
 def test_a_log_with_a_leap_day_is_of_a_leap_year(tmp_path, last_day):
     log = tmp_path / "ha-log"
     log.write_text(log_of(("Feb 29 03:00:00", f"{last_day} 04:00:00"), ""))
-    written = datetime(2026, 6, 1, tzinfo=timezone.utc).timestamp()
+    written = datetime(2026, 6, 1, tzinfo=UTC).timestamp()
     os.utime(log, (written, written))
     assert "2024-02-29 03:00" in CliRunner().invoke(main, ["list", str(log)]).output

@@ -1,7 +1,7 @@
 """Times as hb_report and crm report take them at -f and -t."""
 
 import time
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from dateutil import tz
@@ -9,7 +9,7 @@ from dateutil import tz
 from ha_report.common.times import local_zone, named_zone, parse_time
 
 TOKYO = tz.gettz("Asia/Tokyo")
-NOW = datetime(2026, 11, 23, 3, 30, tzinfo=timezone.utc)  # 12:30 in Tokyo
+NOW = datetime(2026, 11, 23, 3, 30, tzinfo=UTC)  # 12:30 in Tokyo
 
 MEANINGS = {
     "2:00": "2026-11-23T02:00:00+09:00",
@@ -67,8 +67,8 @@ def test_a_day_and_a_month_that_cannot_be_mixed_up_are_read():
 def test_hours_ago_are_real_hours_where_clocks_change():
     """At 3:00 summer time two hours ago it was 0:59:59 and a second, winter time."""
     berlin = tz.gettz("Europe/Berlin")
-    now = datetime(2026, 3, 29, 2, 0, tzinfo=timezone.utc)
-    assert parse_time("2H", now, berlin).astimezone(timezone.utc).hour == 0
+    now = datetime(2026, 3, 29, 2, 0, tzinfo=UTC)
+    assert parse_time("2H", now, berlin).astimezone(UTC).hour == 0
 
 
 @pytest.mark.parametrize(("name", "hours"), [("+09:00", 9), ("-0330", -3.5), ("Asia/Tokyo", 9), ("UTC", 0)])
@@ -117,4 +117,4 @@ def test_times_in_words_hold_across_the_end_of_summer_time(text, meant):
 @pytest.mark.parametrize("text", ["yesterday evening", "3 fortnights ago", "yesterday 25:00", "99999999999 weeks ago"])
 def test_other_words_are_refused(text):
     with pytest.raises(ValueError, match=r"is not a time|too long ago"):
-        parse_time(text, datetime(2026, 10, 25, tzinfo=timezone.utc), timezone.utc)
+        parse_time(text, datetime(2026, 10, 25, tzinfo=UTC), UTC)

@@ -1,6 +1,6 @@
 """A failure is judged by the settings of its time; what has been repaired is over; the root leads."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from click.testing import CliRunner
@@ -244,7 +244,7 @@ def test_what_is_missing_now_does_not_explain_a_failure_that_was_over(tmp_path, 
 
 @pytest.mark.parametrize(("minute", "is_blamed"), [(3, True), (30, False)])
 def test_a_file_explains_a_failure_only_if_it_was_changed_before(tmp_path, minute, is_blamed):
-    key, changed = "/etc/tally/seal.key", int(datetime(2026, 11, 23, 2, minute, tzinfo=timezone.utc).timestamp())
+    key, changed = "/etc/tally/seal.key", int(datetime(2026, 11, 23, 2, minute, tzinfo=UTC).timestamp())
     wrong = two_nodes.paths(f"{key} -rw------- root").replace("\t1\t1\t", f"\t{changed}\t{changed}\t")
     files = two_nodes.paths(f"{key} -rw------- clerk"), wrong
     finding = two_nodes.examiner(tmp_path)(two_nodes.UNKNOWN_WORDS.format(key), paths=files)

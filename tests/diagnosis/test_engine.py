@@ -1,7 +1,7 @@
 """The engine: one cause for each failure, the root cause first, repeats folded, fast enough for a large bundle."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from click.testing import CliRunner
@@ -27,7 +27,7 @@ from tests.support.cluster_data import DATA, copied, data_of
 from tests.support.growth import grows_evenly
 from tests.support.small_cases import FOLDERS
 
-NOON = datetime(2026, 11, 23, 12, tzinfo=timezone.utc)
+NOON = datetime(2026, 11, 23, 12, tzinfo=UTC)
 PLAIN = Finding(
     "start-failed",
     "error",

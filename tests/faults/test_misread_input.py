@@ -3,7 +3,7 @@
 import json
 import shutil
 import time
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -14,7 +14,7 @@ from ha_report.commands.main import main
 from ha_report.common.times import HOUR, microseconds, parse_time
 from ha_report.reading.read_sources import read_cluster_data
 
-NOW = datetime(2026, 12, 30, tzinfo=timezone.utc)
+NOW = datetime(2026, 12, 30, tzinfo=UTC)
 HEALTHY = "Current DC: red - partition with quorum\nOnline: [ red ]\n\n web (ocf::heartbeat:nginx): Started red\n"
 
 
@@ -27,25 +27,25 @@ def run(*words):
     ["22:54 +0900", "22:54 JST", "22:54 GMT+9", "10:54pm UTC+09:00", "08:54 UTC-5", "14:54 CET", "13:54 UTC", "13:54Z"],
 )
 def test_a_zone_in_a_time_means_what_it_means_to_date(written):
-    assert parse_time(f"2026-12-28 {written}", NOW, timezone.utc) == datetime(2026, 12, 28, 13, 54, tzinfo=timezone.utc)
+    assert parse_time(f"2026-12-28 {written}", NOW, UTC) == datetime(2026, 12, 28, 13, 54, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(
     ("written", "latest"),
     [
-        ("23:00 UTC", datetime(2027, 1, 4, 23, tzinfo=timezone.utc)),
-        ("02:00 JST", datetime(2027, 1, 5, 17, tzinfo=timezone.utc)),
-        ("5 p.m. GMT+9", datetime(2027, 1, 5, 8, tzinfo=timezone.utc)),
-        ("16:00-05:00", datetime(2027, 1, 4, 21, tzinfo=timezone.utc)),
+        ("23:00 UTC", datetime(2027, 1, 4, 23, tzinfo=UTC)),
+        ("02:00 JST", datetime(2027, 1, 5, 17, tzinfo=UTC)),
+        ("5 p.m. GMT+9", datetime(2027, 1, 5, 8, tzinfo=UTC)),
+        ("16:00-05:00", datetime(2027, 1, 4, 21, tzinfo=UTC)),
     ],
 )
 def test_a_time_of_day_with_a_zone_is_the_latest_in_the_past(written, latest):
-    assert parse_time(written, datetime(2027, 1, 5, 20, tzinfo=timezone.utc), timezone.utc) == latest
+    assert parse_time(written, datetime(2027, 1, 5, 20, tzinfo=UTC), UTC) == latest
 
 
 def test_a_time_of_day_with_a_zone_is_on_the_last_day_of_older_logs():
-    first, last = (microseconds(datetime(2020, 5, 4, hour, tzinfo=timezone.utc)) for hour in (3, 9))
-    assert AskedWindow("14:00 JST").for_logs((first, last), timezone.utc).begin_us == first + 2 * HOUR
+    first, last = (microseconds(datetime(2020, 5, 4, hour, tzinfo=UTC)) for hour in (3, 9))
+    assert AskedWindow("14:00 JST").for_logs((first, last), UTC).begin_us == first + 2 * HOUR
 
 
 @pytest.mark.parametrize("zone", ["CST", "IST", "XYZ", "JST+9"])
@@ -57,7 +57,7 @@ def test_an_ambiguous_or_unknown_zone_is_refused(zone):
 def test_the_name_of_the_own_zone_is_not_ambiguous(monkeypatch):
     monkeypatch.setattr(time, "tzname", ("CST", "CST"))
     monkeypatch.setattr(time, "timezone", -8 * 3600)
-    assert parse_time("2026-12-28 21:54 CST", NOW, timezone.utc).astimezone(timezone.utc).hour == 13
+    assert parse_time("2026-12-28 21:54 CST", NOW, UTC).astimezone(UTC).hour == 13
 
 
 def test_lines_that_end_in_carriage_returns_are_cited_as_an_editor_counts_them(tmp_path):

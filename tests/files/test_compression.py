@@ -6,7 +6,9 @@ import io
 import lzma
 import random
 import sys
+from compression import zstd
 from functools import partial
+from itertools import cycle
 
 import pytest
 
@@ -19,7 +21,6 @@ from ha_report.files.compression import (
     is_compressed,
     open_decompressed,
 )
-from ha_report.files.zstandard import zstd
 from parsers.recognise import HEAD_BYTES
 from parsers.text.file_head import read_beginning
 
@@ -69,6 +70,11 @@ def test_the_standard_decoder_is_the_fallback(kind, monkeypatch):
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 
+def intact_length(found):
+    wrong = (place for place, (byte, original) in enumerate(zip(found, cycle(TEXT))) if byte != original)
+    return next(wrong, len(found))
+
+
 def damaged(kind):
     """Yield packed contents that are cut off, changed, or longer than they should be."""
     packed, chance = PACK[kind](TEXT), random.Random(kind)  # noqa: S311 - as above
@@ -88,7 +94,12 @@ def damaged(kind):
 @pytest.mark.long
 def test_a_fast_decoder_loses_nothing_before_the_damage(kind):
     for packed in damaged(kind):
-        assert read(packed, kind, fast=True) == read(packed, kind, fast=False)
+        fast, fast_defect = read(packed, kind, fast=True)
+        standard, standard_defect = read(packed, kind, fast=False)
+        assert fast_defect == standard_defect
+        # How much of a garbled block precedes the error depends on where the reads begin.
+        assert intact_length(fast) == intact_length(standard)
+        assert fast_defect or fast == standard
 
 
 @pytest.mark.parametrize("fast", [True, False])

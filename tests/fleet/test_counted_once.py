@@ -1,7 +1,7 @@
 """All questions count the same failures and the same causes."""
 
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from pyarrow import parquet
@@ -41,7 +41,7 @@ def test_one_symptom_under_two_rules_is_one_cause_in_every_question(tmp_path):
 def test_an_error_without_a_time_counts_at_the_end_of_its_bundle(tmp_path):
     made = with_findings(tmp_path, {}, {"time": None})
     assert [(row["month"], row["errors"]) for row in ask(made, "trend")] == [("2026-10", 2)]
-    october = Filters(since=datetime(2026, 10, 1, tzinfo=timezone.utc))
+    october = Filters(since=datetime(2026, 10, 1, tzinfo=UTC))
     assert [row["errors"] for row in ask(made, "by-cluster", filters=october)] == [2]
 
 

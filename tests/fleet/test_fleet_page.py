@@ -1,7 +1,7 @@
 """The data of the page over a fleet, and answers as tables."""
 
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -40,7 +40,7 @@ def test_the_highest_bar_fills_the_chart(counts, heights, tmp_path):
 def test_a_cluster_that_failed_in_a_time_in_which_no_bundle_ends_is_listed_without_one(tmp_path):
     later = result(time="09:00:00", result="ok", rc=0, call=7)
     index(tmp_path / "index", small_bundle(tmp_path / "shop", result(), later))
-    page = page_of(tmp_path / "index", Filters(until=datetime(2026, 10, 5, 3, tzinfo=timezone.utc)))
+    page = page_of(tmp_path / "index", Filters(until=datetime(2026, 10, 5, 3, tzinfo=UTC)))
     [cluster] = with_reports(page.worst, tmp_path, 1, print, "none")
     assert (cluster.row["failed_operations"], cluster.source, cluster.folder, cluster.why_no_report) == (
         1,

@@ -3,6 +3,7 @@
 import shlex
 import subprocess
 import sys
+import tomllib
 
 import pytest
 
@@ -18,10 +19,6 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 ASK = "import sys; sys.prefix = {!r}; from ha_report.fleet.optional_packages import missing_package_error; print(missing_package_error('duckdb').message)"
 

@@ -3,7 +3,7 @@ import io
 import json
 import runpy
 import shutil
-from datetime import date, datetime, timezone
+from datetime import UTC, date, datetime
 
 import pytest
 from click.testing import CliRunner
@@ -62,8 +62,8 @@ def test_which_clusters_had_ipaddr2_start_failures_last_month(made):
     filters = Filters(
         agent="IPaddr2",
         operation="start",
-        since=datetime(2026, 10, 1, tzinfo=timezone.utc),
-        until=datetime(2026, 11, 1, tzinfo=timezone.utc),
+        since=datetime(2026, 10, 1, tzinfo=UTC),
+        until=datetime(2026, 11, 1, tzinfo=UTC),
     )
     rows = ask(made / "index", "by-cluster", filters=filters)
     assert [(row["cluster"], row["failed_operations"]) for row in rows] == [("bank", 1), ("shop", 1)]

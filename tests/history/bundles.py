@@ -3,7 +3,7 @@
 from contextlib import contextmanager
 from copy import copy
 from dataclasses import replace
-from datetime import timezone
+from datetime import UTC
 
 from ha_report.reading.build import build
 from parsers.read import ReadOptions, read
@@ -28,7 +28,7 @@ def readings_of(case):
     """Give what the parsers make of a case, from which cluster data can be built without reading it again."""
     with copied(case) as folder:
         unpack_archives(folder)
-        yield read([(folder, "")], None, timezone.utc, ReadOptions(scratch=folder.parent / "texts"))
+        yield read([(folder, "")], None, UTC, ReadOptions(scratch=folder.parent / "texts"))
 
 
 def built(readings, keeps=lambda _path: True):

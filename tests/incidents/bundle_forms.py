@@ -12,7 +12,7 @@ NODE      the files of one node
 
 import re
 import shutil
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from functools import partial
 
 COMPLETE_FORMS = {"logs", "syslog", "seconds"}  # these cover all nodes and the whole period
@@ -38,7 +38,7 @@ def in_whole_seconds(path, text):
 def rotated(time_s, path, text):
     if path.name not in LOGS:
         return text
-    first = datetime.fromtimestamp(time_s, timezone.utc).strftime("%T").encode()
+    first = datetime.fromtimestamp(time_s, UTC).strftime("%T").encode()
     return next((text[line.start() :] for line in TIME_OF_DAY.finditer(text) if line[2] >= first), b"")
 
 

@@ -1,6 +1,6 @@
 """Fewer or coarser files make the list of incidents less sure, but never make it say something else."""
 
-from datetime import timezone
+from datetime import UTC
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,7 +19,7 @@ BUNDLES = [name for name, folder in FIELD.items() if (folder / "bundle.tar.xz").
 def faults_of_forms(whole, bundle, scratch):
     """Yield each form that disagrees, or that loses the incidents or their upper bound."""
     for name, folder in forms_of(bundle, rotation_s(whole), scratch):
-        with data_of(folder, timezone.utc) as data:
+        with data_of(folder, UTC) as data:
             form = listing_of(data)
         if reason := disagreement(whole, form, SKEW_S if name == "skewed" else 0):
             yield f"{name} disagrees: {reason}"

@@ -1,6 +1,6 @@
 """No state is carried across a gap in the logs, and a cut archive claims nothing beyond its cut."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 from click.testing import CliRunner
@@ -130,7 +130,7 @@ def test_the_archive_of_an_incident_tells_it_as_the_original_does_and_invents_no
 def test_a_failure_after_the_cut_has_no_exact_beginning_and_is_apart_from_a_move_before_the_cut(tmp_path):
     bundle = ROOT / "tests/data/busy_night/07-two-faults/in/bundle.tar.xz"
     roots = []
-    with read_cluster_data([str(bundle)], timezone.utc, print, on_open=roots.extend) as (data, _):
+    with read_cluster_data([str(bundle)], UTC, print, on_open=roots.extend) as (data, _):
         period = next(periods_to_try(data, ALL_TIMES, incidents_of(data)[0]))  # `share` would widen it
         copy_period(data, chosen_files(data, roots), period, tmp_path / "cut")
     rows = listing_in(tmp_path / "cut", with_causes=False).rows

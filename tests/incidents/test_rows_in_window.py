@@ -1,6 +1,6 @@
 """Which facts --from and --to leave visible."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -31,6 +31,6 @@ def test_a_window_shows_the_changes_in_it_and_those_during_its_incidents(tmp_pat
     log += [result(601, "stop", name="mail"), *constraint(700), result(1200, "start", name="mail")]
     log += [*constraint(3000), idle(4000)]
     sources = [str(write(tmp_path, {"messages": log, "crm_configure.txt": CONFIGURATION}))]
-    with read_cluster_data(sources, timezone.utc, lambda _: None, AskedWindow(begin, end)) as (data, _):
+    with read_cluster_data(sources, UTC, lambda _: None, AskedWindow(begin, end)) as (data, _):
         times = [fact.time_us for fact, _ in facts_in_window(data) if fact.kind is FactKind.CHANGED]
     assert times == pytest.approx([at(second) for second in changes], abs=SECOND)

@@ -3,17 +3,13 @@
 import fnmatch
 import subprocess
 import sys
+import tomllib
 from itertools import product
 
 import pytest
 from packaging.requirements import Requirement
 
 from tests.support.paths import ROOT
-
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 FAST = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]["fast"]
 USUAL = {

@@ -2,8 +2,8 @@
 
 import hashlib
 import re
-import sys
 import tarfile
+import tomllib
 
 import pytest
 
@@ -12,10 +12,6 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 LOCK = ROOT / "requirements-dev.txt"
 

@@ -5,6 +5,7 @@ import runpy
 import shutil
 import subprocess
 import sys
+import tomllib
 
 import pytest
 
@@ -12,10 +13,6 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
 
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 SETTINGS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["hatch"]
 RELEASE = SETTINGS["version"]["fallback-version"]

@@ -72,7 +72,7 @@ def test_the_licence_and_the_command_come_along(installed):
 
 def test_the_installed_program_runs_the_morning_demo(installed, tmp_path):
     """Far from the checkout, nothing but what the wheel brought can be found."""
-    command = [sys.executable, "-P" if sys.version_info >= (3, 11) else "-B", "-m", "ha_report", *MORNING_DEMO]
+    command = [sys.executable, "-P", "-m", "ha_report", *MORNING_DEMO]
     environment = os.environ | {"PYTHONPATH": str(installed)}
     done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr

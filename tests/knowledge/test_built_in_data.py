@@ -32,7 +32,7 @@ def test_a_report_without_a_symptom_reads_no_toml(tmp_path):
     program = [sys.executable, "-X", "importtime", "-m", "ha_report", "show", log]
     loaded = subprocess.run(program, check=True, capture_output=True, text=True).stderr
     assert "ha_report.knowledge.base" in loaded
-    assert "toml" + ("lib" if sys.version_info >= (3, 11) else "i") not in loaded
+    assert "tomllib" not in loaded
 
 
 @pytest.mark.parametrize(

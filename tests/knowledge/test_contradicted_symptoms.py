@@ -1,7 +1,7 @@
 """What a row claims is held against the facts: contradict the fact, and the cause is no longer certain."""
 
 import random
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -13,7 +13,7 @@ from tests.support.each_row import by_id, for_each
 
 pytestmark = pytest.mark.bulk
 
-FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=UTC).timestamp())
 # The examples of these rows name no port, so no fact could contradict them.
 WITH_PORT = {
     "agent-port-taken": "bind to 0.0.0.0:8080 failed: Address already in use",

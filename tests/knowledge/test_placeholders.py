@@ -1,17 +1,12 @@
 """Without a CIB, a row has only the values in its message.  No sentence may then have a hole, whichever way it matches."""
 
 import re
-import sys
+from re import _parser as regex_parser
 
 import pytest
 
 from ha_report.common.translation import filled
 from ha_report.knowledge.base import built_in_symptoms
-
-if sys.version_info >= (3, 11):
-    from re import _parser as regex_parser
-else:
-    import sre_parse as regex_parser
 
 ALWAYS_KNOWN = ("node", "nodes", "resource", "operation")
 UNKNOWN = "<unknown>"

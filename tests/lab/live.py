@@ -14,10 +14,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 HALAB = Path(__file__).with_name("halab")
 UNITLAB = Path(__file__).with_name("unitlab")  # the same commands, and systemd on the nodes
-# A node has Debian's Python and a file system of its own: the program is copied there, with what it needs.
+# A node has a file system of its own: the program is copied there, with what it needs.
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
-NEEDED = ("click", "jinja2", "markupsafe", "dateutil", "six", "backports.zstd", "publicsuffixlist", "chardet")
-PROGRAM = """#!/usr/bin/python3
+NEEDED = ("click", "jinja2", "markupsafe", "dateutil", "publicsuffixlist", "chardet")
+PYTHON = Path(sys.executable).resolve()  # outside the virtual environment; Debian's own is too old
+PROGRAM = f"""#!{PYTHON}
 import sys
 sys.path.insert(0, "/opt/ha-report")
 from ha_report.__main__ import main
@@ -91,14 +92,13 @@ class Lab:
         """Install ha-report on a node, once.  Its bytecode comes along: an ordinary user would compile it at every call."""
         if node in self.installed:
             return
+        self._provide_python(node)
         packed = io.BytesIO()
         with tarfile.open(fileobj=packed, mode="w") as tar:
             for name in PACKAGES:
                 tar.add(ROOT / name, name)
-            for name in filter(importlib.util.find_spec, NEEDED):  # some versions of dateutil need six
-                place = Path(importlib.util.find_spec(name).origin)
-                place = place.parent if place.name == "__init__.py" else place
-                tar.add(place, f"{name.replace('.', '/')}{place.suffix}")
+            for name in NEEDED:
+                tar.add(Path(importlib.util.find_spec(name).origin).parent, name)
             for file in importlib.metadata.files("chardet"):
                 if len(file.parts) == 1:  # its compiled code lies beside the package
                     tar.add(file.locate(), file.name)
@@ -107,6 +107,13 @@ class Lab:
             tar.addfile(program, io.BytesIO(PROGRAM.encode()))
         self("exec", node, "sh", "-c", INSTALL, data=packed.getvalue())
         self.installed.add(node)
+
+    def _provide_python(self, node):
+        """Copy Python to a node that does not see it: one with a root of its own, or any if Python is below /root."""
+        if self("exec", node, "find", PYTHON, check=False):
+            return
+        packed = subprocess.run(["tar", "-cPf", "-", PYTHON.parents[1]], check=True, capture_output=True).stdout
+        self("exec", node, "tar", "-xPf", "-", data=packed)
 
     def run_on(self, node: str, *arguments: str, user: str = "root") -> subprocess.CompletedProcess[str]:
         """Run ha-report on a node, as a user, and return how it ended."""

@@ -8,7 +8,7 @@ import json
 import os
 import subprocess
 import sys
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -94,7 +94,7 @@ def test_the_report_says_where_the_resource_runs_now(report):
 
 
 def test_a_crm_report_bundle_gives_the_same_result(lab, tmp_path):
-    begin = datetime.now(timezone.utc) - timedelta(hours=1)
+    begin = datetime.now(UTC) - timedelta(hours=1)
     lab("exec", "node01", "crm", "report", "-f", f"{begin:%Y-%m-%d %H:%M}", "/root/got")
     (tmp_path / "got.tar.bz2").write_bytes(lab("exec", "node01", "cat", "/root/got.tar.bz2"))
     assert failures_of(report_of(tmp_path / "got.tar.bz2", tmp_path / "report")) == THE_FAILED_START

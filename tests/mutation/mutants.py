@@ -91,7 +91,7 @@ class Mistake(NamedTuple):
 
 
 def nodes_of(node):
-    """Yield all nodes below `node`, but none of f-strings, whose places Python 3.11 does not know, nor annotations."""
+    """Yield all nodes below `node`, but none of f-strings or annotations."""
     for name, value in ast.iter_fields(node):
         for child in value if isinstance(value, list) else [value]:
             if isinstance(child, ast.AST) and not isinstance(child, ast.JoinedStr) and "annotation" not in name:

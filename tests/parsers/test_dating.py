@@ -2,7 +2,7 @@
 
 import csv
 import os
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -10,7 +10,6 @@ from ha_report.common.times import instant, named_zone
 from ha_report.reading.read_sources import read_cluster_data
 
 BERLIN = named_zone("Europe/Berlin")
-UTC = timezone.utc
 COLLECTED = datetime(2026, 12, 1, tzinfo=UTC).timestamp()
 CRON = "CRON[5]: session opened"
 FAILED = "crmd[7]:  notice: Result of start operation for r_ip on node01: error | call=6 key=r_ip_start_0 rc=1"

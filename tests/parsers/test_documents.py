@@ -1,6 +1,6 @@
 """Texts of several documents are read piece by piece, and neither many pieces nor long lines hold up the reading."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -26,7 +26,7 @@ SECTION = f"#==[ Command ]======================================#\n# /usr/sbin/c
 
 
 def document_of(text):
-    return read_document(text.encode(), None, "crm.txt", timezone.utc)
+    return read_document(text.encode(), None, "crm.txt", UTC)
 
 
 def test_each_section_is_a_document_whose_lines_are_those_of_the_file():

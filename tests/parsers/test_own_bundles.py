@@ -1,6 +1,6 @@
 """Files that a manifest vouches for are not searched for signs of mailing or pasting."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -9,7 +9,7 @@ from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from parsers.own_bundles import with_origins
 from parsers.source_files import Origin, files_of
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(("listed_bytes", "origin"), [(12, Origin.COLLECTED_OUTPUT), (11, Origin.UNKNOWN)])

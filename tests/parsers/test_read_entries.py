@@ -2,7 +2,7 @@
 
 import os
 import time
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from click.testing import CliRunner
@@ -14,7 +14,6 @@ from parsers.read import ReadOptions, read
 from parsers.source_files import FoundFile
 from tests.support.paths import ROOT
 
-UTC = timezone.utc
 WRITTEN = datetime(2024, 11, 24, tzinfo=UTC)
 ERROR = "Nov 23 02:01:35 node01 crmd[7]:   error: The moon is full\n"
 CRON = "Nov 23 02:01:35 node01 cron[7]: (root) CMD (run-parts /etc/cron.hourly)\n"

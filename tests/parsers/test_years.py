@@ -1,7 +1,7 @@
 """A log without years is dated by the other files, whose dates need not be its end."""
 
 import os
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -14,11 +14,11 @@ GUESS = "the year is a guess"
 
 
 def read(folder, days, others, written="2026-12-01"):
-    modified = datetime.fromisoformat(written).replace(tzinfo=timezone.utc).timestamp()
+    modified = datetime.fromisoformat(written).replace(tzinfo=UTC).timestamp()
     for name, text in {"messages": "".join(f"{day} 12:00:00 {RESULT}\n" for day in days), **others}.items():
         (folder / name).write_text(text)
         os.utime(folder / name, (modified, modified))
-    with read_cluster_data([str(folder)], timezone.utc, print) as (data, _):
+    with read_cluster_data([str(folder)], UTC, print) as (data, _):
         return data
 
 

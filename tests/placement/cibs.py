@@ -1,6 +1,6 @@
 """A small cluster of three nodes, and what differs from case to case."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.cluster.model.core import base_name
 from ha_report.placement.model import ResourceKind
@@ -8,7 +8,7 @@ from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.schedule import evaluate, scheduler_result
 from parsers.text import xml_tree
 
-NOW = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, 12, 0, tzinfo=UTC)
 ONLINE = 'in_ccm="true" crmd="online" join="member" expected="member"'
 OFFLINE = 'in_ccm="false" crmd="offline" join="down" expected="down"'
 LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"'

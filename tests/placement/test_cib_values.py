@@ -1,6 +1,6 @@
 """Scores, counts, durations and times are read as Pacemaker reads them."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -30,4 +30,4 @@ def test_a_duration_has_a_unit_or_the_form_of_iso_8601(text, expected):
 
 @pytest.mark.parametrize("text", ["2026-02-01 12:30", "2026-032T12:30", "2026-02-01T13:30+01:00"])
 def test_a_time_may_have_the_day_of_the_year_or_a_zone(text):
-    assert parse_date(text) == datetime(2026, 2, 1, 12, 30, tzinfo=timezone.utc)
+    assert parse_date(text) == datetime(2026, 2, 1, 12, 30, tzinfo=UTC)

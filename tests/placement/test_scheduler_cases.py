@@ -3,7 +3,7 @@
 import re
 import tarfile
 from collections import Counter, defaultdict
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import cache
 from pathlib import PurePath
 
@@ -33,9 +33,9 @@ DIFFERENT = {
 }
 # The options of cts-scheduler: these cases are evaluated for another time than now.
 TIMES = {
-    "date-1": datetime(2005, 1, 20, tzinfo=timezone.utc),
-    "date-2": datetime(2005, 1, 20, 12, 30, tzinfo=timezone.utc),
-    "date-3": datetime(2005, 1, 20, 11, 30, tzinfo=timezone.utc),
+    "date-1": datetime(2005, 1, 20, tzinfo=UTC),
+    "date-2": datetime(2005, 1, 20, 12, 30, tzinfo=UTC),
+    "date-3": datetime(2005, 1, 20, 11, 30, tzinfo=UTC),
 }
 
 

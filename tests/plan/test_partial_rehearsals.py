@@ -2,7 +2,7 @@
 
 import random
 from collections.abc import Iterator, Sequence
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from unittest import mock
 
 import pytest
@@ -16,7 +16,7 @@ from parsers.text.xml_tree import parse
 from tests.plan.scheduler.outages import pairs, primitive
 
 NODES = ("elm", "fir", "oak")
-NOW = datetime(2026, 3, 1, tzinfo=timezone.utc)
+NOW = datetime(2026, 3, 1, tzinfo=UTC)
 FENCE_DEVICE = '<primitive id="fence" class="stonith" type="fence_dummy"/>'
 ONLINE = 'in_ccm="true" crmd="online" join="member" expected="member"'
 

@@ -1,14 +1,14 @@
 """What the manifest of a bundle says is missing, and worth asking for again."""
 
 import json
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 DENIED, NOT_CONNECTED = "Permission denied", "Transport endpoint is not connected"
 
 

@@ -5,7 +5,7 @@ import io
 import json
 import re
 import textwrap
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -88,7 +88,7 @@ def first_finding(folder, text):
     """Return rule, node and resource of the first finding on a saved text, and the second of the failure."""
     path = folder / "saved"
     path.write_bytes(text if isinstance(text, bytes) else text.encode())
-    with read_cluster_data([str(path)], timezone.utc, lambda _: None, jobs=1) as (data, problems):
+    with read_cluster_data([str(path)], UTC, lambda _: None, jobs=1) as (data, problems):
         first = findings_of(data)[0]
         assert problems == []
         return first.rule, first.node, first.resource, str(first.time)[5:19]

@@ -1,7 +1,7 @@
 """Made-up cluster data, for the reports' tests and for looking at the page."""
 
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import (
@@ -26,7 +26,7 @@ from ha_report.results.step import Outcome, Step
 from tests.support.finding_numbers import with_numbers
 
 VERSION = "0.1"
-BEGIN = datetime(2026, 11, 23, 2, 1, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 11, 23, 2, 1, tzinfo=UTC)
 BEGIN_US = int(BEGIN.timestamp()) * 1_000_000
 START = Event(
     time_us=BEGIN_US + 35_575_000,
@@ -246,7 +246,7 @@ def repeating(times=334):
     failures = [
         FailedOperation(
             "r_ip", None, "monitor", 10_000, "node02", details.call, 7, "not running", "complete", None,
-            datetime.fromtimestamp(details.time_us / 1_000_000, timezone.utc), (Source(details.file, details.line),),
+            datetime.fromtimestamp(details.time_us / 1_000_000, UTC), (Source(details.file, details.line),),
         )
         for details in events
     ]  # fmt: skip
@@ -357,7 +357,7 @@ def large_cluster():
         FailedOperation(
             resource, "ocf:heartbeat:Filesystem", operation, interval, node, call, rc, words,
             words if words == "Timed Out" else "complete", "Couldn't unmount /srv; trying cleanup with KILL" if rc == 1 else None,
-            datetime.fromtimestamp((BEGIN_US + 3_600_000_000 * call) / 1_000_000, timezone.utc),
+            datetime.fromtimestamp((BEGIN_US + 3_600_000_000 * call) / 1_000_000, UTC),
             (Source(f"{node}/pacemaker.log", 100 + call), Source(f"{node}/messages", 300 + call)),
         )
         for node, resource, operation, interval, rc, words, often in times

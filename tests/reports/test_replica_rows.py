@@ -1,6 +1,6 @@
 """The list has one row for each time that a replica was out of sync."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -33,7 +33,7 @@ def gap(begin_s, end_s, node="node02"):
 
 
 def durations(gaps, repairs_s):
-    listing = IncidentList(timezone.utc, (), Overview(), (), tuple(gaps), tuple(map(at, repairs_s)))
+    listing = IncidentList(UTC, (), Overview(), (), tuple(gaps), tuple(map(at, repairs_s)))
     return [row[1] for row in sections_of(listing)[-1].rows]
 
 

@@ -97,7 +97,7 @@ def run_one(state):
     kind = target.__name__
     try:
         took = once(target, data)
-    except (Exception, Hang):  # noqa: BLE001 - whatever it is, it is a find
+    except Exception, Hang:  # noqa: BLE001 - whatever it is, it is a find
         trace = traceback.format_exc()[-1500:]
         state.finds.append({"kind": kind, "input": state.inputs, "told": trace})
         print(f"{kind}, input {state.inputs}:\n{trace}", flush=True)  # noqa: T201 - a program

@@ -15,7 +15,8 @@ import sys
 import tarfile
 import tempfile
 from collections import Counter
-from datetime import timezone
+from compression import zstd
+from datetime import UTC
 from functools import wraps
 from pathlib import Path
 
@@ -32,7 +33,6 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, compression_of, open_decompressed
-from ha_report.files.zstandard import zstd
 from ha_report.knowledge.base import patterns
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.build_report import build_report
@@ -63,7 +63,6 @@ sys.path.insert(0, str(Path(__file__).parent))
 from mangling import mangled, seeds
 
 FILE = "node01/file"
-UTC = timezone.utc
 LOOKED_AT_US = 1_795_392_000_000_000
 DOCUMENT_READERS = list(dict.fromkeys(map(reader_of, READERS)))
 PATTERNS = patterns()
@@ -223,7 +222,7 @@ def answer(raw):
         greeting, begun = stream.read_greeting(wire, 1)
         for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 1)):
             arrival.read(1 << 16)
-    except (stream.Garbled, stream.Stalled, stream.TransferTooLarge):
+    except stream.Garbled, stream.Stalled, stream.TransferTooLarge:
         pass
     finally:
         os.close(reading)

@@ -9,12 +9,12 @@ import os
 import stat
 import tarfile
 import time
+from compression import zstd
 
 import pytest
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.unpack import unpack
-from ha_report.files.zstandard import zstd
 from tests.support.archives import link, member
 from tests.support.archives import tar_of as gnu_tar_of
 

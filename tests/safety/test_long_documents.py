@@ -5,7 +5,7 @@ tests/safety/test_long_lines.py holds the same for logs.
 
 import re
 import time
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -71,7 +71,7 @@ def grows(took, then):
 def reader_of(kind):
     if kind in READERS:
         return lambda lines: readers_by_format.reader_of(kind)(lines, "x")
-    return lambda lines: crm_mon_text.read(lines, "x", timezone.utc)
+    return lambda lines: crm_mon_text.read(lines, "x", UTC)
 
 
 def test_every_reader_has_a_document():

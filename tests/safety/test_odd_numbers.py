@@ -1,6 +1,6 @@
 """Numbers that no program writes are passed over: they end no reading, and become no time."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -54,7 +54,7 @@ def test_a_huge_number_does_not_stop_reading(tmp_path, digits):
 
 def failures(folder, lines):
     (folder / "ha-log").write_text("\n".join(lines) + "\n")
-    with read_cluster_data([str(folder / "ha-log")], timezone.utc, lambda _: None) as (data, _):
+    with read_cluster_data([str(folder / "ha-log")], UTC, lambda _: None) as (data, _):
         return [(failure.resource, failure.operation) for failure in data.failed_operations]
 
 
@@ -82,6 +82,6 @@ def test_an_invalid_time_does_not_stop_reading(tmp_path, when):
 def test_odd_numbers_still_give_a_report(tmp_path, line, odd):
     text = "\n".join([RESULT.format(call=12, rc=1), line.format(odd=odd)])
     (tmp_path / "ha-log").write_text(f"{text}\n")
-    with read_cluster_data([str(tmp_path / "ha-log")], timezone.utc, lambda _: None) as (data, _):
+    with read_cluster_data([str(tmp_path / "ha-log")], UTC, lambda _: None) as (data, _):
         rendered = html.render(build_report(data, findings_of(data), version="0"))
     assert "r_ip" in rendered

@@ -1,10 +1,10 @@
 """Lines of a log, status outputs and CIBs of a small cluster.  Times are seconds after BEGIN."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from ha_report.common.times import SECOND, microseconds
 
-BEGIN = datetime(2026, 5, 4, 10, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 5, 4, 10, tzinfo=UTC)
 ANSWERS = {0: "ok", 1: "unknown error", 7: "not running", 8: "master"}
 
 

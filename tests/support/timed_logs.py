@@ -1,12 +1,12 @@
 """Writes system logs about a resource called shop, with times in seconds from midnight."""
 
 import gzip
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from ha_report.common.times import microseconds
 from tests.support.cluster_data import data_of
 
-MIDNIGHT = datetime(2026, 11, 23, tzinfo=timezone.utc)
+MIDNIGHT = datetime(2026, 11, 23, tzinfo=UTC)
 CONTROLLER = "pacemaker-controld[90]:  notice:"
 
 
@@ -39,4 +39,4 @@ def write(folder, files):
 
 
 def logs(folder, files):
-    return data_of(write(folder, files), timezone.utc)
+    return data_of(write(folder, files), UTC)

@@ -1,7 +1,7 @@
 """What earlier statuses add to the last: since when a service is down, and the resources that an excerpt leaves out."""
 
 import re
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -38,7 +38,7 @@ def enabled(count):
 
 
 def statuses_in(text):
-    paste = read_paste(text.split("\n"), "session.txt", timezone.utc, has_status=True)
+    paste = read_paste(text.split("\n"), "session.txt", UTC, has_status=True)
     return [status.snapshot for status in paste.transcript.statuses]
 
 

@@ -1,6 +1,6 @@
 """Each output of a session is read on its own, and the facts of the present are combined."""
 
-from datetime import timezone
+from datetime import UTC
 
 from parsers.transcripts import read_paste
 from tests.transcripts.sessions import look, typed
@@ -11,7 +11,7 @@ ETH0 = "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP\n"
 
 def outputs_of(*parts):
     lines = "".join(parts).split("\n")
-    return read_paste(lines, "session.txt", timezone.utc, has_status=True).outputs, lines
+    return read_paste(lines, "session.txt", UTC, has_status=True).outputs, lines
 
 
 def listing(address):

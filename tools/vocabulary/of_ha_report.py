@@ -7,6 +7,7 @@ They include those of Heartbeat, of old Pacemakers and of programs that Debian d
 
 import ast
 import re
+import tomllib
 import warnings
 from collections.abc import Iterable, Iterator
 from datetime import datetime
@@ -15,8 +16,6 @@ from pathlib import Path
 from re import _parser  # type: ignore[attr-defined]
 from typing import Any
 from zoneinfo import ZoneInfo, available_timezones
-
-import tomllib
 
 from collectors.redaction.settings import keywords
 from collectors.redaction.vocabulary.words import OWN, PACKAGES, Vocabulary, lines_of

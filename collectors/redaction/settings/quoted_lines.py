@@ -7,7 +7,6 @@ import threading
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import pairwise
-from os.path import commonprefix
 
 from collectors.redaction.detect import Secret
 from ha_report.common.literal_search import Match, literal_finder
@@ -62,7 +61,7 @@ class QuotedLines:
             quote = text[begin : begin + 64 * PREFIX_BYTES]
             after = bisect_left(self._sorted, quote)
             for line in self._sorted[max(0, after - 2) : after + 1]:
-                length = len(commonprefix([line, quote]))  # noqa: RUF071 - of bytes, not of paths
+                length = _common_length(line, quote)
                 quotes_whole_line = length == min(len(line), len(quote)) and not quote[length : length + 1].isalnum()
                 if (quotes_whole_line and _is_searchable(line)) or (
                     length >= PREFIX_BYTES and END_OF_QUOTE.match(quote, length)
@@ -78,6 +77,14 @@ class QuotedLines:
                 heads = sorted({line[:PREFIX_BYTES] for line in self._sorted if _is_searchable(line)})
                 self._find = literal_finder(heads) if heads else lambda _text: ()
             return self._find
+
+
+def _common_length(line: bytes, quote: bytes) -> int:
+    """Return the number of bytes with which both begin."""
+    for length, (ours, theirs) in enumerate(zip(line, quote, strict=False)):
+        if ours != theirs:
+            return length
+    return min(len(line), len(quote))
 
 
 def _is_searchable(line: bytes) -> bool:

@@ -22,7 +22,7 @@ def outline_of_data(value: object) -> object:
 def _outline(text: bytes) -> object:
     try:
         return outline_of_data(json.loads(text, object_pairs_hook=tuple))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

@@ -17,7 +17,7 @@ _PART_OF_DOTTED_KEY = lazy_compile(rb"[^.]+")
 def _outline(text: bytes) -> object:
     try:
         return outline_of_data(parse_toml(text.decode()))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

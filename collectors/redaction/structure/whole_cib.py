@@ -9,7 +9,7 @@ class CibElement(ET.Element):
     line = 0  # nothing is quoted from it
 
     @property
-    def children(self) -> list["CibElement"]:
+    def children(self) -> list[CibElement]:
         """The elements in it."""
         return [child for child in self if isinstance(child, CibElement)]
 
@@ -22,6 +22,6 @@ def parse_cib(text: bytes) -> CibElement | None:
     try:
         parser.feed(text[text.find(b"<") :].decode(errors="replace"))
         root = parser.close()
-    except (ET.ParseError, ValueError):
+    except ET.ParseError, ValueError:
         return None
     return root if isinstance(root, CibElement) and root.tag == "cib" else None

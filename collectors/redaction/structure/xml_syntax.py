@@ -37,7 +37,7 @@ def _outline(text: bytes) -> list[object] | None:
     parser.EndElementHandler = tags.append
     try:
         parser.Parse(text, False)
-    except (expat.ExpatError, ValueError, LookupError):
+    except expat.ExpatError, ValueError, LookupError:
         return None
     return tags or None
 

@@ -43,7 +43,7 @@ class FoundWords:
         elif kind is not Kind.IN_PHRASE:
             self.kinds[word] = min(kind, self.kinds.get(word, kind))
 
-    def update(self, other: "FoundWords") -> None:
+    def update(self, other: FoundWords) -> None:
         """Add the finds of `other`."""
         for word, kind in other.kinds.items():
             self.add(word, kind)
@@ -117,7 +117,7 @@ class StandIns:
             return word in self._names
         return kind is Kind.PERSONAL_NUMBER or word not in self._explained
 
-    def without(self, words: Collection[str]) -> "StandIns":
+    def without(self, words: Collection[str]) -> StandIns:
         """Return the same stand-ins, except those of `words`, which are in lower case."""
         by_word = {word: stand_in for word, stand_in in self.by_word.items() if plain_form(word) not in words}
         return StandIns(self.finder, by_word, self._names, self._explained)

@@ -86,7 +86,7 @@ class WordFinder:
         self._unknown_parts = lru_cache(_CACHED_LINES)(self._unknown_parts_of)
         self._is_known = lru_cache(_CACHED_LINES)(self._is_known_word)
 
-    def with_names(self, words: Iterable[str]) -> "WordFinder":
+    def with_names(self, words: Iterable[str]) -> WordFinder:
         """Return a finder that also finds the free ones of `words` everywhere, unless ha-report looks for them."""
         names = {word.lower() for word in words if word in self._vocabulary.free} - self._vocabulary.own - self._names
         if not names:

@@ -1,7 +1,5 @@
 """The interface of a parsed CIB, for code that needs the whole XML tree."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 

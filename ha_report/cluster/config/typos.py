@@ -16,6 +16,6 @@ def similar_names(name: str, existing: Collection[str]) -> list[str]:
 
 def _is_within_one_edit(first: str, second: str) -> bool:
     """Say whether at most one letter was added, left out, replaced, or swapped with the next."""
-    prefix_length = sum(1 for _ in takewhile(bool, map(eq, first, second)))
+    prefix_length = sum(1 for _ in takewhile(bool, map(eq, first, second, strict=False)))
     left, right = first[prefix_length:], second[prefix_length:]
     return left[1:] in (right, right[1:]) or left == right[1:] or left[1::-1] + left[2:] == right

@@ -3,8 +3,6 @@
 An `origin` is the file that names the thing, OBSERVED or DECLARED.  A word that a row lacks is empty, or 0.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source

@@ -3,8 +3,6 @@
 For annotations only: the lookups of `event_lookups` narrow events to these types without copying them.
 """
 
-from typing import TypeVar
-
 from ha_report.cluster.model.core import Event
 
 
@@ -27,6 +25,3 @@ class WriterEvent(TimedEvent):
 
     __slots__ = ()
     writer: str
-
-
-AnyEvent = TypeVar("AnyEvent", bound=Event)

@@ -58,7 +58,7 @@ def nearest_address(networks: Sequence[NodeNetwork], address: str) -> str | None
     moved = {_moved_into(segment, ip) for segment in segments if segment and segment.version == ip.version}
     free = {str(each): each for each in moved if each and not any(own.find_address(str(each)) for own in networks)}
     similar = similar_names(str(ip), free) or [
-        text for text, each in free.items() if sum(map(ne, _groups(each), _groups(ip))) == 1
+        text for text, each in free.items() if sum(map(ne, _groups(each), _groups(ip), strict=False)) == 1
     ]
     return similar[0] if len(similar) == 1 else None
 

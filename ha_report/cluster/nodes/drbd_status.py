@@ -51,13 +51,13 @@ class DrbdStatus(NamedTuple):
         """The other nodes; empty before DRBD 9."""
         return frozenset(row.peer for row in self.connections if row.peer)
 
-    def is_later_than(self, other: "DrbdStatus") -> bool:
+    def is_later_than(self, other: DrbdStatus) -> bool:
         """Say whether it is known to be the later one."""
         if self.source.file == other.source.file:
             return self.source.line > other.source.line
         return self.time_us is not None and other.time_us is not None and self.time_us > other.time_us + ONE_COLLECTION
 
-    def is_connected_to(self, other: "DrbdStatus") -> bool:
+    def is_connected_to(self, other: DrbdStatus) -> bool:
         """Say whether it shows a connection to the node of another status."""
         return any(is_connected(row) and row.peer in (None, other.node) for row in self.connections)
 

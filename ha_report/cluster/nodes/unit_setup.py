@@ -6,7 +6,7 @@ Sources: systemd.unit(5) on the order of drop-ins; systemd.syntax(7) on assignme
 import posixpath
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
@@ -25,7 +25,6 @@ MANAGED_DIRECTORIES = {
 }
 _UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a unit counts
 _UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
-_Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULT_VALUES = ("no", "0", "infinity")
 _EXEC_PROPERTY = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE_PROPERTY = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
@@ -196,7 +195,7 @@ def _units_by_description(data: ClusterData, node: str) -> dict[str, set[str]]:
     return units
 
 
-def _last_collected(rows: list[_Row]) -> list[_Row]:
+def _last_collected[Row: (Setting, UnitSetting)](rows: list[Row]) -> list[Row]:
     """Return the rows of the last file: they replace those of an earlier collection."""
     return [row for row in rows if row.source.file == rows[-1].source.file]
 

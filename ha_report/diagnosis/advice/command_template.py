@@ -6,8 +6,6 @@ multipath/main.c of multipath-tools; exec/main.c of corosync; libzfs_init() of O
 socket activation; iscsid.startup in iscsid.conf.  bundle-files.md has what the collector knows of the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields, replace
 from functools import lru_cache

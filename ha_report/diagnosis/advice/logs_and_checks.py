@@ -4,7 +4,7 @@ Sources: tools/crm_resource_runtime.c of Pacemaker 1.1 to 3.0; journalctl(1), sy
 """
 
 from collections.abc import Iterator
-from datetime import timezone, tzinfo
+from datetime import UTC, tzinfo
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -198,7 +198,7 @@ def journal(data: ClusterData, time_us: int | None, *options: str, words: tuple[
     """
     if not has_systemd(data):
         return _search_of_syslog(data, words)
-    program, zone = ("TZ=UTC journalctl", timezone.utc) if data.has_zone else ("journalctl", data.zone)
+    program, zone = ("TZ=UTC journalctl", UTC) if data.has_zone else ("journalctl", data.zone)
     text = " ".join([program, *map(quote, (*_time_range_options(time_us, zone), *options))])
     if words:
         text += f" | grep -i{_patterns(words)}"

@@ -3,8 +3,6 @@
 The tests compare it with crm_simulate.  Source on unfencing: lib/pacemaker/pcmk_sched_fencing.c of Pacemaker.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Iterator
 from itertools import islice, pairwise

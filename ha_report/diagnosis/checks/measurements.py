@@ -3,8 +3,6 @@
 The tables are DataFrames.  pandas is slow to load, so it is imported when one is made.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
 from statistics import median

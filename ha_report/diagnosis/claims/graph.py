@@ -3,8 +3,6 @@
 An edge points from the claim that is kept to the one that is dropped. Claims are identified by number.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from enum import Enum

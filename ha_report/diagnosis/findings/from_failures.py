@@ -1,7 +1,5 @@
 """Builds findings for failed operations: groups the failures by cause, and adds evidence and consequences."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import wraps
 from types import MappingProxyType
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
@@ -29,7 +29,6 @@ from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
 
-Result = TypeVar("Result")
 # Kinds of a unit's faults: one that any node with the same setting has, and one of a single run.
 UNIT_SETTING_FAULT, UNIT_RUN_FAULT = "unit-setting", "unit-run"
 
@@ -229,7 +228,7 @@ class Inquiry(NamedTuple):
         return tuple(step.by_default_on(self.node) for step in steps)
 
 
-def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
+def per_inquiry[Result](function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
     """Cache a function of an inquiry. The inquiry that it receives has no peers and no placeholder values."""
 
     @per_cluster

@@ -1,7 +1,5 @@
 """Adds the cause of a failure to the answers of `ha-report why`, where that failure keeps a resource off a node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster

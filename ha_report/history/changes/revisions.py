@@ -59,5 +59,5 @@ def _written_us(data: ClusterData, revision: Revision) -> int | None:
         _, month, day, clock, year = revision.written.split()
         written = datetime.fromisoformat(f"{year}-{MONTH_NAMES.index(month) + 1:02}-{day:0>2}T{clock}")
         return microseconds(written.replace(tzinfo=data.zone))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None

@@ -106,7 +106,7 @@ def rule_date_changes(data: ClusterData) -> Iterator[Change]:
                 if not date.tzinfo:
                     date = date.replace(tzinfo=data.zone)
                 time_us = microseconds(date)
-            except (ValueError, OverflowError):
+            except ValueError, OverflowError:
                 continue
             if begin_us <= time_us <= end_us:
                 effect = "ended" if match["order"] == "lt" or match["bound"] == "end" else "began"

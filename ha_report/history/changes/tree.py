@@ -5,8 +5,6 @@ XML into named values, such as "meta target-role": "Stopped". Changes are found 
 an edit, or the views in two CIBs. The *subject* is the object's name; cluster-wide settings have an empty one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 from xml.etree.ElementTree import Element

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_of, logged_about
-from ha_report.cluster.grouping import Row, in_runs
+from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING, SETTLED
 from ha_report.history.coverage.sources import coverage_of
@@ -174,7 +174,7 @@ def absence_end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
         yield end_us or END_OF_TIME
 
 
-def split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
+def split_by_absence[Row](ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
     """Return the rows of each absence, split at `ends_us`.  An extra list has the rows after the last absence."""
     buckets: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
     for row in rows:

@@ -46,7 +46,7 @@ class View(NamedTuple):
         """Say whether this view is known to date from after `time_us`."""
         return time_us is not None and is_after(self.snapshot, time_us)
 
-    def contradicts(self, other: "View") -> bool:
+    def contradicts(self, other: View) -> bool:
         """Say whether this view takes the node of `other` for absent, while `other` shows that node as a member.
 
         This view takes the node for absent in three cases:
@@ -165,7 +165,7 @@ class MembershipView(NamedTuple):
     node: str
     seen: MembersSeen
 
-    def is_separate_from(self, other: "MembershipView") -> bool:
+    def is_separate_from(self, other: MembershipView) -> bool:
         """Say whether two nodes are in different memberships: each is alone, or no member of one is in the other."""
         members, others = self.seen.members, other.seen.members
         if len(members) == len(others) == 1:

@@ -6,7 +6,6 @@ or three logs each, and by every later crm_mon and CIB.
 
 from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator, Mapping
-from typing import TypeVar
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
@@ -15,8 +14,6 @@ from ha_report.cluster.model.return_codes import NO_RESULT_YET
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.times import utc
 from ha_report.history.operations.execution import REPORTER_RANK, Execution, RecoveryTimes, executions_of, record_rank
-
-_T = TypeVar("_T")
 
 
 def failed_operations(
@@ -91,7 +88,7 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
     )
 
 
-def _first_known(values: Iterable[_T | None]) -> _T | None:
+def _first_known[T](values: Iterable[T | None]) -> T | None:
     for value in values:
         if value is not None:
             return value

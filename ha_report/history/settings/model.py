@@ -45,7 +45,7 @@ class SettingKey(NamedTuple):
         """Whether the key stands for several."""
         return None in self
 
-    def covers(self, key: "SettingKey") -> bool:
+    def covers(self, key: SettingKey) -> bool:
         """Say whether `key` is this one, or fits this pattern."""
         return all(own in (None, other) for own, other in zip(self, key, strict=True))
 

@@ -37,7 +37,7 @@ class Trial(NamedTuple):
     """The result of trying an action."""
 
     outcome: Outcome
-    settings: "Settings"  # after the action
+    settings: Settings  # after the action
 
 
 class Settings:

@@ -8,8 +8,6 @@ Findings are referred to by number.  A cause is found in one of two ways:
   logs "cannot open /srv/www/index.html", the first finding is the cause of the second.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from math import inf

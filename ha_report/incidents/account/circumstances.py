@@ -138,14 +138,14 @@ class Circumstances(NamedTuple):
         return sorted(known, key=lambda each: each.time.time_us or 0)
 
     @property
-    def without_second_failures(self) -> "Circumstances":
+    def without_second_failures(self) -> Circumstances:
         """The same, for an output that tells the later troubles by themselves."""
         change = None if self.change and self.change.broke_restart else self.change
         hindrances = tuple(each for each in self.hindrances if not each.followed_fault)
         return self._replace(change=change, hindrances=hindrances)
 
     @property
-    def for_screen(self) -> "Circumstances":
+    def for_screen(self) -> Circumstances:
         """The same without what a screen has in its rows: a second failure, and a change that nothing confirms."""
         rest = self.without_second_failures
         return rest if rest.change and rest.change.correction else rest._replace(change=None)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
-from typing import Generic, TypeVar
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.facts.all_facts import fact_with_id
@@ -14,21 +13,20 @@ from ha_report.incidents.account.responses import response_links
 from ha_report.incidents.account.trouble_links import double_run_links
 from ha_report.incidents.model import Incident
 
-_Item = TypeVar("_Item")
 _UNAVAILABLE = (FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
 
 
-class _Index(Generic[_Item]):
+class _Index[Item]:
     """Finds items by any of their keys, in their order.  An incident can have hundreds of links and findings."""
 
-    def __init__(self, items: Sequence[_Item], keys_of: Callable[[_Item], Iterable[object]]) -> None:
+    def __init__(self, items: Sequence[Item], keys_of: Callable[[Item], Iterable[object]]) -> None:
         self._items = items
         self._positions: dict[object, list[int]] = {}
         for position, item in enumerate(items):
             for key in keys_of(item):
                 self._positions.setdefault(key, []).append(position)
 
-    def about(self, keys: Iterable[object]) -> list[_Item]:
+    def about(self, keys: Iterable[object]) -> list[Item]:
         """Return the items that have one of the keys."""
         positions: set[int] = set()
         for key in keys:

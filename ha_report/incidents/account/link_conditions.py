@@ -4,8 +4,6 @@ Every condition takes the data, the possible cause and the effect.  `causal_link
 rules or symptoms the row names, so a condition checks just the place and the time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 

@@ -74,7 +74,7 @@ class Segment(NamedTuple):
         evidence = self.fact or self.lapse
         return evidence.node if evidence else None
 
-    def during(self, begin_us: int, end_us: int) -> "Segment":
+    def during(self, begin_us: int, end_us: int) -> Segment:
         """Return a copy of this segment for the time from `begin_us` to `end_us`."""
         if begin_us == self.begin_us and end_us == self.end_us:
             return self

@@ -1,6 +1,6 @@
 """Reads the timestamp at the start of any program's line, without a year or a time zone."""
 
-from datetime import timezone, tzinfo
+from datetime import UTC, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -24,7 +24,7 @@ class PartialTimestamp(NamedTuple):
     second: int  # of the day
     day: tuple[int, int] | None  # month and day
 
-    def is_near(self, other: "PartialTimestamp", before_s: int, after_s: int) -> bool:
+    def is_near(self, other: PartialTimestamp, before_s: int, after_s: int) -> bool:
         """Say whether it is at most `before_s` before `other`, or `after_s` after it."""
         if self.day and other.day and self.day != other.day:
             return False
@@ -52,7 +52,7 @@ def _month_and_day(text: str) -> tuple[int, int] | None:
     return month, int(date["day"] or date["day_2"] or date["day_3"])
 
 
-def stamp_at(time_us: int, zone: tzinfo = timezone.utc) -> PartialTimestamp:
+def stamp_at(time_us: int, zone: tzinfo = UTC) -> PartialTimestamp:
     """Return how a time is written in a zone."""
     local = instant(time_us).astimezone(zone)
     return PartialTimestamp(local.hour * 3600 + local.minute * 60 + local.second, (local.month, local.day))

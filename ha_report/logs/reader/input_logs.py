@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import cache, partial
 from typing import NamedTuple
 
@@ -36,7 +36,7 @@ class InputLog(NamedTuple):
     is_of_services: bool = False  # a known service's own log, or the collector's excerpts of such logs
 
     @classmethod
-    def of(cls, times: LineTimes) -> "InputLog":
+    def of(cls, times: LineTimes) -> InputLog:
         """Return a log that is open already."""
         return cls(times.file.name, lambda: times)
 
@@ -118,7 +118,7 @@ def _nodes_by_host(data: ClusterData, file: TextFile, name: str) -> dict[str | N
 
 def end_of_logs(data: ClusterData) -> int:
     """Return the last time in the files; the present if they have none."""
-    return data.window_us[1] or microseconds(datetime.now(timezone.utc))
+    return data.window_us[1] or microseconds(datetime.now(UTC))
 
 
 @per_cluster

@@ -6,7 +6,7 @@ A time without a year or a zone takes them from the nearest event in its file, s
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from datetime import datetime, timedelta, timezone, tzinfo
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from functools import cache, cached_property, lru_cache, partial
 from itertools import pairwise
 from typing import NamedTuple
@@ -287,7 +287,7 @@ def _zone_named(text: str) -> timezone | None:
     if not text:
         return None
     if text.isalpha():
-        return timezone.utc
+        return UTC
     offset = timedelta(hours=int(text[1:3]), minutes=int(text[-2:]))
     return timezone(-offset if text[0] == "-" else offset)
 

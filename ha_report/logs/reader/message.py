@@ -169,7 +169,7 @@ def _json_record(message: str) -> dict[str, Any]:
         return {}
     try:
         return dict(json.loads(message))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
 
 

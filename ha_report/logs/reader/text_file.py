@@ -58,7 +58,7 @@ class TextFile:
     pages: Sequence[TextPage] = ()
     remarks: list[str] = field(default_factory=list)  # how its text differs from the file, or why it has none
     line_map: LineMap | None = None  # of a text that was restored from a mail, an export or the like
-    link_target: "TextFile | None" = None  # the file to which it is a link
+    link_target: TextFile | None = None  # the file to which it is a link
     is_text: bool = True
     offsets: LineOffsets = field(default_factory=LineOffsets)  # of its events
     # Most lines that are asked for are on the page that was decoded last.

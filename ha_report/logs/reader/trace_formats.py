@@ -83,7 +83,7 @@ class TraceTimes:
             return None
         try:
             return microseconds(_moment_of(fields, self._zone))
-        except (ValueError, OverflowError):  # no such date
+        except ValueError, OverflowError:  # no such date
             return None
 
 

@@ -51,7 +51,7 @@ class _Second:
         self.copies: _Copies | None = None  # None: the messages have not been compared
         self.logs: set[_LogOfNode] = {(message.node, message.lines[0].file, message.origin) for message in messages}
 
-    def pair_with(self, previous: "_Second") -> None:
+    def pair_with(self, previous: _Second) -> None:
         """Find the twins in this second, and in the `previous` one."""
         if previous.copies is None:
             previous.copies = _copies_in(previous.messages, {})

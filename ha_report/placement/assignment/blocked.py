@@ -6,8 +6,6 @@ The scheduler plans their starts all the same.  The controller finds none that c
 `pcmk__execute_graph()` in lib/pacemaker/pcmk_graph_consumer.c of Pacemaker.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field

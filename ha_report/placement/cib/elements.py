@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/common/nvpair.c (pcmk__unpack_nvpair_blocks) and xml_idref.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from copy import copy
 from dataclasses import dataclass, field

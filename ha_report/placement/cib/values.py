@@ -3,19 +3,15 @@
 Source: Pacemaker's lib/common/scores.c, strings.c and iso8601.c.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from functools import lru_cache, reduce
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 from ha_report.cluster.config.durations import UNITS_MS, parse_duration_ms
 from ha_report.common.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
-    from typing_extensions import Self
-
     from ha_report.cluster.config.cib_tree import Element
 
 INFINITY = 1_000_000
@@ -141,13 +137,13 @@ def parse_date(text: str | None) -> datetime | None:
     try:
         ordinal = _ORDINAL.fullmatch(text.strip())
         if ordinal:
-            day = datetime(int(ordinal[1]), 1, 1, tzinfo=timezone.utc) + timedelta(days=int(ordinal[2]) - 1)
+            day = datetime(int(ordinal[1]), 1, 1, tzinfo=UTC) + timedelta(days=int(ordinal[2]) - 1)
             clock = date_parser.parse(ordinal[3]).time() if ordinal[3] else day.time()
-            return datetime.combine(day.date(), clock, timezone.utc)
+            return datetime.combine(day.date(), clock, UTC)
         parsed = date_parser.parse(text)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
-    return parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)
+    return parsed if parsed.tzinfo else parsed.replace(tzinfo=UTC)
 
 
 def natural_order(name: str) -> tuple[tuple[int, int | str], ...]:

@@ -1,7 +1,5 @@
 """The data types that explain a placement, and functions to build and walk chains of reasons."""
 
-from __future__ import annotations
-
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple
 

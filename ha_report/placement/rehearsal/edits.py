@@ -110,7 +110,7 @@ def _rewritten(element: Element, is_target: _Test, change: Callable[[Element], E
     if not element.children:
         return element
     inner = [change(each) if is_target(each) else _rewritten(each, is_target, change) for each in element.children]
-    if all(map(is_, inner, element.children)):
+    if all(map(is_, inner, element.children, strict=False)):
         return element
     return copy_with(element, (each for each in inner if each is not None))
 
@@ -120,7 +120,7 @@ def _rewritten_at(element: Element, path: tuple[str, ...], change: Callable[[Ele
     if not path:
         return change(element)
     inner = [_rewritten_at(each, path[1:], change) if each.tag == path[0] else each for each in element.children]
-    return element if all(map(is_, inner, element.children)) else copy_with(element, inner)
+    return element if all(map(is_, inner, element.children, strict=False)) else copy_with(element, inner)
 
 
 def _without(element: Element, is_target: _Test) -> Element:
@@ -137,7 +137,7 @@ def _with_setting(element: Element, tag: str, action: Action) -> Element:
     inner = [_without(each, is_pair) if each.tag == tag else each for each in element.children]
     if action.value is not None:
         inner.append(implied_settings(tag, {str(action.name): action.value}, NO_LINE))
-    elif all(map(is_, inner, element.children)):
+    elif all(map(is_, inner, element.children, strict=False)):
         return element
     return copy_with(element, inner)
 

@@ -5,8 +5,6 @@ score, the one with fewer resources so far wins.  So a part is scheduled with th
 turns, and includes each later resource whose node was chosen by load.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from collections.abc import Set as AbstractSet

@@ -1,7 +1,5 @@
 """A cluster after it has done all that its scheduler asks for, assuming that every operation succeeds."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace

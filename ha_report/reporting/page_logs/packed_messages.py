@@ -50,7 +50,7 @@ def packed_messages(
     columns = {
         "time": time_deltas(message.time_us for message in messages),
         "node": _masked_column([message.node for message in messages], mask),
-        "program": _masked_column(list(map(_writer_of, messages, masked)), mask),
+        "program": _masked_column(list(map(_writer_of, messages, masked, strict=False)), mask),
         "resource": _masked_column([message.resource for message in messages], mask),
         "level": encode_column([message.level for message in messages]),
         "text": [message.text for message in masked],

@@ -69,7 +69,7 @@ class PublicNames:
         """Return the words of the original `text` that have stand-ins."""
         return [word for word in dict.fromkeys(words_in(text)) if word in self.stand_ins.by_word]
 
-    def keeping(self, words: Collection[str]) -> "PublicNames":
+    def keeping(self, words: Collection[str]) -> PublicNames:
         """Return the same names, except that `words` stay."""
         return replace(self, stand_ins=self.stand_ins.without({plain_form(word) for word in words}))
 

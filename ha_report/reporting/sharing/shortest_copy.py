@@ -49,7 +49,7 @@ class ReportSubject(NamedTuple):
     proof: tuple[str, ...] = ()  # the lines that its headline quotes
     is_default: bool = False  # no incident was asked for
 
-    def renamed(self, pseudonym: Callable[[str], str]) -> "ReportSubject":
+    def renamed(self, pseudonym: Callable[[str], str]) -> ReportSubject:
         """Return the subject as it is known in the anonymous copy."""
         return self._replace(names=frozenset(map(pseudonym, self.names)))
 

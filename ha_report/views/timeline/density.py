@@ -35,7 +35,7 @@ def density_of(data: ClusterData, errors: Sequence[bool], begin: datetime, end: 
     borders = [int(number * width + first) for number in range(BINS[-1])] + [last + 1]
     lines = [0.0] * len(borders)
     for log_lines in _lines_before(data, borders):
-        lines = list(map(add, lines, log_lines))
+        lines = list(map(add, lines, log_lines, strict=False))
     error_times = [event.time_us for event in compress(data.event_rows, errors) if event.time_us is not None]
     lines_before, errors_before = list(map(round, lines)), counts_before(borders, error_times)
     steps = (BINS[-1] // bins for bins in BINS)
@@ -44,8 +44,8 @@ def density_of(data: ClusterData, errors: Sequence[bool], begin: datetime, end: 
 
 def _density(lines_before: Sequence[int], errors_before: Sequence[int]) -> Density:
     """Return the counts between borders from the numbers of lines and errors before each border."""
-    lines, errors = (list(map(sub, before[1:], before)) for before in (lines_before, errors_before))
-    counts = compress(zip(count(), lines, errors), map(or_, lines, errors))
+    lines, errors = (list(map(sub, before[1:], before, strict=False)) for before in (lines_before, errors_before))
+    counts = compress(zip(count(), lines, errors), map(or_, lines, errors, strict=False))
     return Density(len(lines), (max(lines), max(errors)), tuple(counts))
 
 

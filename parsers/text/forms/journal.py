@@ -40,7 +40,7 @@ def _from_json(lines: Lines) -> Iterator[NumberedLine]:
 def _json_entry(entry: list[NumberedLine]) -> Iterable[NumberedLine]:
     try:
         fields = json.loads("\n".join(text for _, text in entry))
-    except (ValueError, RecursionError):  # torn by a crash
+    except ValueError, RecursionError:  # torn by a crash
         return entry
     line_number = next((number for number, text in entry if text.lstrip().startswith('"MESSAGE"')), entry[0][0])
     return [(line_number, journal_line({name: value_text(value) for name, value in fields.items()}))]

@@ -41,7 +41,7 @@ def _decode_at(text: str, begin: int = 0) -> tuple[Any, int] | None:
     """Decode the JSON value at `begin`; return it with its end offset, or None if it is damaged."""
     try:
         return _DECODER.raw_decode(text, begin)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

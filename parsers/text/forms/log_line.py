@@ -41,7 +41,7 @@ def iso_time(microseconds: str | None) -> str | None:
         return None
     try:
         return instant(int(microseconds)).isoformat()
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -1,7 +1,5 @@
 """Extracts the text of a saved mail, in any transfer encoding (RFC 2045, RFC 3676)."""
 
-from __future__ import annotations
-
 import quopri
 import re
 from binascii import Error, a2b_base64, a2b_uu
@@ -121,7 +119,7 @@ def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
         try:
             pieces.append((number, a2b_base64(characters[:decodable_length])))
             characters = characters[decodable_length:]
-        except (Error, ValueError):
+        except Error, ValueError:
             plain_lines.append((number, text))
             characters = ""
     return chain(_lines_of(pieces, charset), plain_lines)

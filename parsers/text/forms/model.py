@@ -26,7 +26,9 @@ def joined(lines: Lines) -> str:
     return "\n".join(text for _, text in lines)
 
 
-def lines_in(pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr) -> Iterator[tuple[int, AnyStr]]:
+def lines_in[AnyStr: (bytes, str)](
+    pieces: Iterable[tuple[int, AnyStr]], newline: AnyStr
+) -> Iterator[tuple[int, AnyStr]]:
     """Reassemble chunks of text into lines, each with the number of the chunk in which it begins."""
     pending: list[AnyStr] = []
     first_number, empty = 0, newline[:0]

@@ -6,10 +6,10 @@ import lzma
 import os
 import stat
 import subprocess
-import sys
 import tarfile
 import time
 import zlib
+from compression import zstd
 
 import pytest
 
@@ -21,10 +21,6 @@ from tests.support.archives import link, member, tar_of
 
 pytestmark = pytest.mark.bulk
 
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 COMPRESSIONS = {
     "none": lambda data: data,

@@ -5,7 +5,7 @@ import pwd
 import shutil
 import subprocess
 import time
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -55,7 +55,7 @@ class Node:
 
 
 def facts(text):
-    (found,) = read_document(text.encode(), system_format(text), "file", timezone.utc).facts
+    (found,) = read_document(text.encode(), system_format(text), "file", UTC).facts
     return found
 
 

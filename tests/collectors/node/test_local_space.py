@@ -2,7 +2,7 @@
 
 import os
 import shutil
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -33,7 +33,7 @@ def test_the_real_df_is_read_although_a_mount_is_gone(shell, tmp_path):
     node = Node(tmp_path)
     table = node.write("mounts", f"/dev/a {tmp_path}/gone xfs rw 0 0\n/dev/b {tmp_path} xfs rw 0 0\n")
     text = node.run(f"local_space {table} && echo", shell)
-    space, system = read_document(text.encode(), "disks", "disks.txt", timezone.utc).facts
+    space, system = read_document(text.encode(), "disks", "disks.txt", UTC).facts
     assert text.endswith(" 0 0\n\n")
     assert (space.file_systems[0].of_inodes, len(system.mounts)) == (False, 2)
 

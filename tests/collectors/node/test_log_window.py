@@ -4,7 +4,7 @@ import os
 import random
 import shutil
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
@@ -23,7 +23,7 @@ WAYS = {
     "original-awk": "",
     "busybox": "",
 }
-END = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
+END = datetime(2026, 11, 23, 12, 0, tzinfo=UTC)
 FORMATS = {
     "syslog": lambda t: f"{t:%b} {t.day:2d} {t:%H:%M:%S} node01 pacemaker-controld[1]: notice: a state",
     "pacemaker 2": lambda t: (
@@ -86,10 +86,10 @@ def test_exactly_the_lines_of_the_window_are_sent(cut, shell, line):
 @pytest.mark.parametrize("shell", ALL_SHELLS)
 def test_lines_without_a_year_are_in_the_year_of_the_last_change(cut, shell):
     """The log of a cluster that failed on New Year's Eve."""
-    end = datetime(2027, 1, 1, 0, 30, tzinfo=timezone.utc)
+    end = datetime(2027, 1, 1, 0, 30, tzinfo=UTC)
     moments = [end - timedelta(seconds=20 * number) for number in reversed(range(1000))]
-    begin = datetime(2026, 12, 31, 23, 50, tzinfo=timezone.utc)
-    until = datetime(2027, 1, 1, 0, 10, tzinfo=timezone.utc)
+    begin = datetime(2026, 12, 31, 23, 50, tzinfo=UTC)
+    until = datetime(2027, 1, 1, 0, 10, tzinfo=UTC)
     got, _ = cut(shell, map(FORMATS["syslog"], moments), begin, until, changed=end)
     assert got == list(map(FORMATS["syslog"], within(moments, begin, until)))
 

@@ -1,6 +1,6 @@
 """A mount that hangs is named."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -21,7 +21,7 @@ def test_only_the_mount_that_does_not_answer_is_named(tmp_path, shell, kind):
         """,
         shell,
     )
-    now = datetime.now(timezone.utc)
+    now = datetime.now(UTC)
     node = NodeRecord("red", COMPLETE, items=[ItemRecord("disks.txt", TIMED_OUT, problem=errors)])
     missing = Manifest("1", None, now, now, now, nodes=[node]).missing()
     assert [line for line in missing if "mount" in line] == ["red: the mount /nas/hung does not answer"]

@@ -6,7 +6,7 @@ import io
 import json
 import tarfile
 import zipfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from click.testing import CliRunner
@@ -98,7 +98,7 @@ def test_the_manifest_counts_what_was_masked_in_each_item_and_has_no_secret_itse
         ItemRecord("logs/", OK),
         ItemRecord("fence", OK, problem="Kx7.pQ2z was refused"),
     ]
-    time = datetime(2026, 11, 23, tzinfo=timezone.utc)
+    time = datetime(2026, 11, 23, tzinfo=UTC)
     Manifest("0.2.0", "shop", time, time, time, nodes=[NodeRecord("node01", items=items)]).save(bundle)
     out, _ = cleaned(bundle, {"node01/fence.txt": SECRET, "node01/logs/messages": SECRET * 2})
     file, folder, command = json.loads((out / "manifest.json").read_text())["nodes"][0]["items"]

@@ -2,7 +2,7 @@
 
 import json
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from click.testing import CliRunner
@@ -54,7 +54,7 @@ def test_an_address_in_a_range_or_a_name_is_no_version(form):
 
 def test_the_manifest_names_no_node_that_sent_nothing(tmp_path):
     (tmp_path / "in").mkdir()
-    now = datetime(2026, 11, 23, tzinfo=timezone.utc)
+    now = datetime(2026, 11, 23, tzinfo=UTC)
     nodes = [NodeRecord("kyoto", problem="ssh: connect to host kyoto port 22: No route to host")]
     Manifest("1", "web", now, now, now, nodes=nodes).save(tmp_path / "in")
     (tmp_path / "in" / "description.txt").write_text(

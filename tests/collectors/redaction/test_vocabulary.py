@@ -1,16 +1,13 @@
 """Only the software's own words stay, and the stand-ins keep kind and shape.  All names and numbers are made up."""
 
 import re
-import sys
 from xml.etree import ElementTree as ET
-
-import pytest
 
 from collectors.redaction.vocabulary.stand_ins import Likenesses, stand_ins_for, words_found_in
 from collectors.redaction.vocabulary.unknown_words import WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from tests.support.each_row import for_each
-from tools.vocabulary import of_packages
+from tools.vocabulary import of_ha_report, of_packages
 from tools.vocabulary.package_texts import texts_of
 
 
@@ -139,9 +136,6 @@ def test_the_script_binds_a_word_to_its_place_in_a_function(tmp_path):
     assert "harvest\tand_\t" in of_packages.vocabulary_lines(texts, of_packages.Dictionary(tmp_path))
 
 
-@pytest.mark.skipif(sys.version_info < (3, 11), reason="the script needs tomllib and re._parser")
 def test_the_script_takes_each_word_that_a_regex_can_match():
-    from tools.vocabulary import of_ha_report  # noqa: PLC0415 - Python 3.10 cannot import it
-
     samples = of_ha_report.samples_of(r"[Ff]ail(?:ed|ure)\s+on (?P<node>\S+)")
     assert {sample.split()[0] for sample in samples} == {"Failed", "Failure", "failed", "failure"}

@@ -1,7 +1,7 @@
 """`ha-report watch list`, and the collection where it is not switched on."""
 
 import subprocess
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from click.testing import CliRunner
@@ -11,7 +11,7 @@ from collectors.watch import installation
 from ha_report.commands.watch import watch
 from ha_report.files.bundle_format import Manifest
 
-NOW = datetime(2026, 11, 23, tzinfo=timezone.utc)
+NOW = datetime(2026, 11, 23, tzinfo=UTC)
 
 
 @pytest.fixture

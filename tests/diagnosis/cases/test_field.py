@@ -1,7 +1,7 @@
 """The report on each labelled case matches its `expect.json`."""
 
 import json
-from datetime import timezone
+from datetime import UTC
 from itertools import pairwise
 
 from benchmarks.field.causes import Label, judge
@@ -44,7 +44,7 @@ def report_data(case):
         return None
     report, options = case.report, dict(pairwise(label_of(case.name).get("options", [])))
     if "-f" in options or "-t" in options:
-        window = AskedWindow(options.get("-f"), options.get("-t"), timezone.utc)
+        window = AskedWindow(options.get("-f"), options.get("-t"), UTC)
         with read_cluster_data([str(case.folder)], None, lambda _line: None, window) as (data, _):
             report = Diagnosed(case.folder, data).report
     if "--incident" in options:

@@ -7,7 +7,7 @@ now and then.  The records and lines are those of Pacemaker 2.1.
 import bz2
 import random
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 from xml.etree.ElementTree import ParseError, SubElement, fromstring, tostring
 
@@ -36,7 +36,7 @@ def with_blemishes(files, seed, node, *, has_timeouts):
     chance = random.Random(seed)  # noqa: S311 - no secret
     logs = system_logs(files, node)
     begin, *_, end = times_in(files[logs[0]])
-    long_ago = datetime.fromtimestamp(begin, timezone.utc) - timedelta(days=chance.uniform(15, 60))
+    long_ago = datetime.fromtimestamp(begin, UTC) - timedelta(days=chance.uniform(15, 60))
     failures, changed = [FailedMonitor(OLD, long_ago)], dict(files)
     if has_timeouts:
         times = [begin + (end - begin) * chance.uniform(*share) for share in ((0.4, 0.55), (0.6, 0.75))]
@@ -46,7 +46,7 @@ def with_blemishes(files, seed, node, *, has_timeouts):
             for number, result in enumerate(RESULTS)
         ]
         changed |= {name: with_lines(files[name], lines) for name in logs}
-        began = datetime.fromtimestamp(times[-1] - 5, timezone.utc)
+        began = datetime.fromtimestamp(times[-1] - 5, UTC)
         failures.append(FailedMonitor(DEVICE, began, 1, "error", 2, TIMEOUT))
     for name, content in files.items():
         if name.endswith(".bz2") and "/pe-" in name:

@@ -1,7 +1,7 @@
 """Rewrites the times in the files of a lab, which runs in UTC, as a node in another zone would have written them."""
 
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.common.times import MONTH_NAMES
 
@@ -40,7 +40,7 @@ def in_zone(name, text, zone):
 def _local(found, zone):
     month = int(found["month"]) if found["month"].isdigit() else MONTH_NAMES.index(found["month"]) + 1
     numbers = (found["year"] or _ANY_YEAR, month, found["day"], *found["clock"].split(":"))
-    return datetime(*map(int, numbers), tzinfo=timezone.utc).astimezone(zone)
+    return datetime(*map(int, numbers), tzinfo=UTC).astimezone(zone)
 
 
 def _iso(found, zone):

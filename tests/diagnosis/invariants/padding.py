@@ -6,14 +6,14 @@ known to be outside its period, so such a case gets no errors, only the other li
 """
 
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from itertools import cycle
 from typing import NamedTuple
 
 from tests.support.paths import ROOT
 
 DISTANCE, STEP = timedelta(hours=2), timedelta(seconds=5)
-UNDATED = datetime(2026, 3, 2, 12, tzinfo=timezone.utc)
+UNDATED = datetime(2026, 3, 2, 12, tzinfo=UTC)
 _LINES = [line for line in (ROOT / "tests/data/other_programs.txt").read_text().splitlines() if line[0] != "#"]
 ALL_MESSAGES = [line.removeprefix("!") for line in _LINES]
 CALM_MESSAGES = [line for line in _LINES if line[0] != "!"]
@@ -45,7 +45,7 @@ class Setting(NamedTuple):
 def setting_of(data, findings, length):
     times = [each.time for each in (*data.failed_operations, *findings) if each.time]
     if data.window_us[0] is not None:
-        times.append(datetime.fromtimestamp(data.window_us[0] // 1_000_000, timezone.utc))
+        times.append(datetime.fromtimestamp(data.window_us[0] // 1_000_000, UTC))
     is_dated = times and all(each.time for each in data.failed_operations)
     is_dated = is_dated and all(event.time_us is not None for event in data.event_rows)
     hosts = [

@@ -1,7 +1,7 @@
 """Other incidents, days of health and a window change neither the cause nor the downtime of an incident."""
 
 import random
-from datetime import timedelta, timezone
+from datetime import UTC, timedelta
 
 import pytest
 
@@ -48,7 +48,7 @@ def bundle_of(folder, crashes, health=timedelta(minutes=1)):
 
 
 def read(folder, window=ALL_TIMES):
-    return read_cluster_data([str(folder)], timezone.utc, lambda _line: None, window, jobs=1)
+    return read_cluster_data([str(folder)], UTC, lambda _line: None, window, jobs=1)
 
 
 def causes_and_downtimes(folder, window=ALL_TIMES):

@@ -1,6 +1,6 @@
 """A made-up bundle in which Pacemaker shows the resource db, of the group g, as started on red at 10:05."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.files.bundle_format import COMPLETE, Manifest, NodeRecord
 from tests.support.outputs import printed, unwrapped
@@ -66,7 +66,7 @@ class GreenCluster:
         (folder / "red/journal.log").write_text(start + log + logged("10:05:00", "cron[3]: tick"))
         banner = BANNER if "maintenance-mode=true" in settings.get("cluster", "") else ""
         self.having(crm_mon=STATUS.format(agent=agent, state=state, banner=banner))
-        begin, end = (datetime(2026, 5, 4, hour, 5, tzinfo=timezone.utc) for hour in (9, 10))
+        begin, end = (datetime(2026, 5, 4, hour, 5, tzinfo=UTC) for hour in (9, 10))
         nodes = [NodeRecord("red", state=COMPLETE)]
         Manifest(version="0.7.0", cluster="c", begin=begin, end=end, created=end, asked={}, nodes=nodes).save(folder)
 

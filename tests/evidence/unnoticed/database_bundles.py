@@ -1,7 +1,7 @@
 """Writes small bundles of a node that runs one database, with times in seconds from midnight."""
 
 from contextlib import contextmanager
-from datetime import timedelta, timezone
+from datetime import UTC, timedelta
 from operator import itemgetter
 
 from ha_report.files.bundle_format import COMPLETE, OK, ItemRecord, Manifest, NodeRecord
@@ -65,7 +65,7 @@ def bundle(folder, end, server_log=(), *, agent="pgsql", since=0, answer=(), clu
 
 @contextmanager
 def reading(*folders):
-    with read_cluster_data([*map(str, folders)], timezone.utc, lambda _: None) as (data, _):
+    with read_cluster_data([*map(str, folders)], UTC, lambda _: None) as (data, _):
         yield data
 
 

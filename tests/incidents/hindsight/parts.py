@@ -6,7 +6,7 @@ import re
 import shutil
 import tempfile
 from collections.abc import Callable
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -66,7 +66,7 @@ def write_cut(bundle, kept, copy):
 def _offset(text, time_s):
     if math.isinf(time_s):
         return len(text) if time_s > 0 else 0
-    time = datetime.fromtimestamp(time_s, timezone.utc).strftime("%T").encode()
+    time = datetime.fromtimestamp(time_s, UTC).strftime("%T").encode()
     return next((line.start() for line in TIME_OF_DAY.finditer(text) if line[2] >= time), len(text))
 
 

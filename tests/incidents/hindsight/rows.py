@@ -1,7 +1,7 @@
 """The rows of `list` as typed data.  All times and lengths are seconds."""
 
 import math
-from datetime import timezone
+from datetime import UTC
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES
@@ -83,7 +83,7 @@ def moment_of(bounds, lowest=-math.inf):
 
 def listing_in(source, real_name=str, *, with_causes=True):
     """Read a bundle of the labs.  `real_name` undoes pseudonyms.  The causes take most of the time."""
-    with read_cluster_data([str(source)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
+    with read_cluster_data([str(source)], UTC, lambda _line: None, jobs=1) as (data, _problems):
         return listing_of(data, findings_of(data) if with_causes else [], real_name)
 
 

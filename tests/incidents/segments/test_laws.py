@@ -1,6 +1,6 @@
 """The laws of segments, on the stored cases.  `pytest tests/incidents/segments -m cases` checks all of them."""
 
-from datetime import timezone
+from datetime import UTC
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -57,7 +57,7 @@ def test_fewer_files_only_turn_values_into_unknown(case):
         unpack_archives(folder)
         [bundle] = (folder / "bundle").iterdir()
         for name, form in forms_of(bundle, None, Path(scratch), without=REWRITTEN_FORMS):
-            with data_of(form, timezone.utc) as data:
+            with data_of(form, UTC) as data:
                 faults += (f"{name}: {fault}" for fault in reversals(case.data, data))
     hold_to_list("segments", case.name, faults)
 

@@ -214,7 +214,7 @@ def test_an_unnoticed_outage_that_may_reach_beyond_the_period_has_no_upper_bound
         [row] = json.loads(printed("list", tmp_path, "--format", "json", *option))["unnoticed"]
         assert f"mail {text} mail was cut off" in unwrapped(printed("list", tmp_path, *option))
     assert row["seconds"] == {"least": pytest.approx(least_s, abs=1), "most": None}
-    assert microseconds(datetime.fromisoformat(row["begin"]["earliest"].replace("Z", "+00:00"))) == at(begin[0])
+    assert microseconds(datetime.fromisoformat(row["begin"]["earliest"])) == at(begin[0])
 
 
 def test_the_text_says_how_long_a_service_was_observed(tmp_path):

@@ -1,6 +1,6 @@
 """Failures from before the logs."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
@@ -22,7 +22,7 @@ def test_only_what_is_before_all_logs_is_older_than_them():
 
 
 def test_a_failure_from_before_the_logs_is_outdated_unless_it_keeps_something_down():
-    old = error(0, "old", resource="r_ip", time=datetime.fromtimestamp(BEGIN_US / 1_000_000 - 3600, timezone.utc))
+    old = error(0, "old", resource="r_ip", time=datetime.fromtimestamp(BEGIN_US / 1_000_000 - 3600, UTC))
     running = [ResourceState("r_ip", role="Started", node="node02")]
     stopped = [ResourceState("r_ip", role="Stopped")]
     for resources, outdated in ((running, True), (stopped, False)):

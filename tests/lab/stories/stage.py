@@ -65,7 +65,7 @@ class Stage:
         """Return the first process of a node or of the hub; None if it is off."""
         try:
             return Path(self.lab.folder, "pid", name).read_text().split()[0]
-        except (OSError, IndexError):
+        except OSError, IndexError:
             return None
 
     def has_interface(self, node: str) -> bool:

@@ -3,7 +3,7 @@
 import json
 import re
 import tempfile
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
@@ -32,7 +32,7 @@ def seconds(text: str | None) -> float | None:
 
 
 def clock(time: float) -> str:
-    return f"{datetime.fromtimestamp(time, timezone.utc):%T}"
+    return f"{datetime.fromtimestamp(time, UTC):%T}"
 
 
 def source_of(folder: Path, view: str) -> Path:

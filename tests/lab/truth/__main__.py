@@ -5,6 +5,7 @@ import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
+from multiprocessing import get_context
 from pathlib import Path
 
 import click
@@ -45,7 +46,7 @@ def recorded(seed: int, out: Path) -> Path | None:
 @click.option("--judge", "judges", is_flag=True, help="Then judge the runs.")
 def record_command(out: Path, seeds: tuple[str, ...], jobs: int, *, judges: bool) -> None:
     """Record SEEDS, such as 1-20, each into a folder in OUT.  Needs root."""
-    with ProcessPoolExecutor(jobs) as pool:
+    with ProcessPoolExecutor(jobs, get_context("fork")) as pool:
         runs = list(pool.map(partial(recorded, out=out), seeds_in(seeds)))
     is_true = not judges or report_on([run for run in runs if run], list(Form))
     if not all(runs):

@@ -41,7 +41,7 @@ class Claim:
     count: int
 
     @classmethod
-    def of(cls, fact: dict[str, Any]) -> "Claim":
+    def of(cls, fact: dict[str, Any]) -> Claim:
         span = Span(moment_of(fact["begin"]), moment_of(fact["end"]) if fact["end"] else NEVER)
         words: dict[str, Any] = {
             name: fact.get(name) or "" for name in ("id", "kind", "resource", "node", "how", "detail")

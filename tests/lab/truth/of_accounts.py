@@ -50,7 +50,7 @@ class Link:
     text: str
 
     @classmethod
-    def of(cls, link: AccountLink, facts: Mapping[str, Fact]) -> "Link":
+    def of(cls, link: AccountLink, facts: Mapping[str, Fact]) -> Link:
         own = [facts[name] for name in link.statement.facts if facts[name].kind is link.kind]
         nodes = {fact.node for fact in own if fact.kind is not FactKind.CHANGED}  # a change has its author's node
         nodes.update(node for fact in own if fact.kind is FactKind.LINK_DOWN for node in fact.others)

@@ -52,7 +52,7 @@ def time_down(world: World, service: str) -> Timeline:
 def periods_of_incidents(recording: Recording) -> list[Moment]:
     """Return the time from each incident to the next.  Planned work may follow the collection."""
     begins = [action.moment.earliest for action in recording.did("incident")]
-    return list(map(Moment, begins, [*begins[1:], recording.collected.latest]))
+    return list(map(Moment, begins, [*begins[1:], recording.collected.latest], strict=False))
 
 
 def downtimes(reported: Incident, period: Moment, world: World) -> Iterator[Verdict]:

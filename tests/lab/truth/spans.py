@@ -21,10 +21,10 @@ class Moment:
         first, last = clock(self.earliest), clock(self.latest)
         return first if first == last else f"{first}..{last}"
 
-    def meets(self, other: "Moment", slack_s: float = 0) -> bool:
+    def meets(self, other: Moment, slack_s: float = 0) -> bool:
         return self.earliest - slack_s <= other.latest and other.earliest - slack_s <= self.latest
 
-    def widened(self, before_s: float = 0, after_s: float = 0) -> "Moment":
+    def widened(self, before_s: float = 0, after_s: float = 0) -> Moment:
         return Moment(self.earliest - before_s, self.latest + after_s)
 
 

@@ -23,7 +23,7 @@ def joined(intervals: Iterable[Moment]) -> Intervals:
 
 def rest(intervals: Intervals) -> Intervals:
     edges = [-math.inf, *(edge for each in intervals for edge in (each.earliest, each.latest)), math.inf]
-    return joined(map(Moment, edges[::2], edges[1::2]))
+    return joined(map(Moment, edges[::2], edges[1::2], strict=False))
 
 
 @dataclass(frozen=True)
@@ -32,24 +32,24 @@ class Timeline:
     possibly: Intervals = ()
 
     @classmethod
-    def of(cls, spans: Iterable[Span]) -> "Timeline":
+    def of(cls, spans: Iterable[Span]) -> Timeline:
         spans = list(spans)
         return cls(joined(Moment(s.begin.latest, s.end.earliest) for s in spans), joined(s.widest for s in spans))
 
     @classmethod
-    def perhaps(cls, intervals: Iterable[Moment]) -> "Timeline":
+    def perhaps(cls, intervals: Iterable[Moment]) -> Timeline:
         return cls((), joined(intervals))
 
-    def __or__(self, other: "Timeline") -> "Timeline":
+    def __or__(self, other: Timeline) -> Timeline:
         return Timeline(joined(self.surely + other.surely), joined(self.possibly + other.possibly))
 
-    def __invert__(self) -> "Timeline":
+    def __invert__(self) -> Timeline:
         return Timeline(rest(self.possibly), rest(self.surely))
 
-    def __and__(self, other: "Timeline") -> "Timeline":
+    def __and__(self, other: Timeline) -> Timeline:
         return ~(~self | ~other)
 
-    def doubted(self, before_s: float = 0, after_s: float = 0) -> "Timeline":
+    def doubted(self, before_s: float = 0, after_s: float = 0) -> Timeline:
         """Return what may be so while this is, and for some time around, but need not."""
         return Timeline.perhaps(each.widened(before_s, after_s) for each in self.possibly)
 
@@ -61,7 +61,7 @@ class Timeline:
         for hull in self.possibly:
             cores = [core for core in self.surely if hull.meets(core)]
             edges = [hull.earliest, *(edge for core in cores for edge in (core.earliest, core.latest)), hull.latest]
-            gaps = list(map(Moment, edges[::2], edges[1::2]))
+            gaps = list(map(Moment, edges[::2], edges[1::2], strict=False))
             yield from (Span(begin, end) for begin, end in combinations(gaps, 2))
             yield from (Span(gap, gap) for gap in gaps if not cores or gap.latest - gap.earliest > VAGUE_S)
 

@@ -3,7 +3,7 @@
 import json
 import tempfile
 from collections.abc import Iterator
-from datetime import timezone
+from datetime import UTC
 from pathlib import Path
 from typing import Any
 
@@ -34,7 +34,7 @@ from tests.lab.truth.world import World
 
 def facts_and_incidents(folder: Path) -> tuple[list[dict[str, Any]], list[Incident]]:
     """Return `facts` of report.json and the incidents, without their sentences and without the cost of a diagnosis."""
-    with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
+    with read_cluster_data([str(folder)], UTC, lambda _line: None, jobs=1) as (data, _problems):
         return [fact_entry(fact, "") for fact in facts_of(data)], incidents_of(data)
 
 
@@ -51,7 +51,7 @@ def verdicts_on(run: Path, form: Form) -> list[Verdict]:
 
 def accounts_in(folder: Path) -> list[Account]:
     """Return the accounts of the incidents, then those of the planned work."""
-    with read_cluster_data([str(folder)], timezone.utc, lambda _line: None, jobs=1) as (data, _problems):
+    with read_cluster_data([str(folder)], UTC, lambda _line: None, jobs=1) as (data, _problems):
         facts = {fact.id: fact for fact in facts_of(data)}
         entries = *incident_entries(data, findings_of(data)), *planned_entries(data)
         return [[Link.of(link, facts) for link in entry.account] for entry in entries]

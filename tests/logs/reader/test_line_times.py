@@ -1,7 +1,7 @@
 """The lines of a masked text, and their times."""
 
 from array import array
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
@@ -79,8 +79,8 @@ def test_only_the_pages_in_the_period_are_read_from_a_long_log(tmp_path):
 def test_only_the_excerpts_near_a_period_are_searched():
     texts = (f"2026-11-23T{hour:02}:00:00+00:00 red shop: tick\n".encode() for hour in range(24))
     pages = [page_in_memory(1 + 100 * hour, bytearray(text)) for hour, text in enumerate(texts)]
-    noon_us = int(datetime(2026, 11, 23, 12, tzinfo=timezone.utc).timestamp()) * 1_000_000
-    times = LineTimes(TextFile("syslog", pages=pages), [], timezone.utc, noon_us)
+    noon_us = int(datetime(2026, 11, 23, 12, tzinfo=UTC).timestamp()) * 1_000_000
+    times = LineTimes(TextFile("syslog", pages=pages), [], UTC, noon_us)
     assert [section.numbers for section in times.sections_in(Window(noon_us, noon_us))] == [range(1201, 1202)]
     assert len(times.sections_in(Window(None, None))) == 24
 

@@ -1,6 +1,6 @@
 """The unit of a job that systemd names only by its description."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -10,7 +10,7 @@ from ha_report.logs.reader.jobs import may_report_run, unit_runs
 from ha_report.logs.reader.node_messages import system_messages
 from tests.support.cluster_data import data_of
 
-BEGIN_US = microseconds(datetime(2026, 5, 4, 10, tzinfo=timezone.utc))
+BEGIN_US = microseconds(datetime(2026, 5, 4, 10, tzinfo=UTC))
 RESULT = (
     "2026-05-04T09:59:00+00:00 red pacemaker-controld[950]:  notice: Result of start operation for web on red: ok\n"
 )

@@ -32,7 +32,7 @@ def inputs_in(source):
         try:
             text = bz2.decompress(content) if content.startswith(b"BZh") else content
             root = fromstring(text)
-        except (OSError, ValueError, ParseError):  # Pacemaker could not read it either
+        except OSError, ValueError, ParseError:  # Pacemaker could not read it either
             continue
         version = tuple(map(root.get, ("admin_epoch", "epoch", "num_updates", "execution-date")))
         inputs[name, version] = text

@@ -1,4 +1,4 @@
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from dateutil import tz
@@ -9,7 +9,7 @@ from parsers.logs.timestamps_and_year_rollover import CachedZone, FileClock, add
 
 
 def us(*parts):
-    return int(datetime(*parts, tzinfo=timezone.utc).timestamp()) * SECOND
+    return int(datetime(*parts, tzinfo=UTC).timestamp()) * SECOND
 
 
 def stamp(month, day, second=0, year=0, offset_s=None):
@@ -21,7 +21,7 @@ def settled(stamps, collected):
     clock = FileClock()
     naive = [clock.read(stamp)[0] for stamp in stamps]
     years = years_to_add(max(naive), collected)
-    return [datetime.fromtimestamp(add_years(time, years) / SECOND, timezone.utc).year for time in naive]
+    return [datetime.fromtimestamp(add_years(time, years) / SECOND, UTC).year for time in naive]
 
 
 def test_the_last_line_gets_the_latest_year_before_the_collection():

@@ -1,7 +1,7 @@
 """What is kept of a compressed log is what stands there, wherever its blocks end."""
 
 import gzip
-from datetime import timezone
+from datetime import UTC
 from itertools import pairwise
 
 import pytest
@@ -99,9 +99,7 @@ def test_when_most_of_the_room_is_taken_only_what_is_quoted_is_kept():
 def test_the_context_of_an_event_in_a_compressed_log_needs_no_second_read(tmp_path, layout):
     make(layout, 3_000_000, tmp_path / "log", **({} if layout == "detail" else {"cluster_lines": 300}))
     (tmp_path / "log.gz").write_bytes(gzip.compress((tmp_path / "log").read_bytes(), 1))
-    plain, packed = (
-        build([name], read([(tmp_path / name, name)], timezone.utc, timezone.utc)) for name in ("log", "log.gz")
-    )
+    plain, packed = (build([name], read([(tmp_path / name, name)], UTC, UTC)) for name in ("log", "log.gz"))
     (tmp_path / "log.gz").unlink()
     events = [event.line for event in packed.event_rows]
     assert len(events) > 100

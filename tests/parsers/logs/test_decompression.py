@@ -4,13 +4,13 @@ import bz2
 import gzip
 import hashlib
 import lzma
+from compression import zstd
 from contextlib import nullcontext
 from functools import partial
 
 import pytest
 
 from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, open_decompressed
-from ha_report.files.zstandard import zstd
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.scan import BLOCK
 

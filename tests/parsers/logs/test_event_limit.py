@@ -1,6 +1,6 @@
 """Beyond a number of events the routine is left out, and said to be."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -72,7 +72,7 @@ def test_events_within_the_limit_are_unchanged(log):
 def test_a_report_says_what_is_left_out(log, tmp_path, monkeypatch, jobs):
     monkeypatch.setattr(event_limit, "MAX_EVENTS", 200)
     (tmp_path / "other").write_text(log.read_text().replace("node02", "node03"))
-    readings = read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=jobs))
+    readings = read([(tmp_path, "")], None, UTC, ReadOptions(jobs=jobs))
     assert len(readings.events) == 200
     assert len(readings.records) == 60
     assert readings.notes[0] == NOTE

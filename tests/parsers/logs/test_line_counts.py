@@ -2,7 +2,7 @@
 
 import gzip
 from bisect import bisect_left
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from itertools import pairwise
 
 import pytest
@@ -15,7 +15,6 @@ from tests.parsers.logs.generated_logs import make
 
 pytestmark = pytest.mark.bulk
 
-UTC = timezone.utc
 SECOND = 1_000_000
 LINE = "2026-11-23T02:{:02}:{:02}+00:00 node01 daemon[7]: what {} said\n"
 

@@ -3,7 +3,7 @@
 import dataclasses
 import gzip
 import sys
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -111,7 +111,7 @@ def test_files_are_read_in_processes_of_their_own_and_stay_in_order(tmp_path):
     for number in range(5):
         make("syslog", 40_000, tmp_path / f"log{number}", cluster_lines=40, seed=number)
         (tmp_path / f"packed{number}.gz").write_bytes(gzip.compress((tmp_path / f"log{number}").read_bytes()))
-    alone, in_parts = (read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=jobs)) for jobs in (1, 3))
+    alone, in_parts = (read([(tmp_path, "")], None, UTC, ReadOptions(jobs=jobs)) for jobs in (1, 3))
     assert in_parts.events == alone.events
     assert in_parts.records == alone.records
     assert in_parts.inputs == alone.inputs
@@ -122,6 +122,6 @@ def test_a_worker_process_reports_a_damaged_file(tmp_path):
     make("syslog", 900_000, tmp_path / "log", cluster_lines=40)
     whole = gzip.compress((tmp_path / "log").read_bytes())
     (tmp_path / "log.gz").write_bytes(whole[: len(whole) // 2])
-    readings = read([(tmp_path, "")], None, timezone.utc, ReadOptions(jobs=3))
+    readings = read([(tmp_path, "")], None, UTC, ReadOptions(jobs=3))
     assert {entry.path: bool(entry.skipped) for entry in readings.inputs} == {"log": False, "log.gz": True}
     assert readings.inputs[1].events > 5

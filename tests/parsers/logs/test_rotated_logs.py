@@ -2,7 +2,7 @@
 
 import gzip
 import os
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -15,7 +15,6 @@ from parsers.read import ReadOptions, read
 
 pytestmark = pytest.mark.bulk
 
-UTC = timezone.utc
 BEGIN = datetime(2026, 9, 6, tzinfo=UTC)
 NAMES = ("messages-{}.gz", "messages.{}.gz", "syslog.{}.gz")
 

@@ -1,6 +1,6 @@
 """A compressed log is unpacked once if its text fits into the temporary directory, and reads the same if not."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -44,7 +44,7 @@ def test_a_log_that_outgrows_its_room_is_unpacked_again(tmp_path, monkeypatch):
 def test_a_copy_that_fails_leaves_nothing_behind_and_loses_no_event(tmp_path, monkeypatch, scratch, room):
     monkeypatch.setattr(unpacked_copy, "MAX_TOTAL_BYTES", room)
     path = write(tmp_path, {NAME: ROWS}) / NAME
-    readings = read([(path, NAME)], timezone.utc, timezone.utc, ReadOptions(scratch=tmp_path / scratch))
+    readings = read([(path, NAME)], UTC, UTC, ReadOptions(scratch=tmp_path / scratch))
     assert (readings.events[-1].line, readings.inputs[0].skipped) == (len(ROWS), None)
     assert [file for file in tmp_path.rglob("*") if file.is_file()] == [path]
 
@@ -52,7 +52,7 @@ def test_a_copy_that_fails_leaves_nothing_behind_and_loses_no_event(tmp_path, mo
 def test_the_copy_of_a_truncated_log_has_the_lines_before_the_damage(tmp_path):
     path = write(tmp_path, {NAME: ROWS}) / NAME
     path.write_bytes(path.read_bytes()[:-5000])
-    with data_of(tmp_path, timezone.utc) as data:
+    with data_of(tmp_path, UTC) as data:
         path.unlink()
         assert data.inputs[0].skipped
         assert text_at(data, 20_001) == ROWS[20_000]

@@ -2,7 +2,7 @@
 
 import gzip
 import os
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 from dateutil import tz
@@ -16,7 +16,6 @@ from tests.support.long_cases import first_is_quick
 
 pytestmark = pytest.mark.bulk
 
-UTC = timezone.utc
 NEVER = 1 << 60
 
 

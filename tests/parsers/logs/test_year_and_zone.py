@@ -1,6 +1,6 @@
 """The year and the zone of a log follow from clues; with them its times become instants."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 from itertools import accumulate
 
 import pytest
@@ -13,7 +13,6 @@ from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.window import LogSection
 
-UTC = timezone.utc
 TOKYO = timezone(timedelta(hours=9))
 ERROR = "node01 crmd[7]:   error: The moon is full"
 FAILED = "node01 crmd[7]:  notice: Result of start operation for r_ip on node01: error | call=6 key=r_ip_start_0 rc=1"

@@ -5,7 +5,7 @@ Truth and snapshot speak of the same execution when resource, operation, interva
 
 import functools
 import json
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -28,11 +28,11 @@ def snapshot_of(path):
     if path.suffix == ".txt":
         text = data.decode(errors="replace")
         looks = recognise.looks_like_status(text)
-        return crm_mon_text.read(text.split("\n"), path.name, timezone.utc) if looks else None
+        return crm_mon_text.read(text.split("\n"), path.name, UTC) if looks else None
     root = xml_tree.parse(data).root
     if root is None:
         return None
-    return cib_snapshot.read(root, path.name) if root.tag == "cib" else xml.read(root, path.name, timezone.utc)
+    return cib_snapshot.read(root, path.name) if root.tag == "cib" else xml.read(root, path.name, UTC)
 
 
 def truth_of(case):

@@ -1,6 +1,6 @@
 """Several statuses in one paste: where they are split, which is the present, and which remain the views of other nodes."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -8,7 +8,7 @@ from parsers.status.text import read_all
 
 
 def statuses(*lines):
-    return read_all(lines, "paste.txt", timezone.utc)
+    return read_all(lines, "paste.txt", UTC)
 
 
 def places(status):

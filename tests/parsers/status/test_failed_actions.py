@@ -1,6 +1,6 @@
 """Each shape in which any Pacemaker lists a failed action; most lines are from real clusters."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from hypothesis import given
@@ -136,8 +136,8 @@ def test_queued_and_exec_are_swapped_up_to_1_1_11():
     ],
 )
 def test_the_time_is_the_one_of_the_failure(text, expected):
-    time_us = read_failure(text).record(timezone.utc, None).time_us
-    assert (time_us and datetime.fromtimestamp(time_us / 1e6, timezone.utc).isoformat()) == expected
+    time_us = read_failure(text).record(UTC, None).time_us
+    assert (time_us and datetime.fromtimestamp(time_us / 1e6, UTC).isoformat()) == expected
 
 
 @pytest.mark.parametrize(
@@ -216,4 +216,4 @@ def test_no_text_raises_an_exception(text):
 @given(st.sampled_from([OLD_TIMED, QUOTED, FRIENDLY, NOT_RUN]), st.integers(0, 200), st.text(max_size=10))
 def test_no_damage_to_an_entry_makes_it_raise(entry, place, damage):
     failure = read_failure(entry[:place] + damage + entry[place + len(damage) :])
-    assert failure is None or failure.record(timezone.utc, None).resource
+    assert failure is None or failure.record(UTC, None).resource

@@ -1,6 +1,6 @@
 """What crm_mon lists of fencing, in the words of each version."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -22,7 +22,7 @@ LISTS = {
 
 
 def listed(text):
-    found = crm_mon_text.read(f"Online: [ node01 ]\n\n{text}".split("\n"), "crm_mon.txt", timezone.utc)
+    found = crm_mon_text.read(f"Online: [ node01 ]\n\n{text}".split("\n"), "crm_mon.txt", UTC)
     assert found.undecoded == []
     return found.fencings
 
@@ -55,6 +55,6 @@ def test_successful_and_pending_fencings_are_read():
 def test_the_xml_gives_the_same_fencings(ended):
     event = f'<fence_event action="reboot" target="node02" delegate="node01" {ended} completed="2026-11-23 02:50:50Z"/>'
     tree = xml_tree.parse(f"<pacemaker-result><fence_history>{event}</fence_history></pacemaker-result>".encode())
-    [event] = xml.read(tree.root, "crm_mon.xml", timezone.utc).fencings
+    [event] = xml.read(tree.root, "crm_mon.xml", UTC).fencings
     assert (fields_of(event), event.time_us) == (FAILED, AT * 1_000_000)
     assert event.reason == ("no plug" if "reason" in ended else None)

@@ -1,6 +1,6 @@
 """Fragments of a status, as people paste them: when they count as one, and what is read of them."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
@@ -13,7 +13,6 @@ from parsers.status.recognise import has_hints, looks_like_status
 from parsers.status.resources import without_duplicates
 from parsers.status.text import read, read_all
 
-UTC = timezone.utc
 NODES = "Online: [ node01 node02 ]"
 FENCED = "  * reboot of node02 failed: delegate=node01, client=crmd.95, origin=node01"
 FAILURE = "* r_ip_start_0 on node01 'unknown error' (1): call=6, status=complete"

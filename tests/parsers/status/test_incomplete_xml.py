@@ -1,6 +1,6 @@
 """crm_mon's XML with attributes missing: the rest is read, and a name or a value is always a text."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -9,9 +9,7 @@ from parsers.documents import read_document
 
 
 def snapshot_of(content):
-    [snapshot] = read_document(
-        f"<crm_mon>{content}</crm_mon>".encode(), "crm_mon-xml", "mon.xml", timezone.utc
-    ).snapshots
+    [snapshot] = read_document(f"<crm_mon>{content}</crm_mon>".encode(), "crm_mon-xml", "mon.xml", UTC).snapshots
     return snapshot
 
 

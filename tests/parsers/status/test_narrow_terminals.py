@@ -1,7 +1,7 @@
 """A terminal that is narrower than a mail also breaks lines inside words."""
 
 import textwrap
-from datetime import timezone
+from datetime import UTC
 
 from parsers.status import text
 from parsers.text.forms.model import numbered
@@ -21,7 +21,7 @@ def cut(line, width):
 
 
 def reason_in(lines):
-    [failure] = text.read(["Failed Resource Actions:", *lines], "status.txt", timezone.utc).operations
+    [failure] = text.read(["Failed Resource Actions:", *lines], "status.txt", UTC).operations
     return failure.exit_reason
 
 

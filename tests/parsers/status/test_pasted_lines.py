@@ -1,7 +1,7 @@
 """Outputs of crm_mon as they reach us: cut by a terminal, quoted in a mail, in the middle of other text."""
 
 import textwrap
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 from hypothesis import given
@@ -23,7 +23,7 @@ last-rc-change='Mon Nov 23 02:01:35 2026', queued=0ms, exec=1250ms
 
 
 def snapshot(text):
-    return read(text.split("\n"), "mail.txt", timezone.utc)
+    return read(text.split("\n"), "mail.txt", UTC)
 
 
 def cut(text, width):
@@ -94,7 +94,7 @@ THREE = [
     ],
 )
 def test_an_entry_survives_pasting_and_wrapping(lines):
-    found = read(lines, "mail.txt", timezone.utc)
+    found = read(lines, "mail.txt", UTC)
     [record] = found.operations
     assert (record.resource, record.call, record.exit_reason, record.exec_ms) == (
         "st-db1",
@@ -102,13 +102,13 @@ def test_an_entry_survives_pasting_and_wrapping(lines):
         "no such device",
         950,
     )
-    assert record.time_us == datetime(2018, 8, 29, 18, 17, 48, tzinfo=timezone.utc).timestamp() * 1_000_000
+    assert record.time_us == datetime(2018, 8, 29, 18, 17, 48, tzinfo=UTC).timestamp() * 1_000_000
     assert found.undecoded == []
     assert looks_like_status("\n".join(lines))
 
 
 def test_an_entry_that_ctime_broke_into_three_lines_is_one():
-    [record] = read(["Failed actions:", *THREE], "crm_mon.txt", timezone.utc).operations
+    [record] = read(["Failed actions:", *THREE], "crm_mon.txt", UTC).operations
     assert (record.resource, record.rc_text, record.exec_ms, record.source.line) == ("pgsql", "unknown error", 399, 2)
 
 
@@ -150,7 +150,7 @@ WORDS = st.sampled_from([line for text in (*OUTPUTS, WRAPPED_AT_80) for line in 
 
 @given(st.lists(st.one_of(WORDS, st.text(max_size=60)), max_size=25))
 def test_no_text_raises_an_exception(lines):
-    found = read(lines, "any", timezone.utc)
+    found = read(lines, "any", UTC)
     assert all(1 <= source.line <= len(lines) for source in found.undecoded)
     assert all(1 <= record.source.line <= len(lines) for record in found.operations)
     looks_like_status("\n".join(lines))
@@ -158,4 +158,4 @@ def test_no_text_raises_an_exception(lines):
 
 @given(st.text(max_size=400))
 def test_no_damage_raises_an_exception(text):
-    read(text.split("\n"), "any", timezone.utc)
+    read(text.split("\n"), "any", UTC)

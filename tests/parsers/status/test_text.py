@@ -1,6 +1,6 @@
 """What crm_mon, crm status and pcs status print of nodes, resources and failures, of every era."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
@@ -30,7 +30,7 @@ Inactive Resources:
 """
 
 
-def snapshot(text, zone=timezone.utc):
+def snapshot(text, zone=UTC):
     return read(text.strip("\n").split("\n"), "node01/crm_mon.txt", zone)
 
 
@@ -62,7 +62,7 @@ def test_times_without_a_zone_are_in_the_readers_zone_and_others_are_not():
     here, tokyo = snapshot(ERA_2_0), snapshot(ERA_2_0, TOKYO)
     assert here.time_us - tokyo.time_us == 9 * 3600 * 1_000_000
     assert here.operations[0].time_us == tokyo.operations[0].time_us
-    assert here.time_us == datetime(2026, 11, 23, 2, 51, 29, tzinfo=timezone.utc).timestamp() * 1_000_000
+    assert here.time_us == datetime(2026, 11, 23, 2, 51, 29, tzinfo=UTC).timestamp() * 1_000_000
 
 
 @pytest.mark.parametrize(

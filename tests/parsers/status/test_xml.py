@@ -1,7 +1,7 @@
 """crm_mon's XML, in the vocabulary of 1.1 to 2.0 and in that of 2.0.3 to 3.0."""
 
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 from hypothesis import given
@@ -81,7 +81,7 @@ NEW = """<pacemaker-result api-version="2.42" request="crm_mon -1 --output-as=xm
 """
 
 
-def snapshot(text, zone=timezone.utc):
+def snapshot(text, zone=UTC):
     return xml.read(xml_tree.parse(text.encode()).root, "node01/crm_mon.xml", zone)
 
 
@@ -156,7 +156,7 @@ def test_without_a_key_task_and_interval_identify_the_operation():
 
 
 def test_times_without_a_zone_are_in_the_readers_zone_and_others_are_not():
-    expected = datetime(2026, 11, 23, 2, 48, 46, tzinfo=timezone.utc).timestamp() * 1_000_000
+    expected = datetime(2026, 11, 23, 2, 48, 46, tzinfo=UTC).timestamp() * 1_000_000
     assert snapshot(NEW, TOKYO).operations[0].time_us == expected
     assert snapshot(OLD).time_us - snapshot(OLD, TOKYO).time_us == 9 * 3600 * 1_000_000
 
@@ -172,7 +172,7 @@ def test_a_document_without_a_status_yields_nothing(text):
 @given(st.integers(0, len(OLD)))
 def test_a_document_cut_off_anywhere_is_read_as_far_as_it_goes(place):
     root = xml_tree.parse(OLD[:place].encode()).root
-    found = [] if root is None else xml.read(root, "x", timezone.utc).nodes
+    found = [] if root is None else xml.read(root, "x", UTC).nodes
     begun = re.findall(r"<node [^>]*>", OLD[:place].partition("<nodes>")[2].partition("</nodes>")[0])
     assert [node.name for node in found] == [re.search('name="(.*?)"', tag)[1] for tag in begun]
 
@@ -189,7 +189,7 @@ def test_no_value_raises_an_exception(name, value):
         for element in root.iter():
             if name in element.attrib:
                 element.attrib[name] = value
-        xml.read(root, "x", timezone.utc)
+        xml.read(root, "x", UTC)
 
 
 @pytest.mark.parametrize(

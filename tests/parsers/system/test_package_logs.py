@@ -1,5 +1,5 @@
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 from itertools import combinations
 from shutil import which
 
@@ -10,7 +10,7 @@ from parsers.system import package_logs
 from parsers.system.local_times import NodeTime
 
 TOKYO = timezone(timedelta(hours=9))
-NOW = NodeTime(TOKYO, int(datetime(2025, 1, 10, tzinfo=timezone.utc).timestamp()) * 10**6)
+NOW = NodeTime(TOKYO, int(datetime(2025, 1, 10, tzinfo=UTC).timestamp()) * 10**6)
 LOGS = {
     "dpkg": (
         """2024-11-23 02:01:34 startup archives unpack

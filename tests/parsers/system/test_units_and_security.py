@@ -1,6 +1,6 @@
 """Units, security modules and the other facts of a machine, from the bundles of each collector."""
 
-from datetime import timezone
+from datetime import UTC
 
 import pytest
 
@@ -104,7 +104,7 @@ def test_these_files_of_a_sosreport_are_opened(path, name):
 
 def test_supportconfig_has_the_configuration_of_drbd():
     text = sections(("/etc/drbd.d/r0.res", "resource r0 {\n net { protocol A; }\n}\n"))
-    (facts,) = read_document(text.encode(), None, "drbd.txt", timezone.utc).facts
+    (facts,) = read_document(text.encode(), None, "drbd.txt", UTC).facts
     assert facts.drbd_resources[0].options[0][:2] == ("protocol", "A")
 
 
@@ -113,7 +113,7 @@ def test_the_hundreds_of_units_in_a_supportconfig_are_all_read():
         (f"/bin/systemctl show 'u{n}.service' | sort", SHOP.replace("shop", f"u{n}") + "A=b\n" * 300)
         for n in range(300)
     ]
-    document = read_document(sections(*parts).encode(), "sections", "systemd.txt", timezone.utc)
+    document = read_document(sections(*parts).encode(), "sections", "systemd.txt", UTC)
     assert (document.damage, len(document.facts[0].unit_settings)) == (None, 600)
 
 

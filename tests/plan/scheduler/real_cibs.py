@@ -48,7 +48,7 @@ def settled_cluster(text, folder):
         if b'class="stonith"' not in text:
             cluster.tool("crm_attribute", "--name", "stonith-enabled", "--update", "false")
         cluster.settle()
-    except (Restless, subprocess.CalledProcessError):
+    except Restless, subprocess.CalledProcessError:
         return None
     with cluster.edit() as cib:  # or else pcs would push its changes in an obsolete format
         cib.set("crm_feature_set", "3.16.1")

@@ -1,8 +1,8 @@
 """Lines of a system log around a failure at noon."""
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
-NOON = datetime(2026, 11, 23, 12, tzinfo=timezone.utc)
+NOON = datetime(2026, 11, 23, 12, tzinfo=UTC)
 
 
 def line(second, text, program="billing", node="node01"):

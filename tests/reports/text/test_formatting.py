@@ -1,4 +1,4 @@
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from hypothesis import given
@@ -17,7 +17,7 @@ from reports.text.formatting import (
     window_text,
 )
 
-TIME = datetime(2026, 11, 23, 2, 1, 35, 575_000, tzinfo=timezone.utc)
+TIME = datetime(2026, 11, 23, 2, 1, 35, 575_000, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(
@@ -76,7 +76,7 @@ def test_a_window_names_its_date_once_or_twice():
 
 @given(st.integers(min_value=-62_135_596_800_000_000, max_value=253_402_300_799_999_999))
 def test_microseconds_are_kept(time_us):
-    since = utc(time_us) - datetime(1970, 1, 1, tzinfo=timezone.utc)
+    since = utc(time_us) - datetime(1970, 1, 1, tzinfo=UTC)
     assert since // timedelta(microseconds=1) == time_us
 
 

@@ -1,6 +1,6 @@
 """A large cluster over months, for what must hold of timelines of any size."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ha_report.cluster.model.core import FailedOperation, NodeState, ResourceState, Source
 from tests.reports.sample_data import BEGIN_US, cluster_data, event, log, result
@@ -31,7 +31,7 @@ def failures_of(events):
     return [
         FailedOperation(
             monitor.resource, "ocf:heartbeat:IPaddr2", "monitor", 10_000, monitor.node, None, 7, "not running", "complete", None,
-            datetime.fromtimestamp(monitor.time_us / 1_000_000, timezone.utc), (Source(monitor.file, monitor.line),),
+            datetime.fromtimestamp(monitor.time_us / 1_000_000, UTC), (Source(monitor.file, monitor.line),),
         )
         for monitor in events
         if monitor.operation == "monitor" and monitor.rc == 7

@@ -1,4 +1,4 @@
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -145,7 +145,7 @@ def test_a_snapshot_taken_soon_after_shows_how_it_ended():
     shown = Snapshot("crm_mon.txt", "crm_mon-text", BEGIN_US + 12_000_000)
     late = Snapshot("later.txt", "crm_mon-text", BEGIN_US + 3_600_000_000)
     made = timeline_of(cluster_data([start(0, "node01"), stop(8, "node01")], snapshots=[shown, late]))
-    assert made.end == datetime(2026, 11, 23, 2, 1, 12, tzinfo=timezone.utc)
+    assert made.end == datetime(2026, 11, 23, 2, 1, 12, tzinfo=UTC)
 
 
 def test_letters_begin_with_the_nodes_that_have_a_lane():

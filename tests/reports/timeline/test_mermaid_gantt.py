@@ -1,7 +1,7 @@
 """The chart for tickets: each line must be one that the grammar of Mermaid's gantt reads as it is meant."""
 
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -10,7 +10,7 @@ from reports.content.report_data import Bar, Lane, Mark
 from reports.markdown.mermaid_gantt import gantt, tick_interval
 from reports.text.language import LANGUAGES, language_of
 
-BEGIN = datetime(2026, 11, 23, 1, tzinfo=timezone.utc)
+BEGIN = datetime(2026, 11, 23, 1, tzinfo=UTC)
 TIME = r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}"
 TASK = re.compile(
     rf"    (?P<text>[^:;#%\n]+) :(?P<tags>crit|done|active|active, crit|milestone, crit), (?P<begin>{TIME}), (?P<end>{TIME})"

@@ -1,6 +1,6 @@
 """The verdict on a port beside the peers' rules, and the commands for firewalld and ufw."""
 
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 import pytest
 
@@ -93,7 +93,7 @@ def test_a_node_lacks_a_rule_only_if_that_keeps_out_whom_its_peer_admits(tmp_pat
 
 @pytest.mark.parametrize(("result", "access"), [(EMPTY, Access.OPEN), (FAILED, Access.UNKNOWN)])
 def test_a_node_without_rules_is_open_only_if_the_collector_could_list_them(tmp_path, result, access):
-    now, record = datetime.now(timezone.utc), NodeRecord("oak", COMPLETE, items=[ItemRecord("firewall.txt", result)])
+    now, record = datetime.now(UTC), NodeRecord("oak", COMPLETE, items=[ItemRecord("firewall.txt", result)])
     Manifest(version="1", cluster=None, begin=now, end=now, created=now, nodes=[record]).save(tmp_path)
     with cluster(tmp_path, "") as data:
         assert port_access(data, "oak", *WEB).access is access
