@@ -4,13 +4,11 @@ hb_report, crm report, crm_report, sos and supportconfig pack what they collect 
 Formats: POSIX.1-2017 pax and ustar, and GNU tar's manual, "Tar Internals".
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 import tarfile
 import zlib
-from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, Self, cast
 
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacker
@@ -19,8 +17,6 @@ from ha_report.common.safe_regex import lazy_compile
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-    from typing_extensions import Self
 
 SKIP_LIMIT_FACTOR = 10  # skipped members use no disk, so their limit is this many times higher
 CHUNK_BYTES = 1 << 20
@@ -38,12 +34,10 @@ class _Header(tarfile.TarInfo):
     """A member's header.  A damaged one is an error; tarfile would take it for the end of the archive."""
 
     @classmethod
-    def frombuf(cls, buf: bytes | bytearray, encoding: str, errors: str) -> Self:
+    def fromtarfile(cls, archive: tarfile.TarFile) -> Self:
         try:
-            return super().frombuf(buf, encoding, errors)
-        except tarfile.HeaderError as error:
-            if len(buf) < BLOCK or not any(buf):
-                raise  # cut off, or the end mark
+            return super().fromtarfile(archive)
+        except tarfile.InvalidHeaderError as error:  # type: ignore[attr-defined]  # the stubs lack it
             raise StopUnpacking("a header is damaged") from error
 
 
