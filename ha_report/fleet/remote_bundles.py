@@ -23,7 +23,7 @@ NODE_FILES = re.compile(
     r"|crm_configure|pcs[_-]|sysinfo|corosync\.conf|ha\.cf)"
 )
 # The metadata keys by which the various file systems show that a file has changed.
-CHANGE_KEYS = ("ETag", "etag", "mtime", "LastModified", "last_modified", "updated", "md5Hash", "created")
+CHANGE_KEYS = ("ETag", "etag", "mtime", "LastModified", "last_modified", "updated", "md5Hash")
 
 
 class RemoteBundle(NamedTuple):

@@ -137,13 +137,20 @@ def test_a_remote_bundle_is_copied_in_full_and_cleaned_up(memory):
     assert not path.exists()
 
 
-def test_a_changed_remote_bundle_has_a_new_stamp(memory):
-    put(memory, "/b/one/node01/ha-log", "first")
-    [before] = find_bundles("memory://b")
-    put(memory, "/b/one/node01/ha-log", "other")
-    [after] = find_bundles("memory://b")
+def test_a_changed_remote_bundle_has_a_new_stamp(tmp_path):
+    log(tmp_path / "one/node01/ha-log")
+    [before] = find_bundles(tmp_path.as_uri())
+    os.utime(tmp_path / "one/node01/ha-log", (1, 1))
+    [after] = find_bundles(tmp_path.as_uri())
     assert (before.size_bytes, before.name) == (after.size_bytes, after.name)
     assert before.stamp != after.stamp
+
+
+def test_a_time_of_creation_is_no_stamp(memory):
+    """It stays the same when a file is overwritten."""
+    put(memory, "/b/one/node01/ha-log")
+    [found] = find_bundles("memory://b")
+    assert found.stamp is None
 
 
 def test_bundles_are_read_from_a_web_server(tmp_path, web_server):

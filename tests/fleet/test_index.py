@@ -126,9 +126,14 @@ def test_a_remote_bundle_is_read_through_fsspec(tmp_path, write_bundle):
         system.put(str(write_bundle("one")), "/b/one", recursive=True)
         [done] = index(tmp_path / "index", "memory://b")
         assert (done.name, done.cluster, done.error) == ("memory:///b/one", "shop", None)
-        assert index(tmp_path / "index", "memory://b") == []
     finally:
         system.rm("/", recursive=True)
+
+
+def test_an_unchanged_remote_bundle_is_not_read_again(tmp_path, write_bundle):
+    url = write_bundle("one").as_uri()
+    assert len(index(tmp_path / "index", url)) == 1
+    assert index(tmp_path / "index", url) == []
 
 
 def test_a_broken_bundle_is_a_row_with_its_error(tmp_path, write_bundle):
