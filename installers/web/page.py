@@ -25,7 +25,7 @@ NATIVE_CODE = ("numpy*", "pandas*", "**/*.so", "**/*.c")
 
 def build_page(wheel: Path, version: str, scratch: Path, dist: Path) -> Path:
     """Build the page into `dist`."""
-    require("npm", "Install Node.js 18 or later, with npm.")
+    require("npm", "Install Node.js 26 or later, with npm.")
     scratch.mkdir()
     for name in ("package.json", "package-lock.json", "precompile.mjs", "precompile.py"):
         shutil.copy(HERE / name, scratch)
