@@ -14,13 +14,13 @@ from tests.support.paths import ROOT
 FAST = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]["fast"]
 USUAL = {
     "implementation_name": "cpython",
-    "python_version": "3.12",
+    "python_version": "3.15",
     "sys_platform": "linux",
     "platform_machine": "x86_64",
     "platform_version": "#1 SMP PREEMPT_DYNAMIC",
 }
 ALPINE = {"platform_version": "#1-Alpine SMP PREEMPT_DYNAMIC"}
-PYTHONS = [f"3.{minor}" for minor in range(10, 16)]
+PYTHONS = ["3.14", "3.15"]
 PLATFORMS = {  # how the name of a wheel for each ends
     **{("linux", name): f"manylinux*_{name}" for name in ("x86_64", "aarch64", "ppc64le", "s390x", "i686", "armv7l")},
     ("darwin", "arm64"): "macosx_*_[au][rn][mi]*",  # arm64 or universal2
@@ -42,7 +42,7 @@ def test_a_usual_machine_gets_all_packages():
 @pytest.mark.parametrize(
     "environment",
     [
-        {"python_version": "3.15"},
+        {"python_version": "3.16"},
         {"implementation_name": "pypy"},
         {"sys_platform": "freebsd14"},
         {"platform_machine": "loongarch64"},

@@ -54,20 +54,20 @@ def test_an_old_python_gets_one_line_with_the_way_out(old_python):
     done = run("python3", "-m", "ha_report", cwd=ROOT, env=old_python)
     [line] = done.stderr.splitlines()
     assert done.returncode == 1
-    assert "needs Python 3.10 or later, and this is 3.6" in line
+    assert "needs Python 3.14 or later, and this is 3.6" in line
     assert "portable tarball" in line
 
 
 def test_make_reports_an_old_python_before_any_setup(old_python, tmp_path):
     done = run("make", "demo", f"VENV={tmp_path}/venv", cwd=ROOT, env=old_python)
-    assert done.stderr.startswith("ha-report needs Python 3.10 or later")
+    assert done.stderr.startswith("ha-report needs Python 3.14 or later")
     assert not (tmp_path / "venv").exists()
 
 
 def test_make_picks_a_newer_python(old_python, tmp_path):
-    (tmp_path / "python3.12").symlink_to(sys.executable)
+    (tmp_path / "python3.15").symlink_to(sys.executable)
     done = run("make", "--dry-run", "demo", f"VENV={tmp_path}/venv", cwd=ROOT, env=old_python)
-    assert "python3.12 -m venv" in done.stdout
+    assert "python3.15 -m venv" in done.stdout
 
 
 @pytest.mark.long
