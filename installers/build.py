@@ -8,7 +8,6 @@ What several of them need is made once.
 import argparse
 import hashlib
 import shutil
-import subprocess
 import sys
 from functools import cached_property
 from importlib.metadata import distributions
@@ -17,13 +16,12 @@ from tempfile import TemporaryDirectory
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from installers import system_package
-from installers.portable.tarball import build_tarball
+from installers.portable.tarball import build_folder, build_tarball
 from installers.programs import ROOT, locked_versions, require_locked, run
 from installers.web.page import build_page
 
-SYSTEM_PYTHON = "/usr/bin/python3"  # that a Debian or RPM package is for
 # No command needs them, only `ha_report.load`; they are four fifths of the size.
-FOR_NOTEBOOKS = {"numpy", "pandas", "pytz"}
+FOR_NOTEBOOKS = {"numpy", "pandas"}
 # Compiled packages are for one version of Python.  This runs before shiv's own code, which old versions cannot read.
 VERSION_CHECK = """import sys
 found = "%d.%d" % sys.version_info[:2]
@@ -63,47 +61,43 @@ class Builder:
         """Build the wheel."""
         return Path(shutil.copy(self.built_wheel, self.dist))
 
+    @cached_property
+    def portable_folder(self) -> Path:
+        """The program with its own Python, as the tarball, the deb and the rpm hold it."""
+        return build_folder(self.built_wheel, self.scratch / "portable")
+
     def portable(self) -> Path:
         """Build the tarball that has its own Python."""
-        return build_tarball(self.built_wheel, self.version, self.scratch / "portable", self.dist)
+        return build_tarball(self.portable_folder, self.version, self.dist)
 
     def web(self) -> Path:
         """Build the page that runs the program in a browser."""
         return build_page(self.built_wheel, self.version, self.scratch / "web", self.dist)
 
-    def wheels(self, python: str) -> Path:
-        """Return a folder with all wheels that an interpreter needs, as the lock pins them."""
-        folder = self.scratch / f"wheels-{version_of(python)}"
-        if not folder.exists():
-            constraints = self.scratch / "constraints.txt"
-            constraints.write_text(locked_versions())
-            pinned = ("--only-binary", ":all:", "--constraint", constraints)
-            pip(python, "download", *pinned, "--dest", folder, f"{self.built_wheel}[fast]")
-            for wheel in folder.iterdir():
-                if wheel.name != self.built_wheel.name:
-                    require_locked(wheel)
-        return folder
-
-    def site(self, python: str, name: str, without: set[str]) -> Path:
-        """Return a new folder with ha-report and the packages that it needs, but for some."""
-        installed = self.scratch / f"installed-{version_of(python)}"
-        if not installed.exists():
-            offline = ("--no-index", "--find-links", self.wheels(python))
-            pip(python, "install", "--no-compile", *offline, "--target", installed, f"{self.built_wheel}[fast]")
-            remove_packages(installed, FOR_NOTEBOOKS)
-        folder = Path(shutil.copytree(installed, self.scratch / name))
-        remove_packages(folder, without)
+    @cached_property
+    def wheels(self) -> Path:
+        """A folder with all wheels that this interpreter needs, as the lock pins them."""
+        folder, constraints = self.scratch / "wheels", self.scratch / "constraints.txt"
+        constraints.write_text(locked_versions())
+        pinned = ("--only-binary", ":all:", "--constraint", constraints)
+        pip("download", *pinned, "--dest", folder, f"{self.built_wheel}[fast]")
+        for wheel in folder.iterdir():
+            if wheel.name != self.built_wheel.name:
+                require_locked(wheel)
         return folder
 
     def wheelhouse(self) -> Path:
         """Build the folder from which pip installs without a registry."""
-        return Path(shutil.copytree(self.wheels(sys.executable), self.dist / "wheelhouse", dirs_exist_ok=True))
+        return Path(shutil.copytree(self.wheels, self.dist / "wheelhouse", dirs_exist_ok=True))
 
     def pyz(self) -> Path:
         """Build the single file, which needs the version of Python that builds it."""
-        version = version_of(sys.executable)
+        version = f"{sys.version_info.major}.{sys.version_info.minor}"
         unchecked, product = self.scratch / "shiv.pyz", self.dist / "ha-report.pyz"
-        site = self.site(sys.executable, "pyz", without=set())
+        site = self.scratch / "pyz"
+        offline = ("--no-index", "--find-links", self.wheels)
+        pip("install", "--no-compile", *offline, "--target", site, f"{self.built_wheel}[fast]")
+        remove_packages(site, FOR_NOTEBOOKS)
         run(
             sys.executable, "-m", "shiv.cli", "--site-packages", site, "--entry-point", "ha_report.__main__:main",
             "--uncompressed", "--reproducible", "--output-file", unchecked,
@@ -119,23 +113,17 @@ class Builder:
         return product
 
     def deb(self) -> Path:
-        """Build the package for Debian and Ubuntu, of the release that this machine runs."""
-        return system_package.build_deb(self.tree, self.package, self.dist)
+        """Build the package for Debian and Ubuntu."""
+        return system_package.build_deb(self.tree, self.version, self.dist)
 
     def rpm(self) -> Path:
-        """Build the package for distributions with RPM, of the release that this machine runs."""
-        return system_package.build_rpm(self.tree, self.package, self.dist)
-
-    @cached_property
-    def package(self) -> system_package.Package:
-        """What the packages of both kinds say of themselves."""
-        return system_package.Package(self.version, version_of(SYSTEM_PYTHON))
+        """Build the package for distributions with RPM."""
+        return system_package.build_rpm(self.tree, self.version, self.dist)
 
     @cached_property
     def tree(self) -> Path:
         """The files of a package, at their places below a folder."""
-        site = self.site(SYSTEM_PYTHON, "system", without=system_package.FROM_DISTRIBUTION)
-        return system_package.tree(site, self.scratch / "tree")
+        return system_package.tree(self.portable_folder, self.scratch / "tree")
 
 
 def remove_packages(site: Path, names: set[str]) -> None:
@@ -149,15 +137,9 @@ def remove_packages(site: Path, names: set[str]) -> None:
             folder.rmdir()
 
 
-def version_of(python: str) -> str:
-    """Return the version of an interpreter, such as 3.11."""
-    ask = "import sys; print('%d.%d' % sys.version_info[:2])"
-    return subprocess.run([python, "-c", ask], check=True, capture_output=True, text=True).stdout.strip()
-
-
-def pip(python: str, *arguments: object) -> None:
-    """Run pip for an interpreter, which needs none of its own."""
-    run(sys.executable, "-m", "pip", "--python", python, "--quiet", "--disable-pip-version-check", *arguments)
+def pip(*arguments: object) -> None:
+    """Run pip quietly."""
+    run(sys.executable, "-m", "pip", "--quiet", "--disable-pip-version-check", *arguments)
 
 
 def write_checksums(products: list[Path], dist: Path) -> Path:

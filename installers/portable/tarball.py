@@ -1,4 +1,7 @@
-"""Builds the portable tarball: ha-report with conda-forge's Python, pandas and the extra `fast`."""
+"""Builds the portable tarball: ha-report with conda-forge's Python, pandas and the extra `fast`.
+
+The deb and the rpm hold the same folder.
+"""
 
 import json
 import platform
@@ -10,13 +13,15 @@ from pathlib import Path
 from installers.programs import install_locked, remove, require, run
 
 HERE = Path(__file__).parent
-PYTHON = "3.12"
+PYTHON = "3.15"
 STANDARD_LIBRARY = f"lib/python{PYTHON}"
 # Python finds them by its RPATH, as do the modules that it loads.  pandas cannot do without libstdc++.
-LIBRARIES = "libbz2.so.1.0 libexpat.so.1 libffi.so.8 libgcc_s.so.1 liblzma.so.5 libstdc++.so.6 libz.so.1".split()
-UNUSED_PACKAGES = "config-* curses dbm ensurepip idlelib lib2to3 pydoc_data sqlite3 test tkinter turtle* venv".split()
+LIBRARIES = """
+libbz2.so.1.0 libexpat.so.1 libffi.so.8 libgcc_s.so.1 liblzma.so.5 libmpdec.so.4 libstdc++.so.6 libz.so.1 libzstd.so.1
+""".split()
+UNUSED_PACKAGES = "config-* curses dbm ensurepip idlelib pydoc_data sqlite3 test tkinter turtle* venv".split()
 # Their libraries are left out.  Only ssh makes connections, and hashlib has its own code for use without OpenSSL.
-UNUSED_EXTENSIONS = "_crypt _curses _hashlib _sqlite3 _ssl _tkinter _uuid nis readline *test xx _xx".split()
+UNUSED_EXTENSIONS = "_curses _hashlib _sqlite3 _ssl _tkinter _uuid readline *test xx _xx".split()
 FOR_DEVELOPERS = ("**/tests", "**/*.pyi", "**/*.pyx", "**/*.pxd", "**/*.[ach]", "numpy/f2py")
 LOAD_COMMANDS = """
 import pandas, ha_report.commands.main as commands
@@ -25,10 +30,10 @@ for name in commands.COMMANDS:
 """
 
 
-def build_tarball(wheel: Path, version: str, scratch: Path, dist: Path) -> Path:
-    """Build the tarball into `dist`."""
+def build_folder(wheel: Path, scratch: Path) -> Path:
+    """Build the folder that runs from anywhere, below `scratch`."""
     if (sys.platform, platform.machine()) != ("linux", "x86_64"):
-        sys.exit("The portable tarball is for x86-64 Linux, and has to be built there.")
+        sys.exit("The tarball, the deb and the rpm are for x86-64 Linux, and have to be built there.")
     require("micromamba", "It is one file: see https://mamba.readthedocs.io, under Micromamba Installation.")
     require("strip", "Install the package binutils.")
     conda, tree = scratch / "conda", scratch / "ha-report"
@@ -37,8 +42,13 @@ def build_tarball(wheel: Path, version: str, scratch: Path, dist: Path) -> Path:
     _add_program(wheel, tree)
     _strip(tree)
     _compile(tree)
+    return tree
+
+
+def build_tarball(tree: Path, version: str, dist: Path) -> Path:
+    """Pack the result of `build_folder` into `dist`."""
     product = dist / f"ha-report-{version}-linux-x86_64.tar.xz"
-    with tarfile.open(product, "w:xz", preset=1) as tar:  # gzip gives more than 45 MB, and higher presets are slow
+    with tarfile.open(product, "w:xz", preset=3) as tar:  # preset 1 gives more than 45 MB, and higher ones are slow
         tar.add(tree, tree.name, filter=_owned_by_root)
     return product
 

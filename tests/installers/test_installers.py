@@ -126,7 +126,7 @@ cd /tmp
 export DEBIAN_FRONTEND=noninteractive
 apt-get install --quiet --yes --no-install-recommends ./*.deb
 clean() { env -i HOME=/tmp PATH=/usr/bin:/bin LANG=C.UTF-8 "$@"; }
-[ -z "$(dpkg --verify ha-report | grep /usr/lib/)" ]
+[ -n "$(find /usr/lib/ha-report -name 'main.*.pyc')" ]
 clean ha-report --version
 clean ha-report demo
 clean ha-report analyze nic -o given
@@ -138,8 +138,10 @@ grep -q 'install ha-report with pipx' refused
 zcat /usr/share/man/man1/ha-report-collect.1.gz | grep -q 'ask..password'
 clean bash -c '. /usr/share/bash-completion/completions/ha-report
 COMP_WORDS=(ha-report ana) COMP_CWORD=1; _ha_report_completion ha-report; [ "${COMPREPLY[*]}" = analyze ]'
+[ -z "$(dpkg --verify ha-report | grep -e /usr/lib/ -e /usr/bin/)" ]
 apt-get purge --quiet --yes ha-report
 [ ! -e /usr/lib/ha-report ]
+[ ! -L /usr/bin/ha-report ]
 """
 
 
@@ -156,11 +158,22 @@ def test_lintian_finds_no_error_in_the_debian_package(products):
     run("lintian", "--fail-on", "error", package)
 
 
+def test_the_debian_package_needs_only_glibc_and_has_the_licences_of_what_it_includes(products, tmp_path):
+    [package] = products.glob("*.deb")
+    assert run("dpkg-deb", "--field", package, "Depends") == "libc6 (>= 2.28)\n"
+    run("dpkg-deb", "--extract", package, tmp_path)
+    assert "/usr/lib/ha-report/licenses/" in (tmp_path / "usr/share/doc/ha-report/copyright").read_text()
+    licensed = {path.parent.name.split("-")[0] for path in tmp_path.glob("usr/lib/ha-report/licenses/*/*")}
+    assert licensed >= {"ha_report", "python", "pandas", "click", "zstd"}
+
+
 def test_the_libraries_in_the_debian_package_have_the_versions_of_the_lock(products, tmp_path):
     [package] = products.glob("*.deb")
     run("dpkg-deb", "--extract", package, tmp_path)
-    included = distributions(path=[str(tmp_path / "usr/lib/ha-report")])
-    pins = {f"{re.sub('[._]', '-', each.name)}=={each.version}" for each in included if each.name != "ha-report"}
+    included = distributions(path=[str(tmp_path / "usr/lib/ha-report/lib/ha-report")])
+    pins = {
+        f"{re.sub('[._]', '-', each.name).lower()}=={each.version}" for each in included if each.name != "ha-report"
+    }
     assert pins
     assert pins <= set((ROOT / "requirements-dev.txt").read_text().split())
 
@@ -173,7 +186,8 @@ def test_the_package_for_rpm_has_the_same_files(products, tmp_path):
     shutil.rmtree(tmp_path / "usr/share/doc")  # what Debian's policy asks for
     files = {f"/{path.relative_to(tmp_path)}" for path in tmp_path.rglob("*") if path.is_file() and path.suffix}
     assert files <= set(run("rpm", "--query", "--list", "--package", rpm).splitlines())
-    assert "python(abi) = 3." in run("rpm", "--query", "--requires", "--package", rpm)
+    required = run("rpm", "--query", "--requires", "--package", rpm).splitlines()
+    assert {name for name in required if not name.startswith("rpmlib(")} == {"/bin/sh", "glibc >= 2.28"}
 
 
 @pytest.mark.skipif(not shutil.which("groff"), reason="groff checks the manual pages")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from installers.portable.tarball import build_tarball
+from installers.portable.tarball import build_folder
 from tests.installers.morning_demo import MORNING_DEMO, check_morning
 
 pytestmark = [pytest.mark.installers, pytest.mark.long]
@@ -78,6 +78,12 @@ def test_pandas_and_the_fast_packages_load_with_glibc_2_28(root):
     assert run_in(root, f"{FOLDER}/bin/python", "-c", code) == "glibc 2.28 3\n"
 
 
+def test_each_compiled_module_of_python_finds_its_libraries(root):
+    modules = [path.name.partition(".")[0] for path in root.glob("any folder/*/lib/python*/lib-dynload/*.so")]
+    assert {"_decimal", "_zstd"} <= set(modules)
+    run_in(root, f"{FOLDER}/bin/python", "-c", f"import {', '.join(modules)}")
+
+
 @pytest.mark.parametrize(
     ("command", "printed"),
     [
@@ -100,6 +106,7 @@ def test_each_part_has_its_licence(root):
     licensed = {part.name.split("-")[0] for part in (folder / "licenses").iterdir() if any(part.iterdir())}
     packages = {package.name.split("-")[0] for package in folder.glob("lib/ha-report/*.dist-info")}
     assert licensed >= {*packages, "ha_report", "pandas", "python", "libstdcxx", "libgcc", "liblzma", "libffi"}
+    assert licensed >= {"libmpdec", "zstd"}
 
 
 def test_ssh_gets_the_same_environment_as_from_an_installation(root, tmp_path):
@@ -125,4 +132,4 @@ def test_the_settings_of_another_python_are_ignored(root, tmp_path):
 def test_without_micromamba_the_build_says_how_to_get_it(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path))
     with pytest.raises(SystemExit, match=r"needs micromamba.*Installation"):
-        build_tarball(tmp_path / "a.whl", "1", tmp_path, tmp_path)
+        build_folder(tmp_path / "a.whl", tmp_path)

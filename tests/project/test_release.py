@@ -64,13 +64,13 @@ def test_the_rpm_reaches_a_checkout_on_another_file_system_as_in_a_container(tmp
     (tmp_path / "site").mkdir()
     files = system_package.tree(tmp_path / "site", tmp_path / "tree")
     with TemporaryDirectory(dir="/dev/shm") as dist:
-        assert system_package.build_rpm(files, system_package.Package("1.2.0", "3.12"), Path(dist)).is_file()
+        assert system_package.build_rpm(files, "1.2.0", Path(dist)).is_file()
 
 
 @pytest.mark.skipif(not (shutil.which("dpkg") and shutil.which("rpm")), reason="dpkg and rpm compare the versions")
 def test_dpkg_and_rpm_sort_versions_as_python_does():
     ascending = "1.2.0.dev1 1.2.0a1 1.2.0rc1 1.2.0rc1.post3+ga1b2 1.2.0rc2 1.2.0 1.2.0.post1+gb2 1.2.1rc1".split()
-    for older, newer in pairwise(system_package.Package(version, "3.12").sortable_version for version in ascending):
+    for older, newer in pairwise(map(system_package.sortable, ascending)):
         subprocess.run(["dpkg", "--compare-versions", older, "lt", newer], check=True)
         assert system_package.output("rpm", "--eval", f'%{{lua:print(rpm.vercmp("{older}", "{newer}"))}}') == "-1"
 
@@ -80,8 +80,7 @@ def test_dpkg_and_rpm_sort_versions_as_python_does():
 def test_a_candidate_has_a_tilde_in_its_packages_but_not_in_their_names(tmp_path):
     (tmp_path / "site").mkdir()
     files = system_package.tree(tmp_path / "site", tmp_path / "tree")
-    candidate = system_package.Package("1.2.0rc1", "3.12")
-    deb, rpm = (build(files, candidate, tmp_path) for build in (system_package.build_deb, system_package.build_rpm))
+    deb, rpm = (build(files, "1.2.0rc1", tmp_path) for build in (system_package.build_deb, system_package.build_rpm))
     assert system_package.output("dpkg-deb", "--field", deb, "Version") == "1.2.0~rc1"
     assert system_package.output("rpm", "--query", "--queryformat", "%{VERSION}", "--package", rpm) == "1.2.0~rc1"
     assert deb.name.startswith("ha-report_1.2.0rc1_")
