@@ -24,7 +24,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.10", "3.13", "3.14"]
+        python: ["3.14", "3.15"]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -45,6 +45,9 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: .python-version
       - run: make newest
       - run: make test PARTS="quick long cases" ARGS="-m 'not long'"
 
@@ -53,7 +56,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     container:
-      image: debian:12
+      image: python:3.14-bookworm
       options: --privileged --init --shm-size 4g # the tests create namespaces and mount small disks
     env:
       LANG: C.UTF-8
@@ -70,16 +73,17 @@ jobs:
           || '["quick", "long", "cases", "cluster", "browser", "installers"]'
           ) }}
     steps:
-      - name: Install what the actions need
+      - name: Let git read the checkout
         run: |
-          apt-get update -q
-          apt-get install -q --yes --no-install-recommends bzip2 ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           git config --system --add safe.directory "$GITHUB_WORKSPACE/.git"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -91,7 +95,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: debian:12
+      image: python:3.14-bookworm
       options: --privileged --init --shm-size 4g
     env:
       LANG: C.UTF-8
@@ -99,13 +103,16 @@ jobs:
       - name: Install what the actions need
         run: |
           apt-get update -q
-          apt-get install -q --yes --no-install-recommends bzip2 ca-certificates git zstd
+          apt-get install -q --yes --no-install-recommends zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           git config --system --add safe.directory "$GITHUB_WORKSPACE/.git"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -116,7 +123,7 @@ jobs:
           path: build/journals
           key: weekly-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: weekly-${{ github.run_id }}-
-      - run: make weekly RESUME=1 PYTHON=/usr/bin/python3
+      - run: make weekly RESUME=1
         timeout-minutes: 330 # leaves time to save the journal
       - uses: actions/cache/save@v4
         if: always()

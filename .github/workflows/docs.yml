@@ -25,6 +25,9 @@ jobs:
         with:
           fetch-depth: 0 # the version is derived from the history
           persist-credentials: false
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: .python-version
       - name: Look up the address of the site
         env:
           GH_TOKEN: ${{ github.token }}

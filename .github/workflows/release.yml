@@ -12,45 +12,33 @@ jobs:
     uses: ./.github/workflows/ci.yml
 
   build:
-    name: make ${{ matrix.targets }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    # A deb or rpm fits only the Python of the distribution that it is built on.
-    container: ${{ matrix.image }}
+    container: python:3.14-bookworm
     env:
       LANG: C.UTF-8
-    strategy:
-      matrix:
-        include:
-          - { system: debian, image: "debian:12", targets: dist deb }
-          - { system: almalinux, image: "almalinux:10", targets: rpm }
     steps:
-      - name: Install Debian's build tools
-        if: matrix.system == 'debian'
+      - name: Install rpmbuild
         run: |
           apt-get update -q
-          apt-get install -q --yes --no-install-recommends \
-            binutils bzip2 ca-certificates git make nodejs npm python3-venv xz-utils
-      - name: Install AlmaLinux's build tools
-        if: matrix.system == 'almalinux'
-        run: dnf install --assumeyes git-core make python3 rpm-build
+          apt-get install -q --yes --no-install-recommends rpm
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the version is derived from the history
           persist-credentials: false
-      - if: matrix.system == 'debian'
-        uses: mamba-org/setup-micromamba@v3
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: make venv
-      - run: make ${{ matrix.targets }}
+      - run: .venv/bin/python -m installers.build wheel portable web deb rpm
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.system }}
-          path: |
-            dist/*
-            !dist/SHA256SUMS
+          name: packages
+          path: dist/*
           if-no-files-found: error
 
   # The only job that may write. It installs no dependency and runs none of the packages.
@@ -68,8 +56,8 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v8
         with:
+          name: packages
           path: dist
-          merge-multiple: true
       - name: Check the packages, and write the checksums and the notes
         run: tools/prepare-release "${GITHUB_REF_NAME#v}" >notes.md
       - uses: actions/attest@v4
