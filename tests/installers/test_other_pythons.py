@@ -18,12 +18,14 @@ from tests.support.paths import ROOT
 pytestmark = pytest.mark.bulk
 
 WITHOUT_POSIX = """
-import json, os, shutil, signal, sys
+import importlib, json, os, shutil, signal, sys
 import numpy  # it calls os.uname, but only on Linux
 for name in "SIGHUP SIGALRM SIGVTALRM SIGKILL SIGPIPE setitimer".split():
     delattr(signal, name)
 for name in "O_NOFOLLOW O_NONBLOCK pread fork uname geteuid getuid sched_getaffinity statvfs chown".split():
     vars(os).pop(name, None)
+os.supports_dir_fd.clear()
+importlib.reload(shutil)  # it chooses by that set how to remove folders
 sys.modules.update(dict.fromkeys("fcntl grp pwd resource syslog termios".split()))
 from ha_report.__main__ import main
 for sys.argv[1:] in json.loads(sys.argv[1]):
