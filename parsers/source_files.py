@@ -17,6 +17,8 @@ from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout
 
 _MAX_DEPTH = 8  # directory levels of an archive that are searched for a bundle
 
+type _Identity = tuple[int, int, Path | None]  # of a file: its device, inode and, if it has hard links, directory
+
 
 class Bundle(NamedTuple):
     """A directory that a known collector wrote."""
@@ -74,16 +76,16 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     source itself is a link, it is followed anywhere, since the user chose it.  Links in a directory are followed only
     within the directory.
     """
-    names_by_inode: dict[tuple[int, int], str] = {}
+    first_names: dict[_Identity, str] = {}
     if not source.is_dir():
-        yield _found_file(source, name or str(source), None, names_by_inode)
+        yield _found_file(source, name or str(source), None, first_names)
         return
     root = source.resolve()
     for path, bundles in _walk(source):
         kinds = [bundle.kind_of(path) for bundle in bundles]
         is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
         if UNRELATED not in kinds and not is_unit_alias:
-            found = _found_file(source / path, str(Path(name, path)), root, names_by_inode)
+            found = _found_file(source / path, str(Path(name, path)), root, first_names)
             yield found._replace(kind=kinds[-1] if kinds else BY_CONTENT, bundles=bundles)
         elif unopened is not None:
             unopened[bundles[0].top_level_entry(path)] += 1
@@ -104,7 +106,7 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         yield from ((folder + name, bundles) for name in sorted(files))
 
 
-def _found_file(path: Path, name: str, root: Path | None, names_by_inode: dict[tuple[int, int], str]) -> FoundFile:
+def _found_file(path: Path, name: str, root: Path | None, first_names: dict[_Identity, str]) -> FoundFile:
     """Return a file with its earlier name if it was found before, or the reason if it cannot be opened."""
     try:
         if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
@@ -116,7 +118,9 @@ def _found_file(path: Path, name: str, root: Path | None, names_by_inode: dict[t
             return FoundFile(path, name, unreadable="permission denied")
     except OSError as problem:
         return FoundFile(path, name, unreadable=problem.strerror or "a broken link")
-    first = names_by_inode.setdefault((status.st_dev, status.st_ino), name)
+    # Hard links between directories only save space, as after deduplication: each node still had its own file.
+    folder = path.resolve().parent if status.st_nlink > 1 else None
+    first = first_names.setdefault((status.st_dev, status.st_ino, folder), name)
     return FoundFile(path, name, same_as=None if first == name else first)
 
 

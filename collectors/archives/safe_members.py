@@ -224,17 +224,23 @@ class Unpacker(ABC):
         if original not in self.members:
             self.dangling[normpath(name)] = normpath(target)
             raise Refused(f"it is a link to {_printable(target)}, which is not an earlier member")
+        if original.parent != destination.parent:  # it is then read as a file of its own
+            self.count_implied_bytes(original.stat().st_size, "a hard link")
         os.link(original, destination)
         self.members[destination] = name
+
+    def count_implied_bytes(self, size: int, kind: str) -> None:
+        """Count contents that the archive does not hold towards its limits."""
+        if why := self.source.exceeded_limit(size):
+            raise BeyondLimit(f"it is {kind}, and with it {why}")
+        self.source.implied_bytes += size
 
     def write(self, archive: Any, member: tarfile.TarInfo, destination: Path) -> None:
         """Write the contents of `member`, up to damage."""
         if not member.isfile():
             raise Refused(f"it is not a file, directory or link (type {member.type!r})")
         if member.issparse():
-            if why := self.source.exceeded_limit(member.size):
-                raise BeyondLimit(f"it is sparse, and with it {why}")
-            self.source.holes += member.size
+            self.count_implied_bytes(member.size, "sparse")
         # Ignore the owner and mode, so that an untrusted archive cannot create a setuid program.
         with os.fdopen(os.open(destination, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
             self.members[destination] = member.name

@@ -30,7 +30,7 @@ class TarSource:
         self.stream = ahead or decompressed(file)
         self.position = 0  # in the tar
         self.header_limit = HEADER_BYTES  # a header must end before this position
-        self.holes = 0  # bytes of sparse files that are not in the tar
+        self.implied_bytes = 0  # of sparse files and hard links; they are not in the tar
         self.defect: str | None = None
 
     def read(self, size: int) -> bytes:
@@ -64,7 +64,7 @@ class TarSource:
 
     def exceeded_limit(self, more: int) -> str | None:
         """Return the limit that `more` additional bytes would exceed, as a message; None if they fit."""
-        unpacked = self.position + self.holes + more
+        unpacked = self.position + self.implied_bytes + more
         if unpacked > self.limits.total_bytes:
             return f"the archive unpacks to more than {self.limits.total_bytes} bytes, see --unpack-limit"
         if unpacked > max(self.limits.ratio_from_bytes, self.compressed_bytes() * self.limits.ratio):

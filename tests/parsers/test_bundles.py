@@ -20,6 +20,14 @@ def test_a_file_also_reached_by_a_link_is_read_once(tmp_path):
     assert [(file.name, file.same_as) for file in files_of(tmp_path, "")] == [("a", None), ("b", "a"), ("c", "a")]
 
 
+def test_deduplicated_files_of_two_nodes_are_both_read(tmp_path):
+    for node in ("node01", "node02"):
+        (tmp_path / node).mkdir()
+    (tmp_path / "node01/cib.xml").write_text("<cib/>")
+    os.link(tmp_path / "node01/cib.xml", tmp_path / "node02/cib.xml")
+    assert [file.same_as for file in files_of(tmp_path, "")] == [None, None]
+
+
 def test_a_link_out_of_the_bundle_is_named_and_not_followed(tmp_path):
     (tmp_path / "in").mkdir()
     (tmp_path / "secret").write_text("x")

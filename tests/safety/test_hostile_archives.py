@@ -128,6 +128,14 @@ def test_a_partly_readable_archive_is_never_reported_as_complete(opened, data, s
     assert said in opened(data)[0].damage
 
 
+@pytest.mark.parametrize(("folder", "refused"), [("a", 0), ("b", 1)])
+def test_hard_links_that_are_read_again_count_towards_the_limit(tmp_path, folder, refused):
+    links = (link(f"{folder}/{name}", "a/log", tarfile.LNKTYPE) for name in ("first", "second"))
+    (tmp_path / "archive").write_bytes(tar_of(member("a/log", bytes(400_000)), *links))
+    done = unpack(tmp_path / "archive", tmp_path / "into", UnpackLimits(total_bytes=1_000_000))
+    assert ["--unpack-limit" in refusal.why for refusal in done.refused] == [True] * refused
+
+
 def test_files_outside_the_destination_are_never_touched(tmp_path):
     """A link to where an automounter or a dead NFS server is would hold up whoever looks."""
     os.mkfifo(tmp_path / "outside")
