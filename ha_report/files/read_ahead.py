@@ -15,14 +15,8 @@ from ha_report.common.processes import has_threads
 from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compression_of
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
-_STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
 _BLOCK_BYTES, _MAX_BLOCKS = 1 << 20, 32
 _started_streams: dict[Path, ReadAhead] = {}
-
-
-class _LargeReadFile(io.FileIO):
-    def read(self, _size: int | None = -1, /) -> bytes:
-        return super().read(_STEP_BYTES)
 
 
 class ReadAhead:
@@ -61,7 +55,7 @@ class ReadAhead:
 
     def _decode(self, path: Path) -> None:
         try:
-            with _LargeReadFile(path) as file, DecompressedStream(file, "xz", fast=False) as stream:
+            with path.open("rb") as file, DecompressedStream(file, "xz", fast=False) as stream:
                 while not self._is_finished and (data := stream.read1(_BLOCK_BYTES)):
                     self._blocks.put((data, stream.compressed_bytes()))
             self._blocks.put((b"", path.stat().st_size))

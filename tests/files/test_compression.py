@@ -75,6 +75,27 @@ def intact_length(found):
     return next(wrong, len(found))
 
 
+@pytest.mark.parametrize("kind", ["bzip2", "xz"])
+def test_damage_in_a_later_stream_is_not_the_end(kind):
+    stream = PACK[kind](TEXT[:20_000])
+    for place in range(20, len(stream) - 20, 997):
+        garbled = stream[:place] + bytes([stream[place] ^ 0xFF]) + stream[place + 1 :]
+        found, defect = read(stream + garbled + stream, kind, fast=False)
+        assert found.startswith(TEXT[:20_000])
+        assert defect
+
+
+@pytest.mark.parametrize("padding", [0, 8, 1 << 18])
+def test_the_padding_between_xz_streams_is_skipped(padding):
+    padded = lzma.compress(b"line\n") + bytes(padding)
+    assert read(padded * 2, "xz", fast=False) == (b"line\nline\n", None)
+
+
+@pytest.mark.parametrize("kind", ["bzip2", "xz"])
+def test_other_data_after_the_last_stream_is_ignored(kind):
+    assert read(PACK[kind](b"line\n") + b"-- signature", kind, fast=False) == (b"line\n", None)
+
+
 def damaged(kind):
     """Yield packed contents that are cut off, changed, or longer than they should be."""
     packed, chance = PACK[kind](TEXT), random.Random(kind)  # noqa: S311 - as above
