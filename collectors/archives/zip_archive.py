@@ -4,6 +4,7 @@ Format: PKWARE's APPNOTE.TXT 6.3.10.
 """
 
 import contextlib
+import lzma
 import os
 import stat
 import tarfile
@@ -11,6 +12,7 @@ import time
 import zipfile
 import zlib
 from collections.abc import Iterator
+from compression import zstd
 from pathlib import Path
 from typing import Any, BinaryIO
 
@@ -25,8 +27,17 @@ _ZIP64_END_BYTES = 76  # the zip64 end record and its locator, which precede tha
 _CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
+_DECODER_ERRORS = (zlib.error, lzma.LZMAError, zstd.ZstdError, OSError)  # the last is that of bzip2
 # What zipfile raises for damaged members, and for kinds of compression that it does not know.
-_ZIP_ERRORS = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError, LookupError)
+_ZIP_ERRORS = (
+    zipfile.BadZipFile,
+    *_DECODER_ERRORS,
+    EOFError,
+    ValueError,
+    NotImplementedError,
+    RuntimeError,
+    LookupError,
+)
 
 
 class ZipSource(TarSource):

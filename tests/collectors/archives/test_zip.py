@@ -57,6 +57,16 @@ def test_an_escaping_member_is_refused_and_the_rest_is_kept(unpacked, member, wh
     assert files_below(done.root) == ["ha-log"]
 
 
+@pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, zipfile.ZIP_ZSTANDARD])
+def test_a_damaged_member_is_named_whatever_its_compression(unpacked, method):
+    data = bytearray(zip_of(("ha-log", LOG * 50), ("other", LOG), compression=method))
+    contents = 30 + len("ha-log")
+    data[contents + 4 : contents + 14] = b"\xff" * 10
+    done = unpacked(bytes(data))
+    assert "ha-log is damaged" in done.damage
+    assert (done.root / "other").read_bytes() == LOG
+
+
 def test_an_encrypted_member_is_named(unpacked):
     data = bytearray(zip_of(("ha-log", LOG), ("secret", b"x")))
     for mark, offset in ((b"PK\x03\x04", 6), (b"PK\x01\x02", 8)):
