@@ -40,10 +40,11 @@ def _from_json(lines: Lines) -> Iterator[NumberedLine]:
 def _json_entry(entry: list[NumberedLine]) -> Iterable[NumberedLine]:
     try:
         fields = json.loads("\n".join(text for _, text in entry))
+        texts = {name: value_text(value) for name, value in fields.items()}
     except ValueError, RecursionError:  # torn by a crash
         return entry
     line_number = next((number for number, text in entry if text.lstrip().startswith('"MESSAGE"')), entry[0][0])
-    return [(line_number, journal_line({name: value_text(value) for name, value in fields.items()}))]
+    return [(line_number, journal_line(texts))]
 
 
 def value_text(value: Any) -> str:

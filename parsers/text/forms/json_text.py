@@ -57,9 +57,9 @@ def _entry(line_number: int, value: Any) -> Entry | None:
     """Convert a JSON object to a log entry; None if it is not one."""
     if not isinstance(value, dict):
         return None
-    if "MESSAGE" in value and "__REALTIME_TIMESTAMP" in value:
-        return Entry(line_number, journal_line({name: value_text(item) for name, item in value.items()}))
     try:
+        if "MESSAGE" in value and "__REALTIME_TIMESTAMP" in value:
+            return Entry(line_number, journal_line({name: value_text(item) for name, item in value.items()}))
         fields = _flatten(value.get("_source") or value.get("result") or value)
     except RecursionError:
         return None

@@ -61,6 +61,13 @@ def test_a_json_pretty_entry_has_the_line_number_of_its_message(tmp_path):
     assert restored_in(tmp_path, saved) == (("journal-json",), [LINE, LINE], [5, 13])
 
 
+@pytest.mark.parametrize("layout", ["{0}\n{1}\n", "[\n{0},\n{0},\n{0},\n{1}\n]\n"], ids=["lines", "list"])
+def test_a_deeply_nested_entry_does_not_stop_the_others(tmp_path, layout):
+    nested = json.dumps(FIELDS).replace('"link is down"', "[" * 3000 + "]" * 3000)
+    _, lines, _ = restored_in(tmp_path, layout.format(json.dumps(FIELDS), nested))
+    assert lines[0] == LINE
+
+
 def test_an_exported_entry_stands_at_its_message_or_else_at_its_first_field(tmp_path):
     saved = "\n".join([exported(FIELDS), exported(without("MESSAGE")), exported(FIELDS)])
     assert restored_in(tmp_path, saved) == (("journal-export",), [LINE, HEADER, LINE], [4, 8, 17])
