@@ -204,10 +204,10 @@ class BundleCleaner:
     def learn(self, source: Path, prefix: str, depth: int) -> None:
         """Search all files below `source` for secrets and names."""
 
-        def leave_out_folder(folder: str, why: str) -> None:
-            self.left_out[f"{prefix}{folder}/"] = why
+        def leave_out(name: str, why: str) -> None:
+            self.left_out[prefix + name] = why
 
-        for path, name in files_of(source, on_error=leave_out_folder):
+        for path, name in files_of(source, on_error=leave_out):
             file = prefix + name
             if path.is_symlink() or (not prefix and name in self.excluded_files):
                 continue

@@ -3,6 +3,7 @@
 import os
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from stat import S_ISLNK, S_ISREG
 
 from collectors.redaction.mask_file import BLOCK
 
@@ -29,26 +30,31 @@ def raw_blocks(path: Path) -> Iterator[bytes]:
 
 
 def files_of(
-    source: Path, on_error: Callable[[str, str], object] = lambda _folder, _why: None
+    source: Path, on_error: Callable[[str, str], object] = lambda _name, _why: None
 ) -> Iterator[tuple[Path, str]]:
     """Yield the files and links under `source` with their relative names, in order; pipes and devices are skipped.
 
-    If `source` is a file, it is the only one.  `on_error` is called with each directory that cannot be listed, and the
-    reason.
+    If `source` is a file, it is the only one.  `on_error` is called with each directory that cannot be listed, or file
+    that cannot be reached, and the reason.
     """
     if source.is_file():
         yield source, source.name
         return
 
-    def report_error(error: OSError) -> None:
-        on_error(os.path.relpath(error.filename, source), unreadable_reason(error))
+    def report_folder(error: OSError) -> None:
+        on_error(f"{os.path.relpath(error.filename, source)}/", unreadable_reason(error))
 
-    for directory, folders, names in os.walk(source, onerror=report_error):
+    for directory, folders, names in os.walk(source, onerror=report_folder):
         folders.sort()
         links = [name for name in folders if Path(directory, name).is_symlink()]
         for name in sorted([*names, *links]):
             path = Path(directory, name)
-            if path.is_symlink() or path.is_file():
+            try:
+                mode = path.lstat().st_mode
+            except OSError as error:
+                on_error(str(path.relative_to(source)), unreadable_reason(error))
+                continue
+            if S_ISLNK(mode) or S_ISREG(mode):
                 yield path, str(path.relative_to(source))
 
 
