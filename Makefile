@@ -75,7 +75,7 @@ help:
 	@echo '  make web               build the browser version, a single HTML file (needs npm)'
 	@echo '  make pyz               build a single executable file for this Python version'
 	@echo '  make wheelhouse        collect all wheels for offline installation'
-	@echo '  make deb, make rpm     build a package for the distribution you are running'
+	@echo '  make deb, make rpm     build a system package that includes Python (needs micromamba)'
 
 venv: $(TOOLS)
 
