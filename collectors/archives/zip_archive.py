@@ -27,7 +27,7 @@ _ZIP64_END_BYTES = 76  # the zip64 end record and its locator, which precede tha
 _CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
-_DECODER_ERRORS = (zlib.error, lzma.LZMAError, zstd.ZstdError, OSError)  # the last is that of bzip2
+_DECODER_ERRORS = (zlib.error, lzma.LZMAError, zstd.ZstdError)
 # What zipfile raises for damaged members, and for kinds of compression that it does not know.
 _ZIP_ERRORS = (
     zipfile.BadZipFile,
@@ -108,6 +108,10 @@ class ZipUnpacker(Unpacker):
                     self.source.count(data)
                     yield data
         except _ZIP_ERRORS as error:
+            self.source.defect = f"{member.name} is damaged ({error})"
+        except OSError as error:
+            if error.errno:
+                raise  # a problem of the disk; bzip2's own error has no number
             self.source.defect = f"{member.name} is damaged ({error})"
 
 
