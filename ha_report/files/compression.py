@@ -18,16 +18,15 @@ from pathlib import Path
 from typing import Any, BinaryIO, cast
 
 from ha_report.common.processes import cores
-from ha_report.files.joined_streams import JoinedStreams
+from ha_report.files.joined_streams import JoinedStreams, has_data_after_bzip2_stream
 
-_BZIP2_MAGIC, _XZ_MAGIC = b"BZh", b"\xfd7zXZ\x00"
 _STANDARD_DECODERS: dict[str, Callable[[BinaryIO], Any]] = {
     "gzip": gzip.open,
-    "bzip2": lambda file: JoinedStreams(file, bz2.BZ2Decompressor, _BZIP2_MAGIC),
-    "xz": lambda file: JoinedStreams(file, lzma.LZMADecompressor, _XZ_MAGIC),
+    "bzip2": lambda file: JoinedStreams(file, bz2.BZ2Decompressor),
+    "xz": lambda file: JoinedStreams(file, lzma.LZMADecompressor),
 }
 _HAVE_FAST_DECODER = ("gzip", "bzip2")  # isal takes a third of the time, and indexed_bzip2 uses several cores
-_MAGIC = {b"\x1f\x8b": "gzip", _BZIP2_MAGIC: "bzip2", _XZ_MAGIC: "xz", b"\x28\xb5\x2f\xfd": "zstd"}
+_MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
 _SMALL_BZIP2, _SMALL_CONTENT = 1 << 16, 1 << 21  # bytes of a file whose content is kept, and of that content
@@ -165,11 +164,13 @@ _small_bzip2_files = _SmallBzip2Files()
 
 
 def _fast_decoder(kind: str, file: BinaryIO) -> Any:
-    """Return the fast decoder of a format; raises ImportError if it is in the extra `fast`, and not installed."""
+    """Return the fast decoder of a format; raises an error if it is not installed, or unfit for the file."""
     if kind == "gzip":
         from isal import igzip  # noqa: PLC0415 - each only for a large file of its format
 
         return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
+    if has_data_after_bzip2_stream(file):
+        raise ValueError("indexed_bzip2 would skip a damaged stream without an error")
     return _Bzip2(file)
 
 

@@ -21,6 +21,7 @@ from ha_report.files.compression import (
     is_compressed,
     open_decompressed,
 )
+from ha_report.files.joined_streams import has_data_after_bzip2_stream
 from parsers.recognise import HEAD_BYTES
 from parsers.text.file_head import read_beginning
 
@@ -75,12 +76,14 @@ def intact_length(found):
     return next(wrong, len(found))
 
 
+@pytest.mark.parametrize("streams_after", [0, 1])
+@pytest.mark.parametrize("fast", [True, False])
 @pytest.mark.parametrize("kind", ["bzip2", "xz"])
-def test_damage_in_a_later_stream_is_not_the_end(kind):
+def test_damage_in_a_later_stream_is_not_the_end(kind, fast, streams_after):
     stream = PACK[kind](TEXT[:20_000])
-    for place in range(20, len(stream) - 20, 997):
+    for place in (*range(12), *range(20, len(stream) - 20, 997)):
         garbled = stream[:place] + bytes([stream[place] ^ 0xFF]) + stream[place + 1 :]
-        found, defect = read(stream + garbled + stream, kind, fast=False)
+        found, defect = read(stream + garbled + stream * streams_after, kind, fast=fast)
         assert found.startswith(TEXT[:20_000])
         assert defect
 
@@ -92,8 +95,17 @@ def test_the_padding_between_xz_streams_is_skipped(padding):
 
 
 @pytest.mark.parametrize("kind", ["bzip2", "xz"])
-def test_other_data_after_the_last_stream_is_ignored(kind):
-    assert read(PACK[kind](b"line\n") + b"-- signature", kind, fast=False) == (b"line\n", None)
+def test_other_data_after_the_last_stream_is_damage_that_loses_nothing(kind):
+    found, defect = read(PACK[kind](b"line\n") + b"-- signature", kind, fast=True)
+    assert found == b"line\n"
+    assert defect
+
+
+def test_one_byte_after_a_bzip2_stream_is_seen_at_every_bit_offset():
+    for length in range(100):
+        stream = bz2.compress(TEXT[:length])
+        assert not has_data_after_bzip2_stream(io.BytesIO(stream))
+        assert has_data_after_bzip2_stream(io.BytesIO(stream + b"B"))
 
 
 def damaged(kind):
