@@ -100,6 +100,20 @@ def test_an_address_that_is_pasted_into_the_open_page_replaces_the_whole_state(b
     until(browser, lambda: what_is_shown(browser) == expected)
 
 
+def test_a_pasted_address_is_not_written_again(browser, morning):
+    """A late write could undo the step that follows."""
+    opened(browser, morning)
+    script = """
+    let writes = 0;
+    history.replaceState = () => writes++;
+    addEventListener("hashchange", () => setTimeout(() => arguments[0](writes), 400));
+    location.hash = "#incident=1&q=fenced";
+    """
+    assert browser.execute_async_script(script) == 0
+    assert what_is_shown(browser)["search"] == "fenced"
+    browser.get("about:blank")
+
+
 def test_the_link_of_a_tab_has_the_incident(browser, morning):
     opened(browser, f"{morning}#incident=1")
     [tab] = found(browser, "#views [data-view=postmortem]")

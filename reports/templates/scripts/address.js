@@ -69,9 +69,12 @@
 
   // Records what the page shows already, such as a search that is being typed.
   const note = (parts) => {
+    const before = urlOf(state);
     state = { ...state, ...parts };
-    clearTimeout(pending);
-    pending = setTimeout(write, WRITE_AFTER_MS);
+    if (urlOf(state) !== before) {
+      clearTimeout(pending);
+      pending = setTimeout(write, WRITE_AFTER_MS);
+    }
   };
 
   // Takes a step that Back does not stop at.
