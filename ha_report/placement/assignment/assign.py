@@ -4,7 +4,6 @@ Source: Pacemaker's lib/pacemaker: pcmk__primitive_assign, pcmk__group_assign, p
 """
 
 from collections.abc import Mapping
-from functools import cmp_to_key
 
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.capacity import ban_insufficient_capacity, placement_strategy
@@ -18,6 +17,7 @@ from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.merge_sort import merge_sorted
 from ha_report.placement.model import (
     Colocation,
     Node,
@@ -200,7 +200,7 @@ class Assigner:
 
     def _assign_bundle(self, bundle: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
         bundle.assigning = True
-        containers = sorted((replica.container for replica in bundle.replicas), key=cmp_to_key(compare_instances))
+        containers = merge_sorted([replica.container for replica in bundle.replicas], compare_instances)
         assign_instances(self._cluster, self.assign, bundle, containers)
         for replica in bundle.replicas:
             self._assign_replica(replica, prefer, stop_if_fail=stop_if_fail)

@@ -3,9 +3,8 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_nodes.c (compare_nodes) and pcmk_sched_resource.c (pcmk__assign_resource).
 """
 
-from functools import cmp_to_key
-
 from ha_report.placement.cib.values import INFINITY, three_way_compare
+from ha_report.placement.merge_sort import merge_sorted
 from ha_report.placement.model import Node, NodeScore, NodeScores, Resource, Role
 
 
@@ -41,7 +40,7 @@ def best_nodes_first(node_scores: NodeScores, active: Node | None, strategy: str
             or three_way_compare(ours, theirs)
         )
 
-    return sorted(node_scores.values(), key=cmp_to_key(compare))
+    return merge_sorted(list(node_scores.values()), compare)
 
 
 def assign_to_node(

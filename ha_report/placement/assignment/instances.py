@@ -4,7 +4,7 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_instances.c.
 """
 
 from collections.abc import Callable
-from functools import cache, cmp_to_key, partial
+from functools import cache, partial
 from typing import Protocol
 
 from ha_report.placement.assignment.choose_node import unassign
@@ -12,6 +12,7 @@ from ha_report.placement.assignment.colocated_scores import ScoreOptions, has_in
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.merge_sort import merge_sorted
 from ha_report.placement.model import Node, NodeScore, NodeScores, Resource, copy_scores
 
 
@@ -37,7 +38,7 @@ def _instance_number(resource: Resource) -> int:
 
 def sort_instances(instances: list[Resource]) -> None:
     """Sort instances in the order in which they are assigned."""
-    instances.sort(key=cmp_to_key(partial(compare_instances, colocated_score=cache(_colocated_score))))
+    instances[:] = merge_sorted(instances, partial(compare_instances, colocated_score=cache(_colocated_score)))
 
 
 def compare_instances(

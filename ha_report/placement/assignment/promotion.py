@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pacemaker/pcmk_sched_promotable.c.
 """
 
-from functools import cmp_to_key
-
 from ha_report.cluster.model.core import base_name
 from ha_report.placement.assignment.apply_colocation import apply
 from ha_report.placement.assignment.colocated_scores import ScoreOptions, has_influence, with_colocated_scores
@@ -13,6 +11,7 @@ from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.values import INFINITY, score_of, score_sum
 from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.merge_sort import merge_sorted
 from ha_report.placement.model import Node, NodeScore, Resource, Role
 
 
@@ -119,7 +118,7 @@ def _sort_for_promotion(cluster: ClusterModel, clone: Resource) -> None:
             cluster.add_score_on_all_nodes(clone, -INFINITY)
     for instance in clone.children:
         _set_final_priority(clone, instance)
-    clone.children.sort(key=cmp_to_key(_compare_for_promotion))
+    clone.children[:] = merge_sorted(clone.children, _compare_for_promotion)
     clone.merging_scores = False
 
 

@@ -3,8 +3,6 @@
 Source: Pacemaker's lib/pengine/unpack.c (unpack_status, unpack_lrm_resource, process_rsc_state).
 """
 
-from functools import cmp_to_key
-
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.model.core import base_name
 from ha_report.placement.cib.active_nodes import add_active
@@ -25,6 +23,7 @@ from ha_report.placement.cib.resources import add_instance, read_resource, targe
 from ha_report.placement.cib.results import apply_result
 from ha_report.placement.cib.values import INFINITY, whole_number
 from ha_report.placement.cluster_model import ClusterModel
+from ha_report.placement.merge_sort import merge_sorted
 from ha_report.placement.model import Ban, Node, Resource, ResourceKind, Role
 
 
@@ -117,7 +116,7 @@ def _read_resource_history(cluster: ClusterModel, node: Node, entry: Element) ->
     previous_role, resource.role = resource.role, Role.UNKNOWN
     on_fail, last_failure = OnFail.IGNORE, None
     operations.reverse()
-    for operation in sorted(operations, key=cmp_to_key(compare_age)):
+    for operation in merge_sorted(operations, compare_age):
         on_fail, last_failure = apply_result(cluster, resource, node, operation, on_fail, last_failure)
     _set_state(cluster, resource, node, on_fail, last_failure)
     configured_role = target_role(resource)
