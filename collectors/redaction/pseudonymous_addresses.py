@@ -23,14 +23,7 @@ from ha_report.common.safe_regex import lazy_compile
 _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
-# In the name of a resource.  A version that is joined to a word has a "v", a dot or a single digit first.
-_IN_NAME = b"|".join(
-    (
-        rb"(?:(?<=[A-Za-z])|(?<=[A-Za-z]\.))(?=10\.|172\.|192\.168\.)",  # web.10.1.2.3
-        rb"(?i:(?<=ip)|(?<=ip\.))",  # vip5.1.2.3
-        rb"(?<=[A-Za-z])(?<!\b[vV])(?=\d\d)",  # web85.1.2.3
-    )
-)
+_IN_NAME = rb"(?<=[A-Za-z])|(?<=[A-Za-z]\.)"  # of a resource: web5.1.2.3, web.10.1.2.3
 _AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
 _BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
 IPV4 = lazy_compile(
@@ -66,6 +59,8 @@ NETMASK = lazy_compile(rb"ask(?:(?<=\b[Mm]ask)[: ]+|(?<=\bnetmask)[ =\"]+)(255\.
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
 # NAME-VERSION-RELEASE.ARCH.
 VERSION_LABEL = lazy_compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
+VERSION_PREFIX = lazy_compile(rb"(?i)(?:(?<![a-z0-9])v(?:er)?\.?|\.so\.|\dubuntu)\Z")
+HIGHEST_IN_VERSION = 31  # few addresses have four such small numbers
 VENDORS_RELEASE = lazy_compile(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|(?:_\d{1,4})?-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
 )
@@ -246,13 +241,20 @@ def _is_version(match: re.Match[bytes]) -> bool:
         b"version",
         b"release",
     } and VERSION_LABEL.search(before)
-    if has_label or VENDORS_RELEASE.match(text, match.end()):
+    if has_label or VENDORS_RELEASE.match(text, match.end()) or _is_prefixed_version(match[0], before):
         return True
     release = RELEASE.match(text, match.end())
     if not release or ADDRESS_LABEL.search(before):
         return False
     is_range = int(release[1]) > int(match[0].rpartition(b".")[2])  # 198.51.100.10-20
     return bool(PACKAGE.search(before)) or not (is_range or match[0].startswith(PRIVATE))
+
+
+def _is_prefixed_version(numbers: bytes, before: bytes) -> bool:
+    """Return whether four numbers are like those of v11.5.7.2 or libdb.so.12.1.3.4.  A resource can be v85.12.33.44."""
+    if numbers.startswith(PRIVATE) or max(map(int, numbers.split(b"."))) > HIGHEST_IN_VERSION:
+        return False
+    return VERSION_PREFIX.search(before) is not None
 
 
 @lru_cache(1024)

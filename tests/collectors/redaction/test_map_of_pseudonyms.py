@@ -16,12 +16,20 @@ def test_an_address_of_any_kind_is_replaced(address):
     assert address.encode() not in replaced
 
 
-@pytest.mark.parametrize("name", ["r192.168.7.9", "web.10.1.2.3", "ip85.12.33.44", "VIP5.12.33.44", "web85.12.33.44"])
-def test_an_address_that_is_joined_to_a_name_is_replaced(name):
-    assert Addresses(b"key").pseudonymise(name.encode()) != name.encode()
+@pytest.mark.parametrize("word", ["r", "web", "web.", "VIP", "dev"])
+@pytest.mark.parametrize("address", ["192.168.7.9", "10.1.2.3", "85.12.33.44", "5.12.33.44", "5.9.3.4"])
+def test_an_address_that_is_joined_to_a_word_gets_its_usual_pseudonym(word, address):
+    pseudonym = Addresses(b"key").pseudonymise(address.encode())
+    assert pseudonym != address.encode()
+    assert Addresses(b"key").pseudonymise(f"{word}{address}".encode()) == word.encode() + pseudonym
 
 
-@pytest.mark.parametrize("version", [b"v11.5.7.2", b"openssl1.1.1.4", b"libdb.so.12.1.3.4"])
+@pytest.mark.parametrize("name", [b"v85.12.33.44", b"v5.12.33.44", b"v10.1.2.3"])
+def test_an_address_after_a_v_is_no_version(name):
+    assert Addresses(b"key").pseudonymise(name) != name
+
+
+@pytest.mark.parametrize("version", [b"v11.5.7.2", b"db2_V9.7.0.11", b"libdb.so.12.1.3.4", b"2.1.4-2ubuntu1.22.10.1"])
 def test_a_version_that_is_joined_to_a_name_stays(version):
     assert Addresses(b"key").pseudonymise(version) == version
 
