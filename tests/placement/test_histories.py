@@ -191,8 +191,8 @@ def test_after_a_migration_the_history_of_the_target_says_where_a_resource_may_b
     assert sorted(node.name for node in app.active_on) == nodes
 
 
-def result(name, call, transition=1, controller="a", time=NOON):
-    magic = f"0:0;1:{transition}:0:{controller}"
+def result(name, call, transition=1, controller="a", time=NOON, action=1):
+    magic = f"0:0;{action}:{transition}:0:{controller}"
     return ImplicitElement(
         "lrm_rsc_op", {"id": name, "call-id": str(call), "transition-magic": magic, "last-rc-change": str(time)}, 1
     )
@@ -207,8 +207,17 @@ def result(name, call, transition=1, controller="a", time=NOON):
         ({"call": -1}, {"call": 5}, 1, 1),
         ({"call": -1}, {"call": 5, "transition": 2}, -1, -1),
         ({"call": -1}, {"call": 5, "transition": 2, "controller": "b"}, 1, 1),
+        ({"call": -1}, {"call": 5, "action": -1}, 1, 1),
     ],
-    ids=["higher number", "same", "later", "pending", "pending in an older transition", "pending for another DC"],
+    ids=[
+        "higher number",
+        "same",
+        "later",
+        "pending",
+        "pending in an older transition",
+        "pending for another DC",
+        "negative action",
+    ],
 )
 def test_results_are_ordered_by_number_time_and_transition(first, second, on_a_node, across_nodes):
     pair = result("first", **first), result("second", **second)

@@ -14,7 +14,7 @@ from ha_report.placement.cib.values import milliseconds, three_way_compare, whol
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
-_TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;\d+:(?P<transition>-?\d+):\d+:(?P<controller>\S+)")
+_TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;-?\d+:(?P<transition>-?\d+):-?\d+:(?P<controller>\S+)")
 _PROMOTED = ("promoted", "master")
 
 
