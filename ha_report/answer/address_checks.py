@@ -117,7 +117,9 @@ def _checks_in_brief(data: ClusterData, paths: Sequence[Path]) -> str | None:
         return None
     state = _with_ports(data, Phrase.counted("{count} address is up", "{count} addresses are up", held), paths)
     if 0 < unblocked < held:
-        return Phrase("{state}. The firewall could be checked for only {count}", state=state, count=unblocked)
+        return Phrase(
+            "{state}. The firewall could be checked for only {count} of the addresses", state=state, count=unblocked
+        )
     return state
 
 

@@ -120,7 +120,10 @@ def test_a_check_that_only_some_addresses_passed_has_a_count(run, nodes, monkeyp
     monkeypatch.setattr(fake_node_module, "CIB", cib.replace("</lrm_resources>", history))
     nodes.samples = [SOUND | {"red": node("192.0.2.1", ADDRESS, "192.0.2.51", listeners=SERVER)}]
     screen = unwrapped(run("status").stdout)
-    assert "2 addresses are up. Listening on red: web (80). The firewall could be checked for only 1" in screen
+    assert (
+        "2 addresses are up. Listening on red: web (80). The firewall could be checked for only 1 of the addresses"
+        in screen
+    )
     whole = unwrapped(run("status", "--all").stdout)
     assert "Checked for 2 addresses: on the right node," in whole
     assert "Listening on red: web (80)" in whole

@@ -244,7 +244,7 @@ def test_only_a_try_that_went_well_is_listed_as_passed(tmp_path, changes, is_alo
     [
         ([], "2 addresses are up. Listening on node01: web (80)"),
         ([listening()], "2 addresses are up"),
-        ([bound_to("10.0.1.5:80")], "2 addresses are up. Listening on node01: web (80). The firewall could be checked for only 1"),
+        ([bound_to("10.0.1.5:80")], "2 addresses are up. Listening on node01: web (80). The firewall could be checked for only 1 of the addresses"),
         ([FLUSHED], None),
     ],
 )  # fmt: skip

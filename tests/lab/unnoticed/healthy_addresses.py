@@ -38,7 +38,7 @@ from tests.support.outputs import unwrapped
 
 ALL_CLEAR = re.compile(
     r"Nothing is down, [^:]* 2 of 2 nodes online, (\d+) of \1 resources running"
-    r" \d+ addresses are up(?:\. Listening on \w+: [^.:]*)*(?:\. The firewall could be checked for only \d+)?"
+    r" \d+ addresses are up(?:\. Listening on \w+: [^.:]*)*(?:\. The firewall could be checked for only \d+ of the addresses)?"
     r" No failure is listed[^.]* The logs were not read\.[^.]*\. exit status 0"
 )
 PROXIED, BALANCED, CLONED = "192.168.200.61", "192.168.220.64", "192.168.200.62"
