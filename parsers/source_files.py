@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from enum import Enum, auto
 from functools import lru_cache
 from pathlib import Path
-from stat import S_ISREG
+from stat import S_ISDIR, S_ISREG
 from typing import NamedTuple
 
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
@@ -77,7 +77,7 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     within the directory.
     """
     first_names: dict[_Identity, str] = {}
-    if not source.is_dir():
+    if not source.is_dir() or is_closed_folder(source):
         yield _found_file(source, name or str(source), None, first_names)
         return
     root = source.resolve()
@@ -91,8 +91,13 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
             unopened[bundles[0].top_level_entry(path)] += 1
 
 
+def is_closed_folder(folder: Path) -> bool:
+    """Return whether this user may not read the files in `folder`.  That of fsck is always closed, and has no logs."""
+    return folder.name != "lost+found" and not os.access(folder, os.R_OK | os.X_OK)
+
+
 def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
-    """Yield the path of each file within `source`, with the bundles that contain it."""
+    """Yield the path of each file and closed folder within `source`, with the bundles that contain it."""
     enclosing: dict[str, tuple[Bundle, ...]] = {}
     top = os.path.join(source, "")  # noqa: PTH118 - with a slash at its end
     for directory, folders, files in os.walk(top):
@@ -101,9 +106,10 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         layout = layout_of([*folders, *files])
         if layout and not (bundles and bundles[-1].has_node_directory(folder, layout)):
             bundles += (Bundle(folder, layout),)
-        folders.sort()
+        closed = {name for name in folders if is_closed_folder(Path(directory, name))}
+        folders[:] = sorted(set(folders) - closed)
         enclosing.update((f"{folder}{name}/", bundles) for name in folders)
-        yield from ((folder + name, bundles) for name in sorted(files))
+        yield from ((folder + name, bundles) for name in sorted([*files, *closed]))
 
 
 def _found_file(path: Path, name: str, root: Path | None, first_names: dict[_Identity, str]) -> FoundFile:
@@ -112,6 +118,8 @@ def _found_file(path: Path, name: str, root: Path | None, first_names: dict[_Ide
         if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
             return FoundFile(path, name, unreadable="a link that points outside the bundle")
         status = path.stat()
+        if S_ISDIR(status.st_mode):  # only a closed one is taken for a file
+            return FoundFile(path, name, unreadable="permission denied")
         if not S_ISREG(status.st_mode):
             return FoundFile(path, name, unreadable="not a regular file")
         if not os.access(path, os.R_OK):

@@ -21,6 +21,7 @@ from ha_report.files.destination import temporary_folder
 from ha_report.fleet import remote_bundles
 from ha_report.fleet.hashes import short_hash
 from ha_report.fleet.remote_bundles import ARCHIVE, BUNDLE_FILES, NODE_FILES
+from parsers.source_files import is_closed_folder
 
 SECRET_PARAMETER = re.compile(r"sig|token|key|secret|passw|credential|auth", re.IGNORECASE)
 
@@ -67,18 +68,22 @@ def _find_remote_bundles(url: str) -> Iterator[FoundBundle]:
 
 def bundles_at(path: Path) -> Iterator[Path]:
     """Yield the bundles at or below `path`; a file that is named directly always counts as a bundle."""
-    if path.is_dir():
+    try:
+        status = path.stat()
+    except OSError as problem:
+        reason = (problem.strerror or str(problem)).lower()
+        raise UserError(f"{path}: {reason}.\nGive a bundle, a directory of bundles, a pattern, or a URL.") from problem
+    if stat.S_ISDIR(status.st_mode):
         yield from _bundles_in_folder(path)
-    elif path.exists():
-        yield path
     else:
-        raise UserError(
-            f"{path}: no such file or directory.\nGive a bundle, a directory of bundles, a pattern, or a URL."
-        )
+        yield path
 
 
 def _bundles_in_folder(folder: Path) -> Iterator[Path]:
     """Yield the folder if it is a bundle, else the archives and bundles in it."""
+    if is_closed_folder(folder):
+        yield folder  # it may hold bundles, so the attempt to read it must tell why it cannot
+        return
     entries = _entries(folder)
     subfolders = {entry: _entries(Path(entry)) for entry in entries if entry.is_dir(follow_symlinks=False)}
     names = [entry.name for entry in entries]
@@ -105,7 +110,7 @@ def _entries(folder: Path) -> list[os.DirEntry[str]]:
     try:
         return sorted(os.scandir(folder), key=lambda entry: entry.name)
     except OSError:
-        return []  # skip unreadable folders
+        return []  # reading the bundle names the folder
 
 
 def _describe_bundle(path: Path) -> FoundBundle:

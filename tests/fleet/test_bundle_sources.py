@@ -65,6 +65,12 @@ def test_a_missing_source_is_reported(tmp_path, given):
         list(find_bundles(given if "://" in given else str(tmp_path / given)))
 
 
+def test_a_source_that_cannot_be_reached_is_not_called_missing(tmp_path):
+    (tmp_path / "loop").symlink_to("loop")
+    with pytest.raises(UserError, match="loop: too many levels of symbolic links"):
+        list(find_bundles(str(tmp_path / "loop")))
+
+
 def test_an_empty_folder_has_no_bundle(tmp_path):
     with pytest.raises(UserError, match="no bundle there"):
         list(find_bundles(str(tmp_path)))
