@@ -10,12 +10,13 @@ from collections.abc import Collection, Iterator
 from enum import Enum, auto
 from functools import lru_cache
 from pathlib import Path
-from stat import S_ISDIR, S_ISREG
+from stat import S_ISREG
 from typing import NamedTuple
 
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
 
 _MAX_DEPTH = 8  # directory levels of an archive that are searched for a bundle
+_DENIED = "permission denied"
 
 type _Identity = tuple[int, int, Path | None]  # of a file: its device, inode and, if it has hard links, directory
 
@@ -77,11 +78,17 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     within the directory.
     """
     first_names: dict[_Identity, str] = {}
-    if not source.is_dir() or is_closed_folder(source):
+    if not source.is_dir():
         yield _found_file(source, name or str(source), None, first_names)
+        return
+    if is_closed_folder(source):
+        yield FoundFile(source, name or str(source), unreadable=_DENIED)
         return
     root = source.resolve()
     for path, bundles in _walk(source):
+        if path.endswith("/"):  # the layout cannot tell what a closed folder holds
+            yield FoundFile(source / path, str(Path(name, path)), unreadable=_DENIED)
+            continue
         kinds = [bundle.kind_of(path) for bundle in bundles]
         is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
         if UNRELATED not in kinds and not is_unit_alias:
@@ -92,12 +99,12 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
 
 
 def is_closed_folder(folder: Path) -> bool:
-    """Return whether this user may not read the files in `folder`.  That of fsck is always closed, and has no logs."""
+    """Return whether this user may not read the files in `folder`.  lost+found is exempt: it holds no logs."""
     return folder.name != "lost+found" and not os.access(folder, os.R_OK | os.X_OK)
 
 
 def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
-    """Yield the path of each file and closed folder within `source`, with the bundles that contain it."""
+    """Yield the path of each file and closed folder in `source`, with its bundles.  A folder's path ends in a slash."""
     enclosing: dict[str, tuple[Bundle, ...]] = {}
     top = os.path.join(source, "")  # noqa: PTH118 - with a slash at its end
     for directory, folders, files in os.walk(top):
@@ -109,7 +116,8 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         closed = {name for name in folders if is_closed_folder(Path(directory, name))}
         folders[:] = sorted(set(folders) - closed)
         enclosing.update((f"{folder}{name}/", bundles) for name in folders)
-        yield from ((folder + name, bundles) for name in sorted([*files, *closed]))
+        yield from ((folder + name, bundles) for name in sorted(files))
+        yield from ((f"{folder}{name}/", bundles) for name in sorted(closed))
 
 
 def _found_file(path: Path, name: str, root: Path | None, first_names: dict[_Identity, str]) -> FoundFile:
@@ -118,12 +126,10 @@ def _found_file(path: Path, name: str, root: Path | None, first_names: dict[_Ide
         if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
             return FoundFile(path, name, unreadable="a link that points outside the bundle")
         status = path.stat()
-        if S_ISDIR(status.st_mode):  # only a closed one is taken for a file
-            return FoundFile(path, name, unreadable="permission denied")
         if not S_ISREG(status.st_mode):
             return FoundFile(path, name, unreadable="not a regular file")
         if not os.access(path, os.R_OK):
-            return FoundFile(path, name, unreadable="permission denied")
+            return FoundFile(path, name, unreadable=_DENIED)
     except OSError as problem:
         return FoundFile(path, name, unreadable=problem.strerror or "a broken link")
     # Hard links between directories only save space, as after deduplication: each node still had its own file.

@@ -107,10 +107,13 @@ def is_bundle(names: list[str], subfolder_listings: list[list[str]]) -> bool:
 
 
 def _entries(folder: Path) -> list[os.DirEntry[str]]:
+    """Return the entries of a folder by name, or none if it cannot be read.  The analysis names such a folder."""
+    if is_closed_folder(folder):
+        return []
     try:
         return sorted(os.scandir(folder), key=lambda entry: entry.name)
     except OSError:
-        return []  # reading the bundle names the folder
+        return []
 
 
 def _describe_bundle(path: Path) -> FoundBundle:

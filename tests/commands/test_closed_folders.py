@@ -42,7 +42,7 @@ def test_a_closed_source_is_refused_with_the_reason(bundle):
     assert f"{bundle}: permission denied" in result.stderr
 
 
-def test_the_folder_of_fsck_is_not_missed(bundle):
+def test_lost_and_found_is_not_reported(bundle):
     result = run_with_closed(bundle / "lost+found", "show", bundle)
     assert (result.returncode, result.stderr) == (0, "")
 
@@ -52,3 +52,18 @@ def test_a_closed_folder_among_the_bundles_of_a_fleet_is_named(bundle, tmp_path)
     result = run_with_closed(closed, "fleet", "index", bundle.parent, "--into", tmp_path / "index", "--processes=1")
     assert f"{closed}: permission denied" in result.stderr
     assert result.returncode == 3
+
+
+def test_a_fleet_takes_a_bundle_with_a_folder_that_can_only_be_listed(bundle, tmp_path):
+    arguments = ("fleet", "index", bundle, "--into", tmp_path / "index", "--processes=1")
+    result = run_with_closed(bundle / "node02", *arguments, mode=0o400)
+    assert "node02: permission denied" in result.stderr
+    assert result.returncode == 3
+
+
+def test_a_closed_folder_of_a_sos_report_is_named(tmp_path):
+    for folder in ("sos_commands/pacemaker", "sos_logs", "sos_reports", "var/lib", "var/log"):
+        (tmp_path / folder).mkdir(parents=True)
+    shutil.copy(ROOT / "ha_report/demo/nic/node01/cib.xml", tmp_path / "sos_commands/pacemaker/cibadmin_-Ql")
+    result = run_with_closed(tmp_path / "var/lib/pacemaker", "show", tmp_path)
+    assert "var/lib/pacemaker: permission denied" in result.stderr
