@@ -23,12 +23,14 @@ from ha_report.common.safe_regex import lazy_compile
 _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
-_IN_NAME = rb"(?<=[A-Za-z])|(?<=[A-Za-z]\.)"  # of a resource: web5.1.2.3, web.10.1.2.3
+# Of a resource: web5.1.2.3, web.10.1.2.3, eth0.10.1.2.3, node01.10.1.2.3.  A look behind has one width.
+_IN_NAME = b"|".join((rb"(?<=[A-Za-z])", *(rb"(?<=[A-Za-z]\d{%d}\.)" % digits for digits in range(4))))
 _AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
 _BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
+_NOT_REVERSED_IPV6 = rb"(?!(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa)"  # its digits can look like an address
 IPV4 = lazy_compile(
-    rb"(?=\d)(?:(?<![A-Za-z0-9.])|%b|%b|%b)(?:\d{1,3}\.){3}\d{1,3}(?:(?![A-Za-z0-9]|\.\d)|%b)"
-    % (_IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _BEFORE_PORT)
+    rb"(?=\d)(?:(?<![A-Za-z0-9.])|%b|%b|%b)(?:\d{1,3}\.){3}\d{1,3}(?:(?![A-Za-z0-9]|\.\d)|%b)%b"
+    % (_IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _BEFORE_PORT, _NOT_REVERSED_IPV6)
 )
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
 IPV6 = lazy_compile(
@@ -244,7 +246,7 @@ def _is_version(match: re.Match[bytes]) -> bool:
     if has_label or VENDORS_RELEASE.match(text, match.end()) or _is_prefixed_version(match[0], before):
         return True
     release = RELEASE.match(text, match.end())
-    if not release or ADDRESS_LABEL.search(before):
+    if not release or ADDRESS_LABEL.search(before) or before.removesuffix(b".")[-1:].isalpha():
         return False
     is_range = int(release[1]) > int(match[0].rpartition(b".")[2])  # 198.51.100.10-20
     return bool(PACKAGE.search(before)) or not (is_range or match[0].startswith(PRIVATE))

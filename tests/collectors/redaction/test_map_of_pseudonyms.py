@@ -16,7 +16,7 @@ def test_an_address_of_any_kind_is_replaced(address):
     assert address.encode() not in replaced
 
 
-@pytest.mark.parametrize("word", ["r", "web", "web.", "VIP", "dev"])
+@pytest.mark.parametrize("word", ["r", "web", "web.", "VIP", "dev", "eth0.", "node01."])
 @pytest.mark.parametrize("address", ["192.168.7.9", "10.1.2.3", "85.12.33.44", "5.12.33.44", "5.9.3.4"])
 def test_an_address_that_is_joined_to_a_word_gets_its_usual_pseudonym(word, address):
     pseudonym = Addresses(b"key").pseudonymise(address.encode())
@@ -24,14 +24,22 @@ def test_an_address_that_is_joined_to_a_word_gets_its_usual_pseudonym(word, addr
     assert Addresses(b"key").pseudonymise(f"{word}{address}".encode()) == word.encode() + pseudonym
 
 
-@pytest.mark.parametrize("name", [b"v85.12.33.44", b"v5.12.33.44", b"v10.1.2.3"])
-def test_an_address_after_a_v_is_no_version(name):
+@pytest.mark.parametrize("name", [b"v85.12.33.44", b"v5.12.33.44", b"v10.1.2.3", b"web5.12.33.44-1"])
+def test_an_address_in_a_name_is_not_taken_for_a_version(name):
     assert Addresses(b"key").pseudonymise(name) != name
 
 
 @pytest.mark.parametrize("version", [b"v11.5.7.2", b"db2_V9.7.0.11", b"libdb.so.12.1.3.4", b"2.1.4-2ubuntu1.22.10.1"])
 def test_a_version_that_is_joined_to_a_name_stays(version):
     assert Addresses(b"key").pseudonymise(version) == version
+
+
+def test_no_ipv4_address_is_seen_in_the_digits_of_a_reversed_ipv6_address():
+    name = b"1.2.3.4.a.5.6.7.8.b.1.2.3.4.c.5.6.7.8.d.1.2.3.4.8.b.d.0.1.0.0.2.ip6.arpa"
+    for key in range(50):
+        replaced = Addresses(b"%d" % key).pseudonymise(name)
+        assert replaced != name
+        assert [len(part) for part in replaced.split(b".")] == [1] * 32 + [3, 4]
 
 
 def test_names_that_every_machine_has_stay():
