@@ -113,7 +113,8 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         layout = layout_of([*folders, *files])
         if layout and not (bundles and bundles[-1].has_node_directory(folder, layout)):
             bundles += (Bundle(folder, layout),)
-        closed = {name for name in folders if is_closed_folder(Path(directory, name))}
+        paths = (Path(directory, name) for name in folders)
+        closed = {path.name for path in paths if is_closed_folder(path) and not path.is_symlink()}
         folders[:] = sorted(set(folders) - closed)
         enclosing.update((f"{folder}{name}/", bundles) for name in folders)
         yield from ((folder + name, bundles) for name in sorted(files))

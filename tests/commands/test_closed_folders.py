@@ -47,6 +47,12 @@ def test_lost_and_found_is_not_reported(bundle):
     assert (result.returncode, result.stderr) == (0, "")
 
 
+def test_a_link_to_a_closed_folder_is_not_followed(bundle, tmp_path):
+    (bundle / "node01/link").symlink_to(tmp_path / "elsewhere")
+    result = run_with_closed(tmp_path / "elsewhere", "show", bundle)
+    assert (result.returncode, result.stderr) == (0, "")
+
+
 def test_a_closed_folder_among_the_bundles_of_a_fleet_is_named(bundle, tmp_path):
     closed = bundle.with_name("two")
     result = run_with_closed(closed, "fleet", "index", bundle.parent, "--into", tmp_path / "index", "--processes=1")
