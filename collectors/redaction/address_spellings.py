@@ -63,6 +63,10 @@ class AddressSpellings:
         if not address.endswith(b".0"):
             self._address_by_number |= dict.fromkeys(_numbers_of(address), address)
 
+    def knows(self, address: bytes) -> bool:
+        """Return whether an IPv4 address has been noted."""
+        return address in self._addresses
+
     def learn_mac(self, address: bytes) -> None:
         """Note a MAC address."""
         self._addresses.add(address.translate(None, b":-").lower())

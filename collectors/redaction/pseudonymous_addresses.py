@@ -28,10 +28,12 @@ _IN_NAME = b"|".join((rb"(?<=[A-Za-z])", *(rb"(?<=[A-Za-z]\d{%d}\.)" % digits fo
 _AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
 _BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
 _NOT_REVERSED_IPV6 = rb"(?!(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa)"  # its digits can look like an address
-IPV4 = lazy_compile(
-    rb"(?=\d)(?:(?<![A-Za-z0-9.])|%b|%b|%b)(?:\d{1,3}\.){3}\d{1,3}(?:(?![A-Za-z0-9]|\.\d)|%b)%b"
-    % (_IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _BEFORE_PORT, _NOT_REVERSED_IPV6)
-)
+_NUMBERS = rb"(?:\d{1,3}\.){3}\d{1,3}"
+_AFTER_NUMBER = rb"(?P<after_number>(?<=\d\.))"  # bond0.100.10.1.2.3, but also the version 12.1.0.2.0
+_BEGINNING = b"|".join((rb"(?<![A-Za-z0-9.])", _IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _AFTER_NUMBER))
+_WITH_PORT = rb"(?<!\S)%b%b" % (_NUMBERS, _BEFORE_PORT)
+_WITHOUT_PORT = rb"(?:%b)%b(?![A-Za-z0-9]|\.\d)%b" % (_BEGINNING, _NUMBERS, _NOT_REVERSED_IPV6)
+IPV4 = lazy_compile(rb"(?=\d)(?:%b|%b)" % (_WITH_PORT, _WITHOUT_PORT))
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
 IPV6 = lazy_compile(
     rb"(?:(?<![\w:.])|%b)%b"
@@ -51,6 +53,7 @@ SIGN_OF_ADDRESS = lazy_compile(
 # These start with a literal and only then look behind, which lets `re` skip quickly to candidates.
 NUMBERS_OF_IPV4 = lazy_compile(
     rb"\.(?=\d{1,3}\.)(?:(?<=(\d{3})\.)|(?<=(\d\d)\.)|(?<=(\d)\.))(\d{1,3}\.\d{1,3}\.\d{1,3})(?!\d)"
+    rb"(?:\.\d+)*+"  # the rest of a longer row, such as an OID, names no address
 )
 PREFIX_LENGTHS = (
     lazy_compile(rb"\.(?<=\d\.)\d{1,3}\.\d{1,3}\.\d{1,3}/(\d{1,2})\b"),
@@ -61,7 +64,7 @@ NETMASK = lazy_compile(rb"ask(?:(?<=\b[Mm]ask)[: ]+|(?<=\bnetmask)[ =\"]+)(255\.
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
 # NAME-VERSION-RELEASE.ARCH.
 VERSION_LABEL = lazy_compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
-VERSION_PREFIX = lazy_compile(rb"(?i)(?:(?<![a-z0-9])v(?:er)?\.?|\.so\.|\dubuntu)\Z")
+VERSION_PREFIX = lazy_compile(rb"(?i)(?:\bv(?:er)?\.?|\.so\.|\dubuntu)\Z")
 HIGHEST_IN_VERSION = 31  # few addresses have four such small numbers
 VENDORS_RELEASE = lazy_compile(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|(?:_\d{1,4})?-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
@@ -144,7 +147,13 @@ class Addresses:
         text = self._spellings.pseudonymise(text)
         text = replaced(text, matches_near(IPV6, text, PART_OF_IPV6.finditer(text), IPV6_BYTES), self._replace_address)
         matches = matches_near(IPV4, text, PART_OF_IPV4.finditer(text), len("255"))
-        return replaced(text, itertools.filterfalse(_is_version, matches), self._replace_address)
+        return replaced(text, filter(self._is_address, matches), self._replace_address)
+
+    def _is_address(self, match: re.Match[bytes]) -> bool:
+        """The end of a longer row of numbers counts only if a file has that address by itself."""
+        if match["after_number"] is not None and not self._spellings.knows(match[0]):
+            return False
+        return not _is_version(match)
 
     def _replace_address(self, match: re.Match[bytes]) -> bytes:
         return self._known_pseudonym(match[0])
