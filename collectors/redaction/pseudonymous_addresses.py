@@ -23,7 +23,7 @@ from ha_report.common.safe_regex import lazy_compile
 _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
-# Of a resource: web5.1.2.3, web.10.1.2.3, eth0.10.1.2.3, node01.10.1.2.3.  A look behind has one width.
+# Of a resource: web5.1.2.3, web.10.1.2.3, eth0.10.1.2.3, node01.10.1.2.3.  Each width needs its own lookbehind.
 _IN_NAME = b"|".join((rb"(?<=[A-Za-z])", *(rb"(?<=[A-Za-z]\d{%d}\.)" % digits for digits in range(4))))
 _AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
 _BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
@@ -31,7 +31,7 @@ _NOT_REVERSED_IPV6 = rb"(?!(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa)"  # its digits ca
 _NUMBERS = rb"(?:\d{1,3}\.){3}\d{1,3}"
 _AFTER_NUMBER = rb"(?P<after_number>(?<=\d\.))"  # bond0.100.10.1.2.3, but also the version 12.1.0.2.0
 _BEGINNING = b"|".join((rb"(?<![A-Za-z0-9.])", _IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _AFTER_NUMBER))
-_WITH_PORT = rb"(?<!\S)%b%b" % (_NUMBERS, _BEFORE_PORT)
+_WITH_PORT = rb"(?:(?<![\w.-])|%b)%b%b" % (_AFTER_ESCAPE, _NUMBERS, _BEFORE_PORT)  # not in a name: web-1.10.1.2.3
 _WITHOUT_PORT = rb"(?:%b)%b(?![A-Za-z0-9]|\.\d)%b" % (_BEGINNING, _NUMBERS, _NOT_REVERSED_IPV6)
 IPV4 = lazy_compile(rb"(?=\d)(?:%b|%b)" % (_WITH_PORT, _WITHOUT_PORT))
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1

@@ -43,6 +43,13 @@ def test_a_known_address_is_replaced_after_other_numbers(word, ending):
     assert addresses.pseudonymise(line) == b"  * " + word + addresses.pseudonymise(b"85.12.33.44") + ending
 
 
+@pytest.mark.parametrize("before", [b"IP ", b"peer=", b'"', b"#012"])
+def test_an_address_with_a_port_as_tcpdump_writes_it_is_replaced(before):
+    addresses = Addresses(b"key")
+    expected = before + addresses.pseudonymise(b"85.12.33.44") + b".5405 > red"
+    assert addresses.pseudonymise(before + b"85.12.33.44.5405 > red") == expected
+
+
 def test_the_end_of_a_long_version_is_no_address():
     addresses = Addresses(b"key")
     addresses.learn(b"Oracle 12.1.0.2.0 on 85.12.33.44")
