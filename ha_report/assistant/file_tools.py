@@ -38,11 +38,11 @@ def list_files(bundle: OpenBundle, node: str, pattern: str, skip: int) -> str:
     files = bundle.select_files(node, pattern)
     inputs = [] if pattern else [file for file in files if is_scheduler_input(file)]
     folders = grouped(inputs, lambda file: PurePosixPath(file.name).parent)
-    rows = [_describe_file(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
+    rows = [f"not read: {problem}" for problem in bundle.problems]
+    rows += [_describe_file(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
     rows += [
         f'{folder}/: {len(members)} scheduler inputs; file="pe-" lists them' for folder, members in folders.items()
     ]
-    rows += [f"not read: {problem}" for problem in bundle.problems]
     return paged_answer(f"{len(files):,} files. {bundle.coverage}", [*map(truncate, rows)], skip, "entries")
 
 

@@ -1,7 +1,8 @@
 """The tools that `ha-report mcp` offers.  Their docstrings and the descriptions of their arguments are what a model reads."""
 
 from collections.abc import Callable
-from typing import Annotated
+from functools import wraps
+from typing import Annotated, Any
 
 import click
 from pydantic import Field
@@ -23,6 +24,7 @@ Since = Annotated[str, Field(description=f"From this time on, {_TIME}.")]
 Until = Annotated[str, Field(description="Up to this time.")]
 Skip = Annotated[int, Field(ge=0, le=1_000_000, description="To go on after a cut answer: the number that it gives.")]
 Seconds = Annotated[int, Field(ge=0, le=86_400)]
+_INCOMPLETE = "Some of the input could not be read or understood. `files`, without `node` or `file`, begins with it."
 
 
 class Tools:
@@ -34,7 +36,22 @@ class Tools:
     def offered(self) -> list[Callable[..., str]]:
         """Return the tools, in the order in which they are usually needed."""
         first: list[Callable[..., str]] = [self.bundles] if self._catalogue.has_choice else []
-        return [*first, self.report, self.around, self.search, self.read, self.facts, self.why, self.compare, self.files, self.audit]  # fmt: skip
+        of_a_bundle: list[Callable[..., str]] = [self.report, self.around, self.search, self.read, self.facts, self.why, self.compare, self.files, self.audit]  # fmt: skip
+        return [*first, *map(self._warning_if_incomplete, of_a_bundle)]
+
+    def _warning_if_incomplete(self, tool: Callable[..., str]) -> Callable[..., str]:
+        """Wrap a tool, so that a model does not take what could not be read for absent."""
+
+        @wraps(tool)
+        def call(**arguments: Any) -> str:
+            if not self._catalogue[arguments["bundle"]].problems:
+                return tool(**arguments)
+            try:
+                return f"{tool(**arguments)}\n{_INCOMPLETE}"
+            except BadArgument as error:
+                raise BadArgument(f"{error.message} {_INCOMPLETE}") from error
+
+        return call
 
     def bundles(self, skip: Skip = 0) -> str:
         """List the bundles to choose from. Every other tool needs one of these names as `bundle`."""
