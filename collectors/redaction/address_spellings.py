@@ -1,6 +1,7 @@
 """Replaces addresses in their other spellings, each with the same spelling of the address's pseudonym.
 
-    vip_192_0_2_7    3221225991    0xc0000207    enx525400a1b2c3    5254.00a1.b2c3    1.0.0.(...).2.ip6.arpa
+    vip_192_0_2_7    3221225991    0xc0000207    enx525400a1b2c3    5254.00a1.b2c3
+    7.2.0.192.in-addr.arpa    1.0.0.(...).2.ip6.arpa
 
 corosync derives a node's ID from its IPv4 address, and can clear the highest bit: see `nodeid` in corosync.conf(5).
 """
@@ -19,6 +20,7 @@ _LONG_NUMBER, _CISCO = lazy_compile(rb"000000000*"), lazy_compile(rb"\.0000\.000
 _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
+_REVERSED_IPV4 = lazy_compile(rb"(?<!\d)(?:\d{1,3}\.){2,4}(?=in-addr\.arpa)")
 _REVERSED_IPV6 = lazy_compile(rb"(?i)(?<![\w.])(?:[0-9a-f]\.){4,32}(?=ip6\.arpa)")
 _VALID_IPV4 = lazy_compile(rb"\.".join([rb"(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)"] * 4))
 _HIGH_BIT, _ALL_NUMBERS = 1 << 31, 1 << 32
@@ -81,6 +83,8 @@ class AddressSpellings:
         if with_numbers != text:
             text, shape = with_numbers, with_numbers.translate(_SHAPE)
         text = replaced(text, matches_near(_JOINED, text, _PART_OF_JOINED.finditer(shape), 3), self._joined)
+        if b"in-addr.arpa" in text:
+            text = _REVERSED_IPV4.sub(self._reversed_ipv4, text)
         return _REVERSED_IPV6.sub(self._reversed_ipv6, text) if b"ip6.arpa" in text else text
 
     def _with_numbers(self, text: bytes, shape: bytes) -> bytes:
@@ -128,6 +132,13 @@ class AddressSpellings:
         first = first or 0
         parts[first : first + _IPV4_PARTS] = self._ip(addresses[first]).split(b".")
         return match[1].join(parts)
+
+    def _reversed_ipv4(self, match: re.Match[bytes]) -> bytes:
+        """Return the name of an address in DNS, or that of a network's zone, which has fewer numbers."""
+        numbers = match[0].removesuffix(b".").split(b".")[::-1]
+        address = b".".join([*numbers, b"0", b"0"][:_IPV4_PARTS])
+        pseudonym = self._ip(address).split(b".")[: len(numbers)]
+        return b".".join(reversed(pseudonym)) + b"."
 
     def _reversed_ipv6(self, match: re.Match[bytes]) -> bytes:
         digits = match[0].replace(b".", b"")[::-1]

@@ -7,7 +7,9 @@ from collectors.redaction.settings.keywords import is_keyword
 from ha_report.common.safe_regex import lazy_compile
 
 # Of URLs, systemd, JSON, rsyslog and terminals.
-_ESCAPE = lazy_compile(rb"(?:%[0-9A-Fa-f]{2}|\\x[0-9a-f]{2}|\\u[0-9a-fA-F]{4}|\\[nrt]|#0[0-3][0-7]|\[[\d;]{0,5}m)\Z")
+_ESCAPE = lazy_compile(
+    rb"(?:%[0-9A-Fa-f]{2}|\\x[0-9a-f]{2}|\\u[0-9a-fA-F]{4}|\\[nrt]|[#\\]0[0-4][0-7]|\[[\d;]{0,5}m)\Z"
+)
 _LONGEST_ESCAPE = 7
 _GENERIC = lazy_compile(rb"[0-9a-f]+|(?:node|host|server|cluster|user|account|org)[-_]?\d+|domain\d+\.example")
 _MIN_LENGTH, _MIN_LETTERS = 5, 8

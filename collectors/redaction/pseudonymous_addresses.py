@@ -17,23 +17,13 @@ from functools import cached_property, lru_cache
 from typing import NamedTuple
 
 from collectors.redaction.address_spellings import AddressSpellings, packed_ipv4
+from collectors.redaction.ipv4_positions import ipv4_in
 from collectors.redaction.near_search import matches_near, replaced
 from ha_report.common.safe_regex import lazy_compile
 
 _IN_RING_ID = (
     rb"(?<=\.)(?=[\da-f.:]{3,39} for this ring)"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 )
-# Of a resource: web5.1.2.3, web.10.1.2.3, eth0.10.1.2.3, node01.10.1.2.3.  Each width needs its own lookbehind.
-_IN_NAME = b"|".join((rb"(?<=[A-Za-z])", *(rb"(?<=[A-Za-z]\d{%d}\.)" % digits for digits in range(4))))
-_AFTER_ESCAPE = rb"(?<=\\[nrt])|(?<=#01[0-5])|(?<=\\x[0-9a-f]{2})|(?<=%[2-5][0-9A-F])"
-_BEFORE_PORT = rb"(?=\.\d{1,5}(?: >|: ))"  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
-_NOT_REVERSED_IPV6 = rb"(?!(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa)"  # its digits can look like an address
-_NUMBERS = rb"(?:\d{1,3}\.){3}\d{1,3}"
-_AFTER_NUMBER = rb"(?P<after_number>(?<=\d\.))"  # bond0.100.10.1.2.3, but also the version 12.1.0.2.0
-_BEGINNING = b"|".join((rb"(?<![A-Za-z0-9.])", _IN_NAME, _IN_RING_ID, _AFTER_ESCAPE, _AFTER_NUMBER))
-_WITH_PORT = rb"(?:(?<![\w.-])|%b)%b%b" % (_AFTER_ESCAPE, _NUMBERS, _BEFORE_PORT)  # not in a name: web-1.10.1.2.3
-_WITHOUT_PORT = rb"(?:%b)%b(?![A-Za-z0-9]|\.\d)%b" % (_BEGINNING, _NUMBERS, _NOT_REVERSED_IPV6)
-IPV4 = lazy_compile(rb"(?=\d)(?:%b|%b)" % (_WITH_PORT, _WITHOUT_PORT))
 _NOT_MAPPED = rb"(?![0-9A-Fa-f:]{1,30}:\d{1,3}(?:\.\d{1,3}){3})"  # ::ffff:192.0.2.1 gets the pseudonym of 192.0.2.1
 IPV6 = lazy_compile(
     rb"(?:(?<![\w:.])|%b)%b"
@@ -51,31 +41,14 @@ SIGN_OF_ADDRESS = lazy_compile(
     PART_OF_IPV4.pattern + rb"|[:-](?:\w\w[:-]){4}\w\w\b|netmask"
 )  # of all that `learn` reads
 # These start with a literal and only then look behind, which lets `re` skip quickly to candidates.
-NUMBERS_OF_IPV4 = lazy_compile(
-    rb"\.(?=\d{1,3}\.)(?:(?<=(\d{3})\.)|(?<=(\d\d)\.)|(?<=(\d)\.))(\d{1,3}\.\d{1,3}\.\d{1,3})(?!\d)"
-    rb"(?:\.\d+)*+"  # the rest of a longer row, such as an OID, names no address
-)
 PREFIX_LENGTHS = (
     lazy_compile(rb"\.(?<=\d\.)\d{1,3}\.\d{1,3}\.\d{1,3}/(\d{1,2})\b"),
     lazy_compile(rb"cidr_netmask(?<=\bcidr_netmask)=[\"']?(\d{1,2})\b"),
     lazy_compile(rb"name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""),
 )
 NETMASK = lazy_compile(rb"ask(?:(?<=\b[Mm]ask)[: ]+|(?<=\bnetmask)[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
-# Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
-# NAME-VERSION-RELEASE.ARCH.
-VERSION_LABEL = lazy_compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
-VERSION_PREFIX = lazy_compile(rb"(?i)(?:\bv(?:er)?\.?|\.so\.|\dubuntu)\Z")
-HIGHEST_IN_VERSION = 31  # few addresses have four such small numbers
-VENDORS_RELEASE = lazy_compile(
-    rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|(?:_\d{1,4})?-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
-)
-RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
-PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
-ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
-PRIVATE = (b"10.", b"172.", b"192.168.")
 PRIVATE_PREFIXES = ((0xC0A8, 16), (0xAC1, 12))  # 192.168.0.0/16 and 172.16.0.0/12
 KEPT_IPV4 = lazy_compile(rb"(?:0|127|169\.254|22[4-9]|23\d|255)\.")  # also loopback, link-local, multicast and netmasks
-CONTEXT_BYTES = 100  # bytes before an address
 IPV6_BYTES = 39
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
@@ -96,9 +69,11 @@ def addresses_in(text: bytes, samples: bytes) -> FoundAddresses:
     for match in NETMASK.finditer(text):
         bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
         lengths.add(min(30, max(8, bits.rstrip("0").count("1"))))
-    ipv4 = [b".".join(filter(None, numbers)) for numbers in set(NUMBERS_OF_IPV4.findall(text))]
+    ipv4 = set[bytes]()
+    for found in ipv4_in(text, ipv4.__contains__):  # the context of a known address needs no second look
+        ipv4.add(found.address)
     macs = {match[0] for match in _macs_in(text)} if any(_macs_in(samples)) else set()
-    return FoundAddresses(ipv4, macs, lengths)
+    return FoundAddresses(sorted(ipv4), macs, lengths)
 
 
 @dataclass
@@ -146,14 +121,11 @@ class Addresses:
         text = replaced(text, _macs_in(text), self._replace_mac)
         text = self._spellings.pseudonymise(text)
         text = replaced(text, matches_near(IPV6, text, PART_OF_IPV6.finditer(text), IPV6_BYTES), self._replace_address)
-        matches = matches_near(IPV4, text, PART_OF_IPV4.finditer(text), len("255"))
-        return replaced(text, filter(self._is_address, matches), self._replace_address)
-
-    def _is_address(self, match: re.Match[bytes]) -> bool:
-        """The end of a longer row of numbers counts only if a file has that address by itself."""
-        if match["after_number"] is not None and not self._spellings.knows(match[0]):
-            return False
-        return not _is_version(match)
+        pieces, copied_to = list[bytes](), 0
+        for found in ipv4_in(text, self._spellings.knows):
+            pieces += (text[copied_to : found.begin], self._known_pseudonym(found.address))
+            copied_to = found.end
+        return b"".join((*pieces, text[copied_to:]))
 
     def _replace_address(self, match: re.Match[bytes]) -> bytes:
         return self._known_pseudonym(match[0])
@@ -242,30 +214,6 @@ class Addresses:
 
 def _macs_in(text: bytes) -> Iterator[re.Match[bytes]]:
     return matches_near(MAC, text, PART_OF_MAC.finditer(text.replace(b"-", b":")), len("00"))
-
-
-def _is_version(match: re.Match[bytes]) -> bool:
-    """Return whether four numbers are a version; where that is in doubt, they are an address."""
-    text, begin = match.string, match.start()
-    before = text[max(0, begin - CONTEXT_BYTES) : begin]
-    has_label = before.rstrip(b" \t\"':=")[-len("version") :].lower() in {
-        b"version",
-        b"release",
-    } and VERSION_LABEL.search(before)
-    if has_label or VENDORS_RELEASE.match(text, match.end()) or _is_prefixed_version(match[0], before):
-        return True
-    release = RELEASE.match(text, match.end())
-    if not release or ADDRESS_LABEL.search(before) or before.removesuffix(b".")[-1:].isalpha():
-        return False
-    is_range = int(release[1]) > int(match[0].rpartition(b".")[2])  # 198.51.100.10-20
-    return bool(PACKAGE.search(before)) or not (is_range or match[0].startswith(PRIVATE))
-
-
-def _is_prefixed_version(numbers: bytes, before: bytes) -> bool:
-    """Return whether four numbers are like those of v11.5.7.2 or libdb.so.12.1.3.4.  A resource can be v85.12.33.44."""
-    if numbers.startswith(PRIVATE) or max(map(int, numbers.split(b"."))) > HIGHEST_IN_VERSION:
-        return False
-    return VERSION_PREFIX.search(before) is not None
 
 
 @lru_cache(1024)

@@ -1,0 +1,132 @@
+"""Finds the IPv4 addresses in a text, and tells them from versions and OIDs.
+
+Both are rows of numbers with dots.  Four numbers are an address unless they read as a version.  In a longer row, they
+are one if they are known as an address, or if what remains of the row is a port or the end of a name.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from collectors.redaction.address_spellings import packed_ipv4
+from collectors.redaction.name_positions import follows_escape
+from ha_report.common.safe_regex import lazy_compile
+
+# It begins with a literal and only then looks behind, which lets `re` skip quickly to candidates.
+_ROW_FROM_FIRST_DOT = lazy_compile(rb"\.(?<=\d\.)\d++(?:\.\d++){2,}+")
+_OCTET = lazy_compile(rb"25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d")
+_DIGITS = b"0123456789"
+_LONGEST_NUMBER = 20
+_PARTS = 4
+_CONTEXT_BYTES = 100  # bytes before an address
+_HOME_NETWORK = b"192.168."  # no version begins so
+_PRIVATE = (b"10.", b"172.", _HOME_NETWORK)
+
+_REVERSED = lazy_compile(rb"\.in-addr\.arpa|(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa")  # see address_spellings
+_AFTER_PORT = (b" >", b": ")  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
+_AFTER_RING_ID = b" for this ring"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
+
+# Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
+# NAME-VERSION-RELEASE.ARCH.
+_VERSION_LABEL = lazy_compile(rb"(?i)version[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
+# These can also precede an address: a resource v85.12.33.44, "failed to release 192.0.2.1".  A lone dot begins an OID.
+_VERSION_MARK = lazy_compile(
+    rb"(?i)(?:\bv(?:er)?\.?|\.so\.|\dubuntu|(?<![\w.])\.|\brelease[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?)\Z"
+)
+_HIGHEST_IN_VERSION = 31  # few addresses have four such small numbers
+_VENDORS_RELEASE = lazy_compile(
+    rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|(?:_\d{1,4})?-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
+)
+_RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
+_PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
+_ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
+
+
+class FoundIPv4(NamedTuple):
+    """An address, and where in a text it begins."""
+
+    begin: int
+    address: bytes
+
+    @property
+    def end(self) -> int:
+        """The position after its last digit."""
+        return self.begin + len(self.address)
+
+
+def ipv4_in(text: bytes, is_known: Callable[[bytes], bool]) -> Iterator[FoundIPv4]:
+    """Yield the addresses in order.  `is_known` says whether four numbers were found to be an address elsewhere."""
+    for rest in _ROW_FROM_FIRST_DOT.finditer(text):
+        if _REVERSED.match(text, rest.end()):
+            continue
+        begin = _begin_of_row(text, rest.start())
+        row = text[begin : rest.end()]
+        if row.count(b".") >= _PARTS:
+            yield from _in_longer_row(text, begin, row.split(b"."), is_known)
+            continue
+        found = FoundIPv4(begin, row)
+        is_certain = row.startswith(_HOME_NETWORK) or (is_known(row) and not _is_small(row))
+        if is_certain or (packed_ipv4(row) and not _is_version(text, found)):
+            yield found
+
+
+def _begin_of_row(text: bytes, first_dot: int) -> int:
+    """Return where the number before a dot begins.  The digits of an escape are no part of it: #012192.0.2.1."""
+    before = text[max(0, first_dot - _LONGEST_NUMBER) : first_dot]
+    begin = first_dot - len(before) + len(before.rstrip(_DIGITS))
+    if _OCTET.fullmatch(text, begin, first_dot):
+        return begin
+    return next((position for position in range(begin + 1, first_dot) if follows_escape(text, position)), begin)
+
+
+def _in_longer_row(text: bytes, begin: int, numbers: list[bytes], is_known: Callable[[bytes], bool]) -> list[FoundIPv4]:
+    certain = list[FoundIPv4]()
+    position = begin
+    for index, number in enumerate(numbers[: 1 - _PARTS]):
+        address = b".".join(numbers[index : index + _PARTS])
+        is_free = not certain or position > certain[-1].end
+        if is_free and (is_known(address) or (address.startswith(_HOME_NETWORK) and packed_ipv4(address))):
+            certain.append(FoundIPv4(position, address))
+        position += len(number) + 1
+    if certain or len(numbers) > _PARTS + 1:
+        return certain
+    found = _among_five(text, begin, numbers)
+    return [found] if found and packed_ipv4(found.address) and not _is_version(text, found) else []
+
+
+def _among_five(text: bytes, begin: int, numbers: list[bytes]) -> FoundIPv4 | None:
+    """Return the first or the last four of five numbers, if the fifth is a port, a date or the end of a name."""
+    first = FoundIPv4(begin, b".".join(numbers[:-1]))
+    last = FoundIPv4(begin + len(numbers[0]) + 1, b".".join(numbers[1:]))
+    before = b"" if follows_escape(text, begin) else text[begin - 1 : begin]
+    has_port = text.startswith(_AFTER_PORT, last.end)
+    if not packed_ipv4(last.address):  # 192.0.2.1.5405, 192.0.2.1.20240101.log
+        return first if has_port or not _is_small(first.address) else None
+    if text.startswith(_AFTER_RING_ID, last.end):
+        return last
+    if not packed_ipv4(first.address):  # node01.192.0.2.1, 20240101.192.0.2.1.log
+        return last if before.isalpha() or not _is_small(last.address) else None
+    if has_port:
+        is_numbered_name = len(numbers[0]) == 1 and (before.isalpha() or before in (b"-", b"_"))  # web-1.192.0.2.1:
+        return last if is_numbered_name else first
+    return last if before.isalpha() else None  # eth0.192.0.2.1
+
+
+def _is_small(numbers: bytes) -> bool:
+    """Return whether four numbers are more like those of a version, 11.5.7.2, than those of an address."""
+    return not numbers.startswith(_PRIVATE) and max(packed_ipv4(numbers), default=0) <= _HIGHEST_IN_VERSION
+
+
+def _is_version(text: bytes, found: FoundIPv4) -> bool:
+    """Return whether four numbers are a version; where that is in doubt, they are an address."""
+    before = text[max(0, found.begin - _CONTEXT_BYTES) : found.begin]
+    has_label = before.rstrip(b" \t\"':=").lower().endswith(b"version") and _VERSION_LABEL.search(before)
+    if has_label or text[found.end : found.end + 1].isalpha() or _VENDORS_RELEASE.match(text, found.end):
+        return True
+    if _is_small(found.address) and _VERSION_MARK.search(before):
+        return True
+    release = _RELEASE.match(text, found.end)
+    if not release or _ADDRESS_LABEL.search(before) or before.removesuffix(b".")[-1:].isalpha():
+        return False
+    is_range = int(release[1]) > int(found.address.rpartition(b".")[2])  # 198.51.100.10-20
+    return bool(_PACKAGE.search(before)) or not (is_range or found.address.startswith(_PRIVATE))
