@@ -24,7 +24,7 @@ Since = Annotated[str, Field(description=f"From this time on, {_TIME}.")]
 Until = Annotated[str, Field(description="Up to this time.")]
 Skip = Annotated[int, Field(ge=0, le=1_000_000, description="To go on after a cut answer: the number that it gives.")]
 Seconds = Annotated[int, Field(ge=0, le=86_400)]
-_INCOMPLETE = "Some of the input could not be read or understood. `files`, without `node` or `file`, begins with it."
+_INCOMPLETE = "Some of the input could not be read or understood. The tool `files` lists those parts first."
 
 
 class Tools:
