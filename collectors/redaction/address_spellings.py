@@ -20,7 +20,10 @@ _LONG_NUMBER, _CISCO = lazy_compile(rb"000000000*"), lazy_compile(rb"\.0000\.000
 _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
-_REVERSED_IPV4 = lazy_compile(rb"(?<!\d)(?:\d{1,3}\.){2,4}(?=in-addr\.arpa)")
+_REVERSED_IPV4 = lazy_compile(
+    rb"(?:(?<!\d)(?<!\d/)|(?<=#01\d)|(?<=%20))"  # not the prefix length of RFC 2317's 32/27.2.0.192.in-addr.arpa
+    rb"(?:\d{1,3}\.){2,4}(?=(?i:in-addr\.arpa))"
+)
 _REVERSED_IPV6 = lazy_compile(rb"(?i)(?<![\w.])(?:[0-9a-f]\.){4,32}(?=ip6\.arpa)")
 _VALID_IPV4 = lazy_compile(rb"\.".join([rb"(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)"] * 4))
 _HIGH_BIT, _ALL_NUMBERS = 1 << 31, 1 << 32
@@ -83,7 +86,7 @@ class AddressSpellings:
         if with_numbers != text:
             text, shape = with_numbers, with_numbers.translate(_SHAPE)
         text = replaced(text, matches_near(_JOINED, text, _PART_OF_JOINED.finditer(shape), 3), self._joined)
-        if b"in-addr.arpa" in text:
+        if b"in-addr" in text or b"IN-ADDR" in text:
             text = _REVERSED_IPV4.sub(self._reversed_ipv4, text)
         return _REVERSED_IPV6.sub(self._reversed_ipv6, text) if b"ip6.arpa" in text else text
 

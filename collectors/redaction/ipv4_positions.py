@@ -22,8 +22,9 @@ _CONTEXT_BYTES = 100  # bytes before an address
 _HOME_NETWORK = b"192.168."  # no version begins so
 _PRIVATE = (b"10.", b"172.", _HOME_NETWORK)
 
-_REVERSED = lazy_compile(rb"\.in-addr\.arpa|(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa")  # see address_spellings
+_REVERSED = lazy_compile(rb"\.(?i:in-addr\.arpa)|(?:\.[0-9A-Fa-f]){0,28}\.ip6\.arpa")  # see address_spellings
 _AFTER_PORT = (b" >", b": ")  # tcpdump: "192.0.2.1.5405 > 192.0.2.2.5405: UDP"
+_YEAR = lazy_compile(rb"20\d\d")  # dump.2026.11.23.10.45.gz
 _AFTER_RING_ID = b" for this ring"  # corosync 1 and 2: "sequence id 6ac.192.0.2.1 for this ring"
 
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
@@ -47,6 +48,7 @@ class FoundIPv4(NamedTuple):
 
     begin: int
     address: bytes
+    is_guess: bool = False  # four other numbers of the row could be meant
 
     @property
     def end(self) -> int:
@@ -65,9 +67,15 @@ def ipv4_in(text: bytes, is_known: Callable[[bytes], bool]) -> Iterator[FoundIPv
             yield from _in_longer_row(text, begin, row.split(b"."), is_known)
             continue
         found = FoundIPv4(begin, row)
-        is_certain = row.startswith(_HOME_NETWORK) or (is_known(row) and not _is_small(row))
-        if is_certain or (packed_ipv4(row) and not _is_version(text, found)):
+        if _is_certain(row, is_known) or (packed_ipv4(row) and not _is_version(text, found)):
             yield found
+
+
+def _is_certain(numbers: bytes, is_known: Callable[[bytes], bool]) -> bool:
+    """Return whether four numbers are an address in any context."""
+    if is_known(numbers):
+        return not _is_small(numbers)
+    return numbers.startswith(_HOME_NETWORK) and bool(packed_ipv4(numbers))
 
 
 def _begin_of_row(text: bytes, first_dot: int) -> int:
@@ -80,16 +88,18 @@ def _begin_of_row(text: bytes, first_dot: int) -> int:
 
 
 def _in_longer_row(text: bytes, begin: int, numbers: list[bytes], is_known: Callable[[bytes], bool]) -> list[FoundIPv4]:
-    certain = list[FoundIPv4]()
+    """Return the addresses among more than four numbers."""
+    beginning = FoundIPv4(begin, b".".join(numbers[:_PARTS]))
+    known = list[FoundIPv4]()
     position = begin
     for index, number in enumerate(numbers[: 1 - _PARTS]):
         address = b".".join(numbers[index : index + _PARTS])
-        is_free = not certain or position > certain[-1].end
-        if is_free and (is_known(address) or (address.startswith(_HOME_NETWORK) and packed_ipv4(address))):
-            certain.append(FoundIPv4(position, address))
+        is_free = not known or position > known[-1].end
+        if is_free and (_is_certain(address, is_known) or (is_known(address) and not _is_version(text, beginning))):
+            known.append(FoundIPv4(position, address))
         position += len(number) + 1
-    if certain or len(numbers) > _PARTS + 1:
-        return certain
+    if known or len(numbers) > _PARTS + 1:
+        return known
     found = _among_five(text, begin, numbers)
     return [found] if found and packed_ipv4(found.address) and not _is_version(text, found) else []
 
@@ -105,11 +115,13 @@ def _among_five(text: bytes, begin: int, numbers: list[bytes]) -> FoundIPv4 | No
     if text.startswith(_AFTER_RING_ID, last.end):
         return last
     if not packed_ipv4(first.address):  # node01.192.0.2.1, 20240101.192.0.2.1.log
-        return last if before.isalpha() or not _is_small(last.address) else None
-    if has_port:
-        is_numbered_name = len(numbers[0]) == 1 and (before.isalpha() or before in (b"-", b"_"))  # web-1.192.0.2.1:
-        return last if is_numbered_name else first
-    return last if before.isalpha() else None  # eth0.192.0.2.1
+        is_version_or_time = _is_small(last.address) or _YEAR.fullmatch(numbers[0])
+        return last if before.isalpha() or not is_version_or_time else None
+    if has_port and not before.isalpha() and before not in (b"-", b"_"):
+        return first
+    if before.isalpha() or (has_port and len(numbers[0]) == 1):  # eth0.192.0.2.1, "web-1.192.0.2.1: "
+        return last._replace(is_guess=True)
+    return first._replace(is_guess=True) if has_port else None  # "vip-192.0.2.1.80: "
 
 
 def _is_small(numbers: bytes) -> bool:

@@ -71,7 +71,8 @@ def addresses_in(text: bytes, samples: bytes) -> FoundAddresses:
         lengths.add(min(30, max(8, bits.rstrip("0").count("1"))))
     ipv4 = set[bytes]()
     for found in ipv4_in(text, ipv4.__contains__):  # the context of a known address needs no second look
-        ipv4.add(found.address)
+        if not found.is_guess:
+            ipv4.add(found.address)
     macs = {match[0] for match in _macs_in(text)} if any(_macs_in(samples)) else set()
     return FoundAddresses(sorted(ipv4), macs, lengths)
 

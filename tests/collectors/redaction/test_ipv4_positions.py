@@ -64,7 +64,7 @@ def test_no_ipv4_address_is_seen_in_the_digits_of_a_reversed_ipv6_address():
     "form",
     [
         "failed to release {}", "DHCPRELEASE {}", "Connecting...{}", "vip_{}.443: stopped", "vip-{}.80: stopped",
-        "vip{}.80: stopped", "/var/log/{}.20240101.log", "log-20240101.{}", r"my\040{}", "#033{}", "\x1b[0m{}.5405 > red",
+        "vip{}.443: stopped", "node12.{}: Started", "/var/log/{}.20240101.log", "log-20240101.{}", r"my\040{}", "#033{}", "\x1b[0m{}.5405 > red",
         "id 6a0.{} for this ring", "id 28.{} for this ring",
     ],
 )  # fmt: skip
@@ -95,7 +95,7 @@ def test_what_reads_as_a_version_is_replaced_only_if_it_is_an_address_elsewhere(
 @pytest.mark.parametrize(
     "text",
     [
-        "Release 11.2.0.4", "12.1.0.2.180116", "linux-generic 5.15.0.91.88", "view all included .1.3.6.1",
+        "Release 11.2.0.4", "12.1.0.2.180116", "dump.2026.11.23.10.45.gz", "linux-generic 5.15.0.91.88", "view all included .1.3.6.1",
         ".1.3.6.1.4.1.2021.10.1.3.1", "version 1.1.1.0 of .1.3.6.1.2.1.1.1.0",
     ],
 )  # fmt: skip
@@ -103,8 +103,15 @@ def test_a_version_or_oid_stays(text):
     assert anonymous(text, elsewhere="ip=85.12.33.44") == text
 
 
-def test_a_small_version_keeps_its_label_although_a_path_has_it():
-    assert anonymous("Version: 11.2.0.4", elsewhere="/u01/product/11.2.0.4/bin") == "Version: 11.2.0.4"
+@pytest.mark.parametrize("text", ["Version: 11.2.0.4", "Release 11.2.0.4.0", ".1.3.6.1.2.1.1.1.1.0"])
+def test_a_small_version_or_oid_stays_although_its_numbers_are_replaced_elsewhere(text):
+    assert anonymous(text, elsewhere="/u01/product/11.2.0.4/bin\nnameserver 1.1.1.1") == text
+
+
+@pytest.mark.parametrize("form", ["vlan100.{}: Started", "vlan-100.{}: Started", "vip{}.80: Started"])
+def test_the_address_in_a_row_with_two_readings_is_the_one_that_a_later_line_has(form):
+    lines = form + "\nip={}"
+    assert anonymous(lines.replace("{}", "10.20.30.50")) == lines.replace("{}", anonymous("10.20.30.50"))
 
 
 @pytest.mark.parametrize("address", ["192.168.7.21", "192.168.7.230", "85.12.33.127"])
@@ -114,3 +121,9 @@ def test_a_name_in_reverse_dns_is_that_of_the_pseudonym(address, length):
         return ".".join([*reversed(address.split(".")[:length]), "in-addr.arpa"])
 
     assert anonymous(name_of(address)) == name_of(anonymous(address)) != name_of(address)
+
+
+@pytest.mark.parametrize("form", ["{}.IN-ADDR.ARPA", "#012{}.in-addr.arpa", "zones/{}.in-addr.arpa"])
+def test_a_name_in_reverse_dns_is_found_in_capitals_and_after_an_escape(form):
+    pseudonym = ".".join(reversed(anonymous("85.12.33.44").split(".")))
+    assert anonymous(form.format("44.33.12.85")) == form.format(pseudonym)
