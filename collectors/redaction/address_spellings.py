@@ -21,7 +21,7 @@ _PART_OF_JOINED = lazy_compile(rb"-0{1,3}-0{1,3}-0")
 _JOINED = lazy_compile(rb"(?<!\d)\d{1,3}([_-])\d{1,3}(?:\1\d{1,3}){2,8}(?!\d)")
 _CISCO_MAC = lazy_compile(rb"(?i)(?<![\w.])[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}(?!\w|\.\w)")
 _REVERSED_IPV4 = lazy_compile(
-    rb"(?:(?<!\d)(?<!\d/)|(?<=#01\d)|(?<=%20))"  # not the prefix length of RFC 2317's 32/27.2.0.192.in-addr.arpa
+    rb"(?:(?<!\d)(?<![^A-Za-z]\d/)|(?<=#01\d)|(?<=%20))"  # not the prefix length of RFC 2317's 32/27.2.0.192.in-addr.arpa
     rb"(?:\d{1,3}\.){2,4}(?=(?i:in-addr\.arpa))"
 )
 _REVERSED_IPV6 = lazy_compile(rb"(?i)(?<![\w.])(?:[0-9a-f]\.){4,32}(?=ip6\.arpa)")
@@ -86,7 +86,7 @@ class AddressSpellings:
         if with_numbers != text:
             text, shape = with_numbers, with_numbers.translate(_SHAPE)
         text = replaced(text, matches_near(_JOINED, text, _PART_OF_JOINED.finditer(shape), 3), self._joined)
-        if b"in-addr" in text or b"IN-ADDR" in text:
+        if b"in-addr.arpa" in text.lower():
             text = _REVERSED_IPV4.sub(self._reversed_ipv4, text)
         return _REVERSED_IPV6.sub(self._reversed_ipv6, text) if b"ip6.arpa" in text else text
 

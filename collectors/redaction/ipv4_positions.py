@@ -89,14 +89,15 @@ def _begin_of_row(text: bytes, first_dot: int) -> int:
 
 def _in_longer_row(text: bytes, begin: int, numbers: list[bytes], is_known: Callable[[bytes], bool]) -> list[FoundIPv4]:
     """Return the addresses among more than four numbers."""
-    beginning = FoundIPv4(begin, b".".join(numbers[:_PARTS]))
     known = list[FoundIPv4]()
     position = begin
     for index, number in enumerate(numbers[: 1 - _PARTS]):
-        address = b".".join(numbers[index : index + _PARTS])
+        four = FoundIPv4(position, b".".join(numbers[index : index + _PARTS]))
         is_free = not known or position > known[-1].end
-        if is_free and (_is_certain(address, is_known) or (is_known(address) and not _is_version(text, beginning))):
-            known.append(FoundIPv4(position, address))
+        if is_free and (
+            _is_certain(four.address, is_known) or (is_known(four.address) and not _is_version(text, four))
+        ):
+            known.append(four)
         position += len(number) + 1
     if known or len(numbers) > _PARTS + 1:
         return known

@@ -103,9 +103,14 @@ def test_a_version_or_oid_stays(text):
     assert anonymous(text, elsewhere="ip=85.12.33.44") == text
 
 
-@pytest.mark.parametrize("text", ["Version: 11.2.0.4", "Release 11.2.0.4.0", ".1.3.6.1.2.1.1.1.1.0"])
-def test_a_small_version_or_oid_stays_although_its_numbers_are_replaced_elsewhere(text):
-    assert anonymous(text, elsewhere="/u01/product/11.2.0.4/bin\nnameserver 1.1.1.1") == text
+@pytest.mark.parametrize("text", ["Version: 11.2.0.4", "Release 11.2.0.4.0"])
+def test_a_small_version_stays_although_its_numbers_are_replaced_elsewhere(text):
+    assert anonymous(text, elsewhere="/u01/product/11.2.0.4/bin") == text
+
+
+def test_a_small_address_is_replaced_as_the_index_of_an_oid():
+    form = ".1.3.6.1.2.1.4.20.1.1.{0} = IpAddress: {0}"
+    assert anonymous(form.format("11.0.0.5")) == form.format(anonymous("11.0.0.5"))
 
 
 @pytest.mark.parametrize("form", ["vlan100.{}: Started", "vlan-100.{}: Started", "vip{}.80: Started"])
@@ -123,7 +128,7 @@ def test_a_name_in_reverse_dns_is_that_of_the_pseudonym(address, length):
     assert anonymous(name_of(address)) == name_of(anonymous(address)) != name_of(address)
 
 
-@pytest.mark.parametrize("form", ["{}.IN-ADDR.ARPA", "#012{}.in-addr.arpa", "zones/{}.in-addr.arpa"])
+@pytest.mark.parametrize("form", ["{}.IN-ADDR.ARPA", "#012{}.in-addr.arpa", "{}.In-Addr.Arpa", "bind9/{}.in-addr.arpa"])
 def test_a_name_in_reverse_dns_is_found_in_capitals_and_after_an_escape(form):
     pseudonym = ".".join(reversed(anonymous("85.12.33.44").split(".")))
     assert anonymous(form.format("44.33.12.85")) == form.format(pseudonym)
