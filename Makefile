@@ -2,8 +2,8 @@
 
 # The default python3 of a distribution may be too old, but a newer one can be installed beside it.
 ifndef PYTHON
-PYTHON := $(shell for name in python3 python3.15 python3.14; do \
-    $$name -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null && echo $$name && exit; done; echo python3)
+PYTHON := $(shell for name in python3 python3.15; do \
+    $$name -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null && echo $$name && exit; done; echo python3)
 endif
 VENV := .venv
 BIN := $(VENV)/bin
@@ -195,7 +195,7 @@ newest: $(EMPTY)
 
 # uv keeps the versions that its output file already pins.
 lock: $(TOOLS)
-	$(BIN)/uv pip compile --universal --python-version 3.14 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
+	$(BIN)/uv pip compile --universal --python-version 3.15 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
 	    --custom-compile-command 'make lock' --quiet --output-file requirements-dev.txt $(ARGS) pyproject.toml
 
 dist: $(TOOLS)

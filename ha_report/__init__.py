@@ -1,11 +1,15 @@
 """ha-report: says what failed in a Pacemaker cluster, where, why, and what to do about it."""
 
-import sys
+# Python 3.6, the default of RHEL 8 and SLES 15, must be able to read this file, so it cannot say `lazy import`.
+__lazy_modules__ = ["importlib.util", "pathlib"]
 
-# Python 3.6, the default of RHEL 8 and SLES 15, must be able to read this file.
-if sys.version_info < (3, 14):  # noqa: UP036
+import sys
+from importlib.util import find_spec
+from pathlib import Path
+
+if sys.version_info < (3, 15):  # noqa: UP036
     sys.exit(
-        f"ha-report needs Python 3.14 or later, and this is {sys.version_info[0]}.{sys.version_info[1]}: "
+        f"ha-report needs Python 3.15 or later, and this is {sys.version_info[0]}.{sys.version_info[1]}: "
         'use a newer one, or the portable tarball, which has its own (see "Install" in README.md).'
     )
 
@@ -28,9 +32,6 @@ def __getattr__(name: str) -> object:
 
 def _refuse_hidden_packages() -> None:
     """Raise ImportError if another module, such as a notebook's own reports.py, hides one of our packages."""
-    from importlib.util import find_spec  # noqa: PLC0415 - the commands do not come here
-    from pathlib import Path  # noqa: PLC0415
-
     for package in ("collectors", "parsers", "reports"):
         ours = Path(__file__).parents[1] / package / "__init__.py"
         found = find_spec(package)

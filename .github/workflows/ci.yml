@@ -18,13 +18,9 @@ concurrency:
 
 jobs:
   python:
-    name: quick and bulk, Python ${{ matrix.python }}
+    name: quick and bulk
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        python: ["3.14", "3.15"]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -32,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v7
         with:
-          python-version: ${{ matrix.python }}
+          python-version-file: .python-version
       - run: make pytest PARTS="quick long cases" ARGS="-m 'not long' --durations=40"
 
   newest:
@@ -56,7 +52,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     container:
-      image: python:3.14-bookworm
+      image: python:3.15-bookworm
       options: --privileged --init --shm-size 4g # the tests create namespaces and mount small disks
     env:
       LANG: C.UTF-8
@@ -95,7 +91,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: python:3.14-bookworm
+      image: python:3.15-bookworm
       options: --privileged --init --shm-size 4g
     env:
       LANG: C.UTF-8

@@ -14,7 +14,7 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    container: python:3.14-bookworm
+    container: python:3.15-bookworm
     env:
       LANG: C.UTF-8
     steps:

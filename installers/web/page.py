@@ -15,7 +15,7 @@ from reports.html.environment import TEMPLATES, Asset, load_asset
 from reports.text.language import LANGUAGES, language_of
 
 HERE = Path(__file__).parent
-PYTHON = "3.14"  # Pyodide's
+PYTHON = "3.15"  # Pyodide's
 LIMIT_GB = 1  # of the input, and of what an archive unpacks to: all files are held in memory
 SCRIPTS = ("words.js", "runner.js", "input.js", "frame.js", "page.js")
 SAMPLE = "outage"

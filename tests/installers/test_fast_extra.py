@@ -20,7 +20,7 @@ USUAL = {
     "platform_version": "#1 SMP PREEMPT_DYNAMIC",
 }
 ALPINE = {"platform_version": "#1-Alpine SMP PREEMPT_DYNAMIC"}
-PYTHONS = ["3.14", "3.15"]
+PYTHONS = ["3.15"]
 PLATFORMS = {  # how the name of a wheel for each ends
     **{("linux", name): f"manylinux*_{name}" for name in ("x86_64", "aarch64", "ppc64le", "s390x", "i686", "armv7l")},
     ("darwin", "arm64"): "macosx_*_[au][rn][mi]*",  # arm64 or universal2

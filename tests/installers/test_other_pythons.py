@@ -56,13 +56,13 @@ def test_an_old_python_gets_one_line_with_the_way_out(old_python):
     done = run("python3", "-m", "ha_report", cwd=ROOT, env=old_python)
     [line] = done.stderr.splitlines()
     assert done.returncode == 1
-    assert "needs Python 3.14 or later, and this is 3.6" in line
+    assert "needs Python 3.15 or later, and this is 3.6" in line
     assert "portable tarball" in line
 
 
 def test_make_reports_an_old_python_before_any_setup(old_python, tmp_path):
     done = run("make", "demo", f"VENV={tmp_path}/venv", cwd=ROOT, env=old_python)
-    assert done.stderr.startswith("ha-report needs Python 3.14 or later")
+    assert done.stderr.startswith("ha-report needs Python 3.15 or later")
     assert not (tmp_path / "venv").exists()
 
 
