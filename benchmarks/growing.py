@@ -13,6 +13,8 @@ from datetime import UTC, datetime, timedelta
 from itertools import count, cycle
 from pathlib import Path
 
+lazy from generate import NOISE, noise_line
+
 BEGIN = datetime(2026, 9, 1, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
 MONTH = timedelta(days=30)
@@ -134,8 +136,6 @@ class Cluster:
 
     def add_routine(self, size):
         """Spread `size` bytes of other programs' lines evenly over the written logs."""
-        from generate import NOISE, noise_line  # noqa: PLC0415 - the other kinds need no captures
-
         rng, forms = random.Random(7), NOISE.strip().splitlines()  # noqa: S311 - the same lines each time
         messages = [noise_line(rng.choice(forms), rng) for _ in range(20_000)]
         for node, lines in self.logs.items():

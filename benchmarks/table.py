@@ -25,6 +25,7 @@ from pathlib import Path
 from checkouts import DEMO, GB, HERE, MB, NO_SLOWER, PACKAGES, PACKED, PROGRAM, Table, print_row, python
 from every_command import failed_starts, interfaces, large_inputs, small_inputs
 from measure import ROOT
+lazy from busy_cluster import print_rows
 
 NIGHT = ROOT / "tests/data/field/night/15-whole-period/in"
 BUSY = ROOT / "tests/data/field/busy/05-four-at-once-and-whole-period/in"
@@ -76,8 +77,6 @@ def cluster(table: Table) -> None:
         print("The rows `cluster` are skipped: they need root and `make system-packages`.", file=sys.stderr)
         return
     sys.path.append(str(ROOT))  # for the lab, which is not installed
-    from busy_cluster import print_rows  # noqa: PLC0415 - needs that path
-
     print_rows(table)
 
 

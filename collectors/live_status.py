@@ -4,12 +4,11 @@ import os
 import shlex
 import subprocess
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.errors import UserError
-
-if TYPE_CHECKING:
-    from collectors.node.ssh import Access
+lazy from collectors import cluster_members
+lazy from collectors.node import conversation, item, program, stream
+lazy from collectors.node.ssh import Access
 
 CIB_QUERY = ("cibadmin", "--query")
 CONTROLLER_QUERY = ("crmadmin", "-S")  # followed by a node
@@ -30,9 +29,6 @@ def local_output(command: Sequence[str]) -> bytes | None:
 
 def remote_output(command: Sequence[str], node: str | None, access: Access) -> bytes | None:
     """Like `local_output`, in a session on `node`, or here if it is None; raises UserError if the login fails."""
-    from collectors import cluster_members  # noqa: PLC0415 - a healthy node needs none of the collector
-    from collectors.node import conversation, item, program, stream  # noqa: PLC0415
-
     outputs = []
 
     def receive(member: stream.StreamMember) -> None:

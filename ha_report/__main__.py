@@ -6,6 +6,11 @@ import os
 import signal
 import sys
 
+# Lazy, so that Ctrl-C during the imports is handled.
+lazy from ha_report.commands.main import main as commands
+lazy from ha_report.commands.screen import replace_unknown_characters
+lazy from ha_report.files.read_ahead import start_early
+
 # With the default threshold of 700, the garbage collector rescans a million rows many times.  A small report never
 # reaches this threshold.
 GC_THRESHOLD = 300_000
@@ -45,10 +50,6 @@ def _run() -> None:
     gc.set_threshold(_REPORT_GC_THRESHOLD if is_report else GC_THRESHOLD)
     _treat_signals_as_interrupts()
     _start_unpacking(sys.argv[1:])
-    # Imported here, so that Ctrl-C during the imports is handled.
-    from ha_report.commands.main import main as commands  # noqa: PLC0415
-    from ha_report.commands.screen import replace_unknown_characters  # noqa: PLC0415
-
     if sys.stdout is None:  # closed by the caller; the next file to be opened would become standard output
         sys.stdout = open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - open to the end
     replace_unknown_characters()
@@ -71,8 +72,6 @@ def _start_unpacking(arguments: list[str]) -> None:
     """Let other cores decompress the first two archives of a report while this one loads the modules."""
     archives = [word for word in arguments if word.endswith((".tar.xz", ".txz"))]
     if archives and arguments[0] in ("analyze", "show", "audit", "why"):
-        from ha_report.files.read_ahead import start_early  # noqa: PLC0415
-
         start_early(archives[:2])
 
 

@@ -137,7 +137,7 @@ class BundleDates:
             for clues in (self._clues_by_node[file.input.node], self._bundle_clues):
                 clues.add(file.clues.dates, node_offsets)
         if not self._bundle_clues.offsets:  # the zone of a viewer or a service may be that of the nodes
-            self._bundle_clues.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
+            self._bundle_clues.add([], (*dated.file.clues.offsets for dated in self.files))
 
     def _clues_for(self, dated: DatedFile) -> tuple[DateClues, ...]:
         """Return the clues of a file, of its node and of the bundle, in order of precedence."""
@@ -219,14 +219,12 @@ class BundleDates:
         nodes_without_zone = hosts - self._nodes_with_zone()
         if len(hosts) <= 1 or not nodes_without_zone:
             return []
-        sample_alignments = alignments(
-            chain.from_iterable(dated.events[:_SAMPLED_EVENTS] for dated in self._logs), nodes_without_zone
-        )
+        sample_alignments = alignments((*dated.events[:_SAMPLED_EVENTS] for dated in self._logs), nodes_without_zone)
         agreeing_count = sum(not alignment.shift_s for alignment in sample_alignments)
         movable_count = min(len(nodes_without_zone), len(hosts) - 1)  # at least one node is the reference
         if agreeing_count >= movable_count:
             return []
-        all_alignments = alignments(chain.from_iterable(dated.events for dated in self._logs), nodes_without_zone)
+        all_alignments = alignments((*dated.events for dated in self._logs), nodes_without_zone)
         shifted = [
             alignment for alignment in all_alignments if alignment.shift_s and not self._was_clock_set(alignment.node)
         ]

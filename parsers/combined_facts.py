@@ -15,12 +15,11 @@ from ha_report.cluster.model.configuration import (
     StackFacts,
 )
 from ha_report.cluster.model.core import Snapshot
+lazy from parsers.network.reader import without_repeats
 
 
 def combined_networks(parts: Sequence[NetworkFacts]) -> NetworkFacts:
     """Return the rows of all `parts`, with one for each interface and address."""
-    from parsers.network.reader import without_repeats  # noqa: PLC0415 - readers are loaded at their first use
-
     return without_repeats(NetworkFacts(*_joined_columns(parts)))
 
 
@@ -37,7 +36,7 @@ def combined_stacks(parts: Sequence[StackFacts]) -> StackFacts:
         if not known:
             continue
         if field.default == ():
-            values[field.name] = tuple(chain.from_iterable(known))
+            values[field.name] = tuple(*rows for rows in known)
         elif isinstance(known[0], dict):
             values[field.name] = _last_values(known)
         else:
@@ -92,7 +91,7 @@ def has_entries(configuration: Configuration) -> bool:
 def _last_constraints(parts: Sequence[Configuration]) -> tuple[Constraint, ...]:
     """Return the constraints of `parts`, each from the last that shows it.  One id can have several rows."""
     by_name = _last_values(grouped(part.constraints, lambda row: row.id or row.text) for part in parts)
-    return tuple(chain.from_iterable(by_name.values()))
+    return tuple(*rows for rows in by_name.values())
 
 
 def _joined_columns(parts: Sequence[Iterable[Any]]) -> list[tuple[Any, ...]]:

@@ -48,6 +48,10 @@ from parsers.text.file_head import read_beginning
 from parsers.text.later_outputs import text_to_recognise
 from parsers.text.xml_beside_text import separate_xml
 from parsers.transcripts import Paste, read_paste
+lazy from parsers.configuration import cib_configuration, cib_snapshot
+lazy from parsers.machine.disks import read_last_output
+lazy from parsers.membership import cluster_conf
+lazy from parsers.network.reader import is_truncated
 
 _SYSSTATS = "sysstats.txt"
 _MAX_PADDING_LINES = 5_000_000  # limit on the padding lines for one file; real files need a few hundred thousand
@@ -104,8 +108,6 @@ def read_document(
 
 def _is_cut_off(text: str, known_format: str | None) -> bool:
     if known_format == "ip-addr":
-        from parsers.network.reader import is_truncated  # noqa: PLC0415 - readers are loaded at their first use
-
         return is_truncated(text)
     return known_format == "crm-configure" and text.rstrip().endswith("\\")
 
@@ -195,8 +197,6 @@ def _is_shown_configuration(facts: Facts) -> bool:
 
 
 def _disks_in_sysstats(lines: Sequence[str], file: str) -> list[Facts]:
-    from parsers.machine.disks import read_last_output  # noqa: PLC0415 - readers are loaded at their first use
-
     disks = read_last_output(lines, file)
     return [disks] if disks.file_systems else []
 
@@ -234,13 +234,9 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
     if tree.root is None:
         return
     if known_format == CLUSTER_CONF:
-        from parsers.membership import cluster_conf  # noqa: PLC0415 - as above
-
         document.facts.append(cluster_conf.read(tree.root, file))
         return
     if known_format == "cib":
-        from parsers.configuration import cib_configuration, cib_snapshot  # noqa: PLC0415 - they load the scheduler
-
         configuration = cib_configuration.read(tree.root, file)
         document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file, model), configuration))
         document.facts.append(configuration)
@@ -251,8 +247,6 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
 
 @lru_cache(maxsize=1)  # each node has a copy, which holds the history of all nodes
 def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]:
-    from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
-
     tree = cib_sections.parse(data)
     model = cib_snapshot.cluster_model_of(tree.root) if tree.root else None
     return tree, model

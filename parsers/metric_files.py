@@ -2,7 +2,6 @@
 
 from datetime import tzinfo
 from functools import partial
-from importlib import import_module
 from pathlib import Path
 
 from ha_report.cluster.cluster_data import ALL_TIMES, MetricFile, SamplesIn
@@ -31,6 +30,6 @@ def _text_of(path: Path) -> str:
 
 
 def _parse(text_format: str, file: str, zone: tzinfo, node: str | None, text: str) -> SamplesIn:
-    module, _, function = METRIC_READERS[text_format].rpartition(".")
-    samples_in: SamplesIn = getattr(import_module(f"parsers.{module}"), function)(text, file, zone, node)
+    read_samples = METRIC_READERS[text_format]()
+    samples_in: SamplesIn = read_samples(text, file, zone, node)
     return samples_in

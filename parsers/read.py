@@ -49,6 +49,9 @@ from parsers.recognise import has_sections
 from parsers.source_files import FoundFile, files_of
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
+lazy from parsers.documents import add_document, load_document, read_document
+lazy from parsers.metric_files import metric_file
+lazy from parsers.scheduler_inputs import inputs_in_logs, read_scheduler_inputs
 
 _WHOLE_LOG = ReadWindow(None, None, None)
 _NODE_MARKERS = ("RUNNING", "STOPPED")  # hb_report and its successors put one into the directory of each node
@@ -188,9 +191,7 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
 
 def _read_scheduler_inputs(files: Sequence[DatedFile], options: ReadOptions) -> None:
     if inputs := [dated.file for dated in files if dated.file.is_scheduler_input]:
-        from parsers.scheduler_inputs import inputs_in_logs, read_scheduler_inputs  # noqa: PLC0415 - it loads the scheduler
-
-        events = [event for dated in files for event in dated.events] if options.trusts_logs else []
+        events = [*dated.events for dated in files] if options.trusts_logs else []
         read_scheduler_inputs(inputs, settings_only=inputs_in_logs(inputs, events))
 
 
@@ -261,8 +262,6 @@ def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, r
     if file.is_collected:
         readings.collected.add(file.found.name)
     if file.input.format in METRIC_READERS:
-        from parsers.metric_files import metric_file  # noqa: PLC0415 - many bundles have none
-
         readings.metric_files[file.found.name] = metric_file(file, dated.zone)
     known_count = len(readings.snapshots)
     _add_document(file, dated.document_zone, collected_us, readings)
@@ -321,14 +320,11 @@ def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: R
     if not file.is_document and not has_sections(file.head):
         # People paste outputs into a log, and `systemctl status` prints the end of a log itself.
         all_facts = pasted_outputs(file.head.split("\n"), file.head, entry.path)
-    else:
-        from parsers.documents import add_document, load_document, read_document  # noqa: PLC0415 - logs alone need none of its modules
-
-        if file.is_document:
-            document = file.document or load_document(file.found.path, entry, zone, collected_us)
-            add_document(document, file.found.path, entry, readings)
-        else:  # a log of supportconfig, which may list the boots before its lines
-            all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
+    elif file.is_document:
+        document = file.document or load_document(file.found.path, entry, zone, collected_us)
+        add_document(document, file.found.path, entry, readings)
+    else:  # a log of supportconfig, which may list the boots before its lines
+        all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in all_facts]
 
 
@@ -350,7 +346,7 @@ def _changing_zone(files: Sequence[DatedFile]) -> tzinfo | None:
         return None
     logs = [dated.file for dated in files if dated.events and dated.file.input.node == fullest.file.input.node]
     times = [time_us for file in logs for time_us in (file.input.first_time_us, file.input.last_time_us) if time_us]
-    offsets_s = {offset_s for file in logs if file.log for offset_s in file.log.clock.offsets}
+    offsets_s = {*file.log.clock.offsets for file in logs if file.log}
     return changing_zone(fullest.zone, offsets_s, min(times), max(times)) if times else None
 
 

@@ -1,61 +1,111 @@
 """Maps each text format to its reader.  Readers are imported on first use, since a bundle needs few of them."""
 
 from collections.abc import Callable, Sequence
-from importlib import import_module
 from typing import Any
 
 from ha_report.cluster.model.configuration import Configuration, MachineFacts, StackFacts
+from ha_report.cluster.model.core import CLUSTER_STOPPED
 from ha_report.common.safe_regex import lazy_compile
 from parsers.bundle_layouts import UNITS
-from parsers.recognise import TEXT_SIGNATURES, formats_in
+from parsers.recognise import MANIFEST, formats_in
 from parsers.system.sar_signatures import is_sar_text
+lazy from parsers.configuration import text as configuration_text
+lazy from parsers.configuration import typed_commands
+lazy from parsers.machine import disks, drbd, manifest, open_files, processes, sbd, sockets, units
+lazy from parsers.machine.firewall import listings as firewall_listings
+lazy from parsers.machine.firewall import zones as firewall_zones
+lazy from parsers.membership import reader as membership
+lazy from parsers.membership import versions
+lazy from parsers.network import reader as network
+lazy from parsers.status import hana
+lazy from parsers.system import (
+    boots,
+    listeners,
+    package_logs,
+    paths,
+    recorder_samples,
+    resource_needs,
+    sap_settings,
+    sar,
+    security,
+    service_files,
+    sudo_lines,
+    tables,
+    unit_settings,
+)
+
+# A table that held the readers themselves would import them all.
+type LazyReader = Callable[[], Callable[..., Any]]
 
 PACKAGE_LOG = "system-package-log"
 SAR = "system-sar"
 TITLE = b"# ha-report: "  # followed by the format's name, in the first line of our collector's files
-READERS = {row.format: row.reader for row in TEXT_SIGNATURES}
+# Formats that one reader reads in a single pass share an entry.
+READERS: dict[str, LazyReader] = {
+    **dict.fromkeys(("ip-addr", "ifconfig", "ip-neigh", "ip-route", "ping"), lambda: network.read),
+    **dict.fromkeys(
+        ("corosync.conf", "ha.cf", "quorum", "cfgtool", "cl_status", CLUSTER_STOPPED, "members"),
+        lambda: membership.read,
+    ),
+    **dict.fromkeys(("crm-configure", "pcs-config"), lambda: configuration_text.read),
+    "versions": lambda: versions.read,
+    "hana-attributes": lambda: hana.read,
+    "sbd-slots": lambda: sbd.read_slots,
+    "drbd": lambda: drbd.read_state,
+    "units": lambda: units.read,
+    "sockets": lambda: sockets.read,
+    "open-files": lambda: open_files.read,
+    "processes": lambda: processes.read,
+    "firewall": lambda: firewall_listings.read,
+    "firewalld-zones": lambda: firewall_zones.read,
+    "disks": lambda: disks.read,
+    "sbd-settings": lambda: sbd.read_settings,
+    "drbd.conf": lambda: drbd.read_conf,
+    MANIFEST: lambda: manifest.read,
+    "hosts": lambda: tables.hosts,
+}
 # Formats of operating system files.  Most are identified by the bundle layout or their TITLE, not by their content.
-SYSTEM_READERS = {
-    PACKAGE_LOG: "system.package_logs.read",
-    "system-sudo-log": "system.sudo_lines.read",
-    "system-sudo": "system.sudo_lines.read",
-    "system-boots": "system.boots.listed",
-    "system-crash": "system.boots.panics",
-    "system-paths": "system.paths.read",
-    "system-listing": "system.paths.read_listing",
-    "system-release": "membership.versions.read_release",
-    "system-passwd": "system.resource_needs.passwd_and_group",
-    "system-accounts": "system.resource_needs.accounts",
-    "system-needs": "system.resource_needs.needs",
-    "system-listeners": "system.listeners.read",
-    "system-agents": "system.resource_needs.agents",
-    "system-service-config": "system.service_files.configurations",
-    "system-copied-config": "system.service_files.copied_configuration",
-    "system-sap-settings": "system.sap_settings.read",
-    "system-copied-sap-settings": "system.sap_settings.read_copy",
-    "system-data-folders": "system.service_files.data_folders",
-    "system-fstab": "system.tables.fstab",
-    "system-mounts": "system.tables.mounts",
-    "system-sysctl": "system.tables.sysctls",
-    "system-lvm": "system.tables.lvm_settings",
-    "system-unit-files": "system.tables.unit_files",
-    UNITS: "system.unit_settings.read",
-    "system-security": "system.security.modes",
-    "system-denials": "system.security.denials",
+SYSTEM_READERS: dict[str, LazyReader | None] = {
+    PACKAGE_LOG: lambda: package_logs.read,
+    "system-sudo-log": lambda: sudo_lines.read,
+    "system-sudo": lambda: sudo_lines.read,
+    "system-boots": lambda: boots.listed,
+    "system-crash": lambda: boots.panics,
+    "system-paths": lambda: paths.read,
+    "system-listing": lambda: paths.read_listing,
+    "system-release": lambda: versions.read_release,
+    "system-passwd": lambda: resource_needs.passwd_and_group,
+    "system-accounts": lambda: resource_needs.accounts,
+    "system-needs": lambda: resource_needs.needs,
+    "system-listeners": lambda: listeners.read,
+    "system-agents": lambda: resource_needs.agents,
+    "system-service-config": lambda: service_files.configurations,
+    "system-copied-config": lambda: service_files.copied_configuration,
+    "system-sap-settings": lambda: sap_settings.read,
+    "system-copied-sap-settings": lambda: sap_settings.read_copy,
+    "system-data-folders": lambda: service_files.data_folders,
+    "system-fstab": lambda: tables.fstab,
+    "system-mounts": lambda: tables.mounts,
+    "system-sysctl": lambda: tables.sysctls,
+    "system-lvm": lambda: tables.lvm_settings,
+    "system-unit-files": lambda: tables.unit_files,
+    UNITS: lambda: unit_settings.read,
+    "system-security": lambda: security.modes,
+    "system-denials": lambda: security.denials,
     # These have no reader, and make no events, whatever their lines say.
-    "system-vendor-traces": "",
-    "system-recorder": "",
-    "system-database-layout": "",
-    "system-databases": "",
-    "system-address-look": "",
-    "system-address-tries": "",
-    "system-pending": "",
-    **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), ""),
+    "system-vendor-traces": None,
+    "system-recorder": None,
+    "system-database-layout": None,
+    "system-databases": None,
+    "system-address-look": None,
+    "system-address-tries": None,
+    "system-pending": None,
+    **dict.fromkeys(("system-bonds", SAR, "system-culprits", "system-jobs", "system-last-starts"), None),
 }
 # Formats with samples of measures; see ha_report/cluster/model/metrics.py.
-METRIC_READERS = {
-    SAR: "system.sar.read_samples",
-    "system-recorder": "system.recorder_samples.read_samples",
+METRIC_READERS: dict[str, LazyReader] = {
+    SAR: lambda: sar.read_samples,
+    "system-recorder": lambda: recorder_samples.read_samples,
 }
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
@@ -74,9 +124,8 @@ _FIRST_LINE = lazy_compile(
 
 def reader_of(text_format: str) -> Callable[..., Any]:
     """Return the reader of a format: a function from lines and a file name to facts or a snapshot."""
-    module, _, function = (READERS.get(text_format) or SYSTEM_READERS[text_format]).rpartition(".")
-    reader: Callable[..., Any] = getattr(import_module(f"parsers.{module}"), function)
-    return reader
+    lazy_reader = SYSTEM_READERS.get(text_format) or READERS[text_format]
+    return lazy_reader()
 
 
 def read_as(lines: Sequence[str], file: str, text_format: str) -> Any:
@@ -121,7 +170,5 @@ def pasted_outputs(
 def _typed_configuration(lines: Sequence[str], head: str, file: str) -> list[Configuration]:
     if "pcs resource create " not in head and "crm configure primitive " not in head:
         return []
-    from parsers.configuration import typed_commands  # noqa: PLC0415 - few texts have such commands
-
     configuration = typed_commands.read(lines, file)
     return [configuration] if configuration.resources else []

@@ -1,6 +1,6 @@
 """Recognises the format of a file by its content.
 
-Rows are tried in order.  A new format needs a row here, which names its reader.
+Rows are tried in order.  A new text format needs a row here, and its reader in readers_by_format.py.
 """
 
 import re
@@ -32,7 +32,6 @@ class FormatSignature(NamedTuple):
     regex: str
     example: str
     words: tuple[str, ...]
-    reader: str = ""  # for text formats: the dotted name of the reader function in this package
 
     def is_in(self, head: str) -> bool:
         """Return whether the beginning of a file has this format."""
@@ -78,35 +77,35 @@ IFCONFIG_HEADS = (
     "Link encap", "Protokoll", "Lien encap", "Encapsulamento do Link", "Zapouzdření", "kapseldus", "Länkenkaps", "リンク方法",
 )  # fmt: skip
 TEXT_SIGNATURES = (
-    FormatSignature("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",), "network.reader.read"),
-    FormatSignature("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags="), "network.reader.read"),
-    FormatSignature("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",), "network.reader.read"),
-    FormatSignature("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",), "network.reader.read"),
-    FormatSignature("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_"), "network.reader.read"),
-    FormatSignature("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",), "membership.reader.read"),
-    FormatSignature("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm "), "membership.reader.read"),
-    FormatSignature("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms"), "configuration.text.read"),
-    FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:"), "configuration.text.read"),
-    FormatSignature("quorum", r"^[ \t]*(?:(?:Q|Voteq)uorum information *$|Quorum provider:|(?:Highest expected|Total votes): +\d|Qdevice-net information *$)", "Quorum information", ("uorum ", "Highest expected:", "Total votes:", "Qdevice-net "), "membership.reader.read"),
-    FormatSignature("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID "), "membership.reader.read"),
-    FormatSignature("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",), "membership.reader.read"),
-    FormatSignature(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("cluster is not ", "to cluster failed: ", "to the CIB", "to CIB failed"), "membership.reader.read"),
-    FormatSignature("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue"), "membership.versions.read"),
-    FormatSignature("hana-attributes", r"^[ \t]*(?:Hosts +.*\b(?:roles|sync_state)|Host +clone_state|Site +(?:\w+ +){0,12}sr(?:Hook|Poll))\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ", "clone_state", " srHook", " srPoll"), "status.hana.read"),
-    FormatSignature("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump"), "machine.sbd.read_slots"),
-    FormatSignature("drbd", r"^ *\d+: cs:[A-Z]\w+|^ *\d+:\S+[ \t]+[A-Z]\w+[ \t]+(?:Primary|Secondary)/|^exists resource name:\S+ role:|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:", "ary/"), "machine.drbd.read_state"),
-    FormatSignature("units", r"^\W{0,3}(?:x )?(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: |\A\$ systemctl .*\nSystem has not been booted with systemd", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ", "not been booted"), "machine.units.read"),
-    FormatSignature("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet"), "machine.sockets.read"),
-    FormatSignature("open-files", rf"^(?:{_LSOF_ROW}|{_FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS "), "machine.open_files.read"),
-    FormatSignature("processes", rf"^(?:{PS_HEAD} *$|{PS_ROW}|{PS_TREE}|{_PS_CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "─┬─", "-+-", "pstree", "pgrep "), "machine.processes.read"),
-    FormatSignature("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) |^:INPUT (?:ACCEPT|DROP) \[|^Chain INPUT \(policy \w+ \d", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ", ":INPUT ", "Chain INPUT "), "machine.firewall.listings.read"),
-    FormatSignature("firewalld-zones", r"^\S+ \((?:default, )?active\)\n +target: ", "public (active)\n  target: default", ("active)",), "machine.firewall.zones.read"),
-    FormatSignature("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",), "machine.disks.read"),
-    FormatSignature("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost"), "membership.reader.read"),
-    FormatSignature("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",), "machine.sbd.read_settings"),
-    FormatSignature("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common"), "machine.drbd.read_conf"),
-    FormatSignature(MANIFEST, r'^\{? *"schema": "ha-report-(?:bundle|cut)/', ' "schema": "ha-report-bundle/1",', ('"ha-report-',), "machine.manifest.read"),
-    FormatSignature("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",), "system.tables.hosts"),
+    FormatSignature("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",)),
+    FormatSignature("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags=")),
+    FormatSignature("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",)),
+    FormatSignature("ip-route", r"^(?:default|\d+\.\d+\.\d+\.\d+(?:/\d+)?) (?:via \S+ )?dev \S+", "192.168.100.0/24 dev eth0 proto kernel", ("dev ",)),
+    FormatSignature("ping", r"^PING \S+ .*bytes of data|icmp_(?:seq|req)=\d+ ttl=", "PING 192.168.0.1 (192.168.0.1) 56(84) bytes of data.", ("PING ", "icmp_")),
+    FormatSignature("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",)),
+    FormatSignature("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm ")),
+    FormatSignature("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms")),
+    FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:")),
+    FormatSignature("quorum", r"^[ \t]*(?:(?:Q|Voteq)uorum information *$|Quorum provider:|(?:Highest expected|Total votes): +\d|Qdevice-net information *$)", "Quorum information", ("uorum ", "Highest expected:", "Total votes:", "Qdevice-net ")),
+    FormatSignature("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID ")),
+    FormatSignature("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",)),
+    FormatSignature(CLUSTER_STOPPED, _NOT_RUNNING, "Error: cluster is not currently running on this node", ("cluster is not ", "to cluster failed: ", "to the CIB", "to CIB failed")),
+    FormatSignature("versions", r"^(?:ii +)?(?:pacemaker|corosync|heartbeat|resource-agents|cluster-glue)[\w.:-]*(?:[\t =:]+|-)\d", "corosync\t3.1.7-1+deb12u2", ("pacemaker", "corosync", "heartbeat", "resource-agents", "cluster-glue")),
+    FormatSignature("hana-attributes", r"^[ \t]*(?:Hosts +.*\b(?:roles|sync_state)|Host +clone_state|Site +(?:\w+ +){0,12}sr(?:Hook|Poll))\b", "Hosts  clone_state lpa_ha1_lpt roles site sync_state", ("Hosts ", "clone_state", " srHook", " srPoll")),
+    FormatSignature("sbd-slots", r"^\d{1,3}[ \t]+\S+[ \t]+(?:clear|reset|off|crashdump)(?:[ \t]+\S+)?[ \t]*$|^Timeout \(msgwait\) +:|^/dev/watchdog\d+ identity: ", "0\tnode01\tclear", ("(msgwait)", " identity: ", "clear", "reset", " off", "\toff", "crashdump")),
+    FormatSignature("drbd", r"^ *\d+: cs:[A-Z]\w+|^ *\d+:\S+[ \t]+[A-Z]\w+[ \t]+(?:Primary|Secondary)/|^exists resource name:\S+ role:|^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary|Unknown)\b", " 0: cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C r-----", (": cs:", " role:", "ary/")),
+    FormatSignature("units", r"^\W{0,3}(?:x )?(?i:corosync|pacemaker|sbd|heartbeat|pcsd|booth)[\w@.-]*\.service(?: - .*)?\n\s+Loaded: |\A\$ systemctl .*\nSystem has not been booted with systemd", "● pacemaker.service - Pacemaker High Availability Cluster Manager\n   Loaded: loaded", ("Loaded: ", "not been booted")),
+    FormatSignature("sockets", r"^Netid +State +|^Active Internet connections", "Netid State  Recv-Q Send-Q   Local Address:Port", ("Netid ", "Active Internet")),
+    FormatSignature("open-files", rf"^(?:{_LSOF_ROW}|{_FUSER_HEAD} *$)", "bash    6127 root cwd   DIR  254,3     4096 1048617 /srv/data", (" REG ", " DIR ", " BLK ", " CHR ", "ACCESS ")),
+    FormatSignature("processes", rf"^(?:{PS_HEAD} *$|{PS_ROW}|{PS_TREE}|{_PS_CALL})", "UID        PID  PPID  C STIME TTY          TIME CMD", ("PID ", " ? ", " pts/", " tty", "─┬─", "-+-", "pstree", "pgrep ")),
+    FormatSignature("firewall", r"^table (?:ip6?|inet) \S+ \{|^-A (?:INPUT|OUTPUT) |^:INPUT (?:ACCEPT|DROP) \[|^Chain INPUT \(policy \w+ \d", "table inet filter {", ("table i", "-A INPUT ", "-A OUTPUT ", ":INPUT ", "Chain INPUT ")),
+    FormatSignature("firewalld-zones", r"^\S+ \((?:default, )?active\)\n +target: ", "public (active)\n  target: default", ("active)",)),
+    FormatSignature("disks", r"^Filesystem +\S.* (?:Use|IUse|Capacity)% +Mounted on", "Filesystem      Size  Used Avail Use% Mounted on", ("Mounted on",)),
+    FormatSignature("members", r"^ *Nodeid +(?:Votes +)?(?:Qdevice +)?Name$|^runtime\.(?:totem\.pg\.mrp\.srp\.)?members\.\d+\.|[#$] *crm_node +(?:-p|--partition)\b|^\d+ [\w.-]+ (?:member|lost)$", "Nodeid      Votes Name", ("Nodeid ", "runtime.", "crm_node ", " member", " lost")),
+    FormatSignature("sbd-settings", r"^[ \t]*(?:export +)?SBD_[A-Z_]+=", "SBD_STARTMODE=always", ("SBD_",)),
+    FormatSignature("drbd.conf", r'^(?:resource +"?[\w.-]+"?|common)\s*\{', "resource r0 {", ("resource ", "common")),
+    FormatSignature(MANIFEST, r'^\{? *"schema": "ha-report-(?:bundle|cut)/', ' "schema": "ha-report-bundle/1",', ('"ha-report-',)),
+    FormatSignature("hosts", r"^(?:127\.0\.0\.1|::1)\s+\S*localhost", "127.0.0.1\tlocalhost", ("localhost",)),
 )  # fmt: skip
 
 

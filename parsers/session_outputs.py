@@ -16,6 +16,9 @@ from parsers import combined_facts
 from parsers.outdated_outputs import ERROR_LINES, Standing
 from parsers.readers_by_format import READERS, reader_of
 from parsers.text.steps import Step
+lazy from parsers.configuration.text import reader_for as configuration_reader_for
+lazy from parsers.machine import drbd
+lazy from parsers.membership.reader import reader_for as membership_reader_for
 
 _Reader = Callable[[Sequence[str], str], Any]
 
@@ -41,9 +44,7 @@ class SessionOutputs:
         if reader == READERS["drbd"]:
             return self._replicas()
         if reader == READERS["quorum"]:
-            from parsers.membership.reader import reader_for  # noqa: PLC0415 - readers are loaded at their first use
-
-            return combined_facts.combined_stacks(self._facts(reader_for(self._lines_of(Standing.PRESENT))))
+            return combined_facts.combined_stacks(self._facts(membership_reader_for(self._lines_of(Standing.PRESENT))))
         if reader == READERS["units"]:
             return combined_facts.combined_machines(self._facts(reader_of(text_format)))
         if reader == READERS["hana-attributes"]:
@@ -78,24 +79,20 @@ class SessionOutputs:
         return network._replace(pings=reader(self._lines, self._file).pings) if network.pings else network
 
     def _configuration(self, standing: Standing) -> Configuration:
-        from parsers.configuration.text import reader_for  # noqa: PLC0415 - as above
-
-        read_as_session = reader_for(self._lines_of(standing))
+        read_as_session = configuration_reader_for(self._lines_of(standing))
 
         def read(lines: Sequence[str], file: str) -> Configuration:
             """Read the `lines` of either shell.  Some outputs of pcs lack a heading that would tell the shell."""
-            own = reader_for(lines)(lines, file)
+            own = configuration_reader_for(lines)(lines, file)
             return own if combined_facts.has_entries(own) else read_as_session(lines, file)
 
         return combined_facts.combined_configurations(self._facts(read, standing))
 
     def _replicas(self) -> MachineFacts:
         """Return DRBD's present connections.  The name of a device and the caption may be outside an output."""
-        from parsers.machine import drbd  # noqa: PLC0415 - as above
-
         names = drbd.device_names(self._lines)
         parts = self._facts(lambda lines, file: drbd.connections_in(lines, file, names))
-        rows = [row for part in parts for row in part]
+        rows = [*part for part in parts]
         return MachineFacts(drbd_connections=tuple(drbd.with_captions(rows, self._lines)))
 
 

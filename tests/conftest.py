@@ -17,6 +17,8 @@ import pytest
 
 from ha_report.__main__ import GC_THRESHOLD
 from tests.support.paths import ROOT, SHARED, programs_missing
+lazy from tests.support.all_cases import LatestCase
+lazy from tests.support.shared_archives import archives_of
 
 pytest_plugins = [
     "tests.plugins.parts",
@@ -162,8 +164,6 @@ def ordinary_user(monkeypatch):
 
 @pytest.fixture(scope="session")
 def latest_case():
-    from tests.support.all_cases import LatestCase  # noqa: PLC0415 - it loads the whole product and lists all cases
-
     with LatestCase() as latest:
         yield latest
 
@@ -177,8 +177,6 @@ def case(request, latest_case):
 @pytest.fixture
 def archives(case):
     """What `share` makes of a case, for a test that is parametrized with `shared_bundles`."""
-    from tests.support.shared_archives import archives_of  # noqa: PLC0415 - it loads the whole product
-
     return archives_of(case)
 
 

@@ -3,6 +3,7 @@
 import io
 from contextlib import suppress
 from pathlib import Path
+lazy import tarfile
 
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
 
@@ -29,8 +30,6 @@ def is_archive(head: bytes) -> bool:
             block += more
     if b"\0" not in block:  # tar headers are padded with NULs; text has none
         return False
-    import tarfile  # noqa: PLC0415 - see above
-
     try:
         tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")  # verifies the header's checksum
     except tarfile.TarError:

@@ -8,15 +8,13 @@ import itertools
 import re
 import tarfile
 import zlib
-from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, Self, cast
+from typing import Any, BinaryIO, NamedTuple, Self, cast
+lazy from collections.abc import Iterator
 
 from collectors.archives.recognise import BLOCK
 from collectors.archives.safe_members import Unpacker
 from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource, TooManyMembers
 from ha_report.common.safe_regex import lazy_compile
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 SKIP_LIMIT_FACTOR = 10  # skipped members use no disk, so their limit is this many times higher
 CHUNK_BYTES = 1 << 20

@@ -38,7 +38,7 @@ def recorded_needs(blocks: Iterable[bytes]) -> RecordedNeeds:
 
 def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
     """Return the commands with which a node tests the needs of all nodes."""
-    services = [service for recorded in needs.values() for service in recorded.values()]
+    services = [*recorded.values() for recorded in needs.values()]
     paths, library_paths = _needed_paths(services), _needed_values(services, "code")
     hosts = [host for host in _needed_values(services, "host", "binds") if host[0].isalpha()]
     arguments = {
@@ -81,4 +81,4 @@ def _needed_values(services: Iterable[Mapping[str, set[str]]], *kinds: str) -> l
 
 def _needed_paths(services: Iterable[Mapping[str, set[str]]]) -> list[str]:
     absolute_paths = (word for word in _needed_values(services, *PATH_KINDS) if word.startswith("/"))
-    return sorted({part for path in absolute_paths for part in with_parents(path)})[:_MAX_PATHS]
+    return sorted({*with_parents(path) for path in absolute_paths})[:_MAX_PATHS]

@@ -65,7 +65,7 @@ class Access:
     def chosen_options(self) -> list[str]:
         """The options of ssh that the user chose."""
         words = ["-F", self.config] if self.config else []
-        words += [word for option in self.options for word in shlex.split(option)]
+        words += [*shlex.split(option) for option in self.options]
         return [*words, "-l", self.user] if self.user else words
 
     @property

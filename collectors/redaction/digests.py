@@ -13,6 +13,7 @@ from collectors.redaction.near_search import matches_near, replaced
 from collectors.redaction.structure.whole_cib import parse_cib
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import CHANGED_PARAMETERS, REPLACED_DIGEST_PREFIX
+lazy from ha_report.placement.schedule import outdated_failures
 
 # A whole digest, or the start of one in a line that was cut off.
 _DIGEST = lazy_compile(
@@ -51,8 +52,6 @@ def with_changed_parameters_marked(text: bytes) -> bytes:
     """Mark the failures in a CIB whose digests show that the parameters changed since; replaced digests cannot."""
     if b"_last_failure_0" not in text or b"-digest" not in text or (root := parse_cib(text)) is None:
         return text
-    from ha_report.placement.schedule import outdated_failures  # noqa: PLC0415 - slow to import, and rarely needed
-
     try:
         outdated = {id(entry) for entry in outdated_failures(root) if CHANGED_PARAMETERS not in entry.attrib}
     except RecursionError:  # no real CIB is nested so deeply

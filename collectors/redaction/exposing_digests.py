@@ -15,6 +15,8 @@ from collectors.redaction.repeated_values import KnownSecrets, find_known
 from collectors.redaction.settings.sections import has_configuration
 from collectors.redaction.structure.whole_cib import CibElement, parse_cib
 from ha_report.common.safe_regex import lazy_compile
+lazy from ha_report.placement.cib.digest_sums import recorded_digests
+lazy from ha_report.placement.schedule import read_at_execution_date
 
 Parameters = list[tuple[str, str]]
 
@@ -137,12 +139,9 @@ def _values_that_give(digests: set[str], cib: CibElement) -> dict[bytes, set[str
 
     That a secret is no parameter, but a meta attribute, is not enough: it may have been one when the digest was made.
     """
-    from ha_report.placement.cib.digest_sums import recorded_digests  # noqa: PLC0415 - slow to import
-    from ha_report.placement.schedule import read_at_execution_date  # noqa: PLC0415 - slow to import
-
     try:
         return {
-            digest.value.encode(): {value for parameters in digest.covered() for value in parameters.values()}
+            digest.value.encode(): {*parameters.values() for parameters in digest.covered()}
             for digest in recorded_digests(read_at_execution_date(cib, None))
             if digest.value in digests and digest.value in digest.sums()
         }

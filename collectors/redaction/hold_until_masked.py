@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
+lazy from compression import zstd
 
 MEMORY_BYTES = 128 << 20  # compressed: some 2 GB of logs
 COMPRESSION_LEVEL = 1
@@ -81,8 +82,6 @@ class HeldFile:
 
     def fill(self, contents: Iterator[bytes]) -> None:
         """Store the contents."""
-        from compression import zstd  # noqa: PLC0415 - only when collecting
-
         for data in contents:
             if data:
                 self.blocks.append(self.store.put(zstd.compress(data, level=COMPRESSION_LEVEL)))
@@ -90,15 +89,11 @@ class HeldFile:
 
     def peek(self) -> Iterator[bytes]:
         """Yield the contents, and keep them."""
-        from compression import zstd  # noqa: PLC0415 - only when collecting
-
         for handle in self.blocks:
             yield zstd.decompress(self.store.get(handle))
 
     def take(self) -> Iterator[bytes]:
         """Yield the contents, and free each block."""
-        from compression import zstd  # noqa: PLC0415 - only when collecting
-
         for number, handle in enumerate(self.blocks):
             yield zstd.decompress(self.store.get(handle))
             self.store.drop(handle)

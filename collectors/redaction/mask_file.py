@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from itertools import chain
 from pathlib import PurePath
-from typing import TYPE_CHECKING
+lazy from hashlib import sha256
 
 from collectors.redaction.block_reader import reader
 from collectors.redaction.comments import without_file_comments, without_network_comments
@@ -32,9 +32,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.files.bundle_format import first_names
 from ha_report.files.masked_values import TOO_MANY_SECRETS
-
-if TYPE_CHECKING:
-    from collectors.redaction.exposing_digests import ExposingDigests
+lazy from collectors.redaction.exposing_digests import ExposingDigests
 
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
@@ -77,8 +75,6 @@ class Redactor:
     @cached_property
     def digests(self) -> ExposingDigests:
         """The digests in the files that cover a masked value; code that writes a bundle lets it learn them."""
-        from collectors.redaction.exposing_digests import ExposingDigests  # noqa: PLC0415 - a report needs none
-
         return ExposingDigests(self.finder, self.known)
 
     @property
@@ -149,8 +145,6 @@ class Redactor:
 
     def _find_once(self, text: bytes) -> list[Secret]:
         """Search `text` once: each node has a copy of a CIB, and a file is searched again when its masked copy is written."""
-        from hashlib import sha256  # noqa: PLC0415 - it loads OpenSSL, which a paste does not need
-
         key = sha256(text).digest(), len(self.finder.cluster_names)
         if (secrets := self._secrets_of_cibs.get(key)) is None:
             self.known.learn_common(text)

@@ -325,14 +325,14 @@ class Pseudonyms:
         tables = (*self._places(), self._full_names, self.users)
         is_search_outdated = len(self._names) != sum(map(len, tables))
         if is_search_outdated:
-            self._names = [name for table in tables for name in table]
+            self._names = [*table for table in tables]
             self._find = text_finder([name.lower().decode("latin-1") for name in self._names])
         return self._names
 
     def all_pseudonyms(self) -> list[bytes]:
         """Return the pseudonyms of all names and hidden words."""
         tables = (*self._places(), self.users, self.qualified_hosts, self.hidden_words.pseudonyms)
-        return [pseudonym for table in tables for pseudonym in table.values()]
+        return [*table.values() for table in tables]
 
     def _places(self) -> tuple[dict[bytes, bytes], ...]:
         """Return the tables of all pseudonyms that are not those of people."""

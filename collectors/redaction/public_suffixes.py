@@ -4,14 +4,12 @@ Many top-level domains are also ordinary words or end file names, so the suffix 
 """
 
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING
+
+lazy from publicsuffixlist import PublicSuffixList
 
 from collectors.redaction.common_words import is_common
 from collectors.redaction.settings.keywords import is_keyword
 from ha_report.common.safe_regex import lazy_compile
-
-if TYPE_CHECKING:
-    from publicsuffixlist import PublicSuffixList
 
 # Top-level domains that far more often end the name of a file, a unit, a setting or a program.
 _OTHER_ENDINGS = frozenset(
@@ -27,8 +25,6 @@ _SYSLOG_FACILITY = lazy_compile(rb"kern|authpriv|cron|news|uucp|local\d")  # as 
 @cache
 def _suffix_list() -> PublicSuffixList:
     """Return the list that comes with the library, which fetches nothing."""
-    from publicsuffixlist import PublicSuffixList  # noqa: PLC0415 - only pseudonyms need it
-
     return PublicSuffixList(accept_unknown=False, only_icann=True)
 
 

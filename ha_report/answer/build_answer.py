@@ -33,6 +33,7 @@ from ha_report.plan.request import PlanRequest
 from ha_report.results.finding import Finding
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.answer_data import Answer, StateLine
+lazy from ha_report.plan.planner import plan_of
 
 
 def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
@@ -53,8 +54,6 @@ def short_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 
 def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Answer:
     """Return the full answer on `choice`, with events and plan.  `findings` cover all incidents."""
-    from ha_report.plan.planner import plan_of  # noqa: PLC0415 - a plugin needs no planner
-
     causes, incident = causes_of(data, choice, findings, state), choice.subject.incident
     request = plan_request(data, choice, causes, findings)
     account, warnings = request.account, request.warnings

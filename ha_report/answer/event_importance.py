@@ -36,7 +36,7 @@ QUOTED, CHANGE = "quoted", "change"  # the kinds of rows that are not events
 
 def event_table(columns: Any, failures: Iterable[FailedOperation] = ()) -> EventTable:
     """Return the events of `by_column` with severity and weight; results of the operations in `failures` are errors."""
-    failure_lines = {source for failure in failures for source in failure.sources}
+    failure_lines = {*failure.sources for failure in failures}
     # There may be a million events, so `map` works on whole columns.
     failure_flags = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
     ratings = [

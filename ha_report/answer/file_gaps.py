@@ -95,11 +95,11 @@ def _was_disabled(data: ClusterData, stop: Fact) -> bool:
 
 def _skipped_lines(data: ClusterData, findings: Sequence[Finding]) -> Iterator[str]:
     """Yield a sentence if the cause of one of `findings` is open, and may be in lines that were not searched."""
-    open_ids = {fact for finding in findings if not finding.is_cause_certain for fact in finding.claim.facts}
+    open_ids = {*finding.claim.facts for finding in findings if not finding.is_cause_certain}
     troubles = (
         trouble_of_failure(data, failure) for failure, fact in failed_facts(data).items() if fact.id in open_ids
     )
-    if logs := sorted({log for trouble in troubles for log in partly_searched_logs(data, trouble)}):
+    if logs := sorted({*partly_searched_logs(data, trouble) for trouble in troubles}):
         yield Phrase(
             "Only the last lines of {logs} before the failure were searched, as there are too many", logs=listed(logs)
         )

@@ -29,6 +29,7 @@ from ha_report.results.finding_wording import Aspect
 from reports.findings.labelled_parts import labelled_parts
 from reports.summary.answer_data import Headline
 from reports.text.formatting import list_text, window_text
+lazy from ha_report.answer.event_importance import event_table_of
 
 COVERAGE_CAVEAT = Phrase("There may be failures that these files do not cover.")
 SEVERITY_COUNT_TEXTS = {
@@ -118,8 +119,6 @@ def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str
 
 
 def _severity_counts(data: ClusterData) -> Counter[str]:
-    from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
-
     return Counter(event_table_of(data).severity)
 
 

@@ -68,7 +68,7 @@ def outage_facts(data: ClusterData, outage: Outage) -> list[Fact]:
     for fact in ongoing_facts:
         if stop := planned_stop_before(data, fact):
             planned_stops.append(stop)
-    before_futile_starts = [earlier for fact in ongoing_facts for earlier in outages_before_futile_starts(data, fact)]
+    before_futile_starts = [*outages_before_futile_starts(data, fact) for fact in ongoing_facts]
     return [*planned_stops, *before_futile_starts, *ongoing_facts]
 
 

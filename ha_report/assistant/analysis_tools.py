@@ -83,9 +83,9 @@ def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: in
 
 def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
     """Return a resource, and those in it if it is a group or a clone."""
-    rows = [row for configuration in configurations(bundle.data) for row in configuration.resources]
+    rows = [*configuration.resources for configuration in configurations(bundle.data)]
     names = {resource}
-    while more := {child for row in rows if row.id in names for child in row.children} - names:
+    while more := {*row.children for row in rows if row.id in names} - names:
         names |= more
     return names
 

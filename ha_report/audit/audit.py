@@ -58,7 +58,7 @@ _PER_ITEM_CHECKS = (
 
 def names_of_checks() -> set[str]:
     """Return all names by which a site can accept a problem."""
-    return {kind.value for kind in ProblemKind} | {check for subject in SUBJECTS for check in checks_in(subject)}
+    return {kind.value for kind in ProblemKind} | {*checks_in(subject) for subject in SUBJECTS}
 
 
 def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Sequence[FenceTrial] = ()) -> Audit:

@@ -224,7 +224,7 @@ class FencingSetup:
 
     def _no_device_obstacle(self, lost: Node, devices: list[DeviceForTarget]) -> FailoverObstacle:
         host_lists = [device.host_list_fault for device in devices if device.host_list_fault]
-        fix = [step for host_list_fault in host_lists for step in host_list_fault.fix]
+        fix = [*host_list_fault.fix for host_list_fault in host_lists]
         if not fix and host_lists:
             advice = Phrase(
                 "Add a fence device for {node}, or add it to the hosts of one that can switch it:", node=lost.name
@@ -245,7 +245,7 @@ def _level_rank(level: list[DeviceForTarget]) -> tuple[bool, bool]:
 
 def _has_sbd_slot(data: ClusterData, node: Node) -> bool:
     """Return whether a node has a slot on each disk of sbd whose slots are known."""
-    slots = [slot for _, facts in machine_facts(data) for slot in facts.sbd_slots]
+    slots = [*facts.sbd_slots for _, facts in machine_facts(data)]
     return bool(slots) and {slot.disk for slot in slots} == {
         slot.disk for slot in slots if slot.node.lower() == node.key
     }

@@ -42,7 +42,7 @@ def with_planned_fixes(data: ClusterData, problems: Sequence[Problem]) -> Iterat
 
 def _findings_for(data: ClusterData, problems: Sequence[Problem]) -> list[Finding]:
     """Return all findings.  Those on failures that cannot have led to `problems` say only how the operation ended."""
-    resources = {name for problem in problems for name in _resources_of(data, problem)}
+    resources = {*_resources_of(data, problem) for problem in problems}
     related = [
         incident
         for incident in incidents_of(data)
@@ -101,7 +101,7 @@ def _with_cause(problem: Problem, causes: Sequence[Finding]) -> Problem:
 def _with_own_steps(data: ClusterData, plan: Steps, problem: Problem) -> Steps:
     """Return the repairs in `plan`, and then the steps of `problem` that they lack."""
     steps = [step for step in plan if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY)]
-    actions = [action for step in steps for action in step.actions]
+    actions = [*step.actions for step in steps]
     for step in problem.fix:
         bans = _bans_of(problem._replace(fix=(step,)))
         is_done = all(lifts(data, actions, ban) for ban in bans) if bans else set(step.actions) <= set(actions)

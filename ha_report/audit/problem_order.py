@@ -30,7 +30,7 @@ def causes_first(data: ClusterData, problems: Sequence[Problem]) -> list[Problem
             offered[repair].append(number)
     ordered: dict[int, Problem] = {}
     for number, problem in enumerate(problems):
-        causes = sorted({cause for repair in _repairs_before(data, problem) for cause in offered.get(repair, ())})
+        causes = sorted({*offered.get(repair, ()) for repair in _repairs_before(data, problem)})
         for cause in causes:
             ordered.setdefault(cause, problems[cause])
         ordered.setdefault(number, _after(problem, problems[causes[0]]) if causes else problem)

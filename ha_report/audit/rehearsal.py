@@ -225,13 +225,13 @@ class _Simulator:
         work = 0
         while waiting and work < _MAX_WORK:
             batch = self._next_batch([queue[0] for queue in waiting.values()])
-            names = {name for failing, part in batch if failing.reaction.outcome is None for name in part}
+            names = {*part for failing, part in batch if failing.reaction.outcome is None}
             work += self._components.estimated_work(names)
             for (failing, _), outcome in zip(batch, self._simulate_batch(batch, names), strict=True):
                 outcomes[failing.service].append(_with_equivalent_failures(outcome, waiting[failing.service]))
             waiting = {service: queue for service, queue in waiting.items() if queue}
         self.skipped_count = sum(map(len, waiting.values()))
-        return [outcome for service_outcomes in outcomes.values() for outcome in service_outcomes]
+        return [*service_outcomes for service_outcomes in outcomes.values()]
 
     def _next_batch(self, candidates: list[_PlannedFailure]) -> list[tuple[_PlannedFailure, set[str]]]:
         """Return the failures to simulate together, each with its resources: one, or all independent ones in a large cluster."""

@@ -30,7 +30,7 @@ class ResourceComponents:
             top.id for top in cluster.resources if top.kind != ResourceKind.BUNDLE and provides_node(top)
         }
         self._clones_on_all_nodes = {top.id for top in cluster.resources if fills_all_nodes(cluster, top)}
-        self._set_members = {name for entry, names in self._graph.constraints if _has_sets(entry) for name in names}
+        self._set_members = {*names for entry, names in self._graph.constraints if _has_sets(entry)}
         self.is_small_cluster = self.estimated_work(self.all_resources()) * len(cluster.nodes) <= _SMALL_CLUSTER_WORK
 
     def all_resources(self) -> set[str]:

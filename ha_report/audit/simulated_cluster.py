@@ -38,12 +38,7 @@ class Instance(NamedTuple):
 
 def instances_of(placement: SchedulerResult, top: Resource) -> list[Instance]:
     """Return the primitives of `top` that will run, excluding those on lost nodes."""
-    return [
-        instance
-        for part in top.walk()
-        if part.kind == ResourceKind.PRIMITIVE
-        for instance in _instances(placement, part)
-    ]
+    return [*_instances(placement, part) for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
 
 
 def _instances(placement: SchedulerResult, resource: Resource) -> Iterator[Instance]:

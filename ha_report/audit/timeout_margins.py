@@ -1,14 +1,12 @@
 """Selects the operation durations and node pauses that came closest to their timeouts, for the audit's plot."""
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.checks.measurements import NEAR_LIMIT_SHARE, durations_of, has_pandas, pauses_of
 from ha_report.results.audit import Margin
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 _MAX_ROWS = 8  # of each table
 _PLOT_END = 1.25  # as a multiple of the limit

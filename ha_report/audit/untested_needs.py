@@ -63,7 +63,7 @@ def _is_fully_tested(inquiry: Inquiry) -> bool:
 @per_cluster
 def _has_supporting_files(data: ClusterData, node: str) -> bool:
     inputs = grouped(data.current_inputs, lambda file: "/".join(file.path.split("/")[-2:]))
-    files = [file for name in _SUPPORTING_FILES for file in inputs.get(f"{node}/{name}", [])[-1:]]
+    files = [*inputs.get(f"{node}/{name}", [])[-1:] for name in _SUPPORTING_FILES]
     return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
 
 
@@ -83,10 +83,10 @@ def coverage_notes(data: ClusterData) -> Iterator[str]:
 def harmless_differences(data: ClusterData) -> tuple[str, ...]:
     """Return the files, packages and kernel settings that differ harmlessly between a service's node and a spare."""
     takeovers = [row for row in _takeovers(data) if _is_fully_tested(row)]
-    faults = [fault for row in takeovers for fault in spare_faults(data, row.resource, row.node)]
+    faults = [*spare_faults(data, row.resource, row.node) for row in takeovers]
     faulty = {fault.culprit for fault in faults}
     faulty |= {word for fault in faults for line in fault.parts[0].proof[:1] for word in line.text.split()}
-    names = {name for row in takeovers for name in _differing_items(SpareComparison(row))}
+    names = {*_differing_items(SpareComparison(row)) for row in takeovers}
     return tuple(sorted(names - faulty))
 
 

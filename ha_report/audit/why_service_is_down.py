@@ -43,7 +43,7 @@ class ScenarioExplainer:
         ]
         if impact.ending is ServiceOutcome.UNPROMOTED:
             answers = [answer for answer in answers if answer.verdict is NodeVerdict.RUNS]
-        obstacles = [cause for answer in answers for cause in self._obstacles_of_answer(answer)]
+        obstacles = [*self._obstacles_of_answer(answer) for answer in answers]
         obstacles = [*self._result.failed_starts.get(impact.service, ()), *obstacles]
         distinct = list({str(cause.sentence): cause for cause in obstacles}.values())
         causes = [cause for cause in distinct if cause.kind not in _MINOR_KINDS]
@@ -66,7 +66,7 @@ class ScenarioExplainer:
 
     def _obstacles_of_answer(self, answer: PlacementAnswer) -> Iterator[FailoverObstacle]:
         """Yield all obstacles on a node; for the failed node, only the cluster-wide ones."""
-        roots = [leaf for reason in answer.reasons for leaf in without_dependencies(reason)]
+        roots = [*without_dependencies(reason) for reason in answer.reasons]
         if answer.node == self._node:
             roots = [reason for reason in roots if reason.node is None]
         direct = [reason for reason in roots if reason.kind not in ("colocation", "with-group") and "waits-" not in reason.kind]  # fmt: skip

@@ -27,7 +27,7 @@ def short_host_name(name: str) -> str:
 def normalise_node_names(readings: Readings) -> None:
     """Replace the node names from logs and folders with the spelling that statuses and configurations use."""
     nodes = {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
-    nodes |= {name for file in readings.facts if isinstance(file.facts, Configuration) for name in file.facts.nodes}
+    nodes |= {*file.facts.nodes for file in readings.facts if isinstance(file.facts, Configuration)}
     if not nodes:
         return
     hosts = {event.writer for event in readings.events} | {event.node for event in readings.events}
@@ -51,9 +51,7 @@ def expand_clones_in_statuses(data: ClusterData) -> None:
     """Replace the clones in statuses with their primitives: crm_mon of Pacemaker 1.0 names only the clone."""
     for snapshot in data.snapshots:
         if snapshot.format == "crm_mon-text":
-            snapshot.resources = [
-                row for state in snapshot.resources for row in _primitive_states(data, snapshot, state)
-            ]
+            snapshot.resources = [*_primitive_states(data, snapshot, state) for state in snapshot.resources]
 
 
 def _primitive_states(data: ClusterData, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:

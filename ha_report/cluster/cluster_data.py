@@ -26,6 +26,7 @@ from ha_report.cluster.model.core import (
     Source,
 )
 from ha_report.cluster.quotes import LineOffsets, Quotes
+lazy from ha_report.cluster.dataframes import to_frame
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -293,8 +294,6 @@ class ClusterData:
     @cached_property
     def events(self) -> pd.DataFrame:
         """The events as one DataFrame (see `ha_report.cluster.dataframes`), made when it is first asked for."""
-        from ha_report.cluster.dataframes import to_frame  # noqa: PLC0415 - only for notebooks
-
         return to_frame(self.event_rows)
 
 

@@ -4,12 +4,10 @@ pandas is slow to load, so it is imported only when a frame is needed.
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ha_report.cluster.model.core import Event
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 _INTEGER_COLUMNS = ("interval_ms", "call", "rc", "line", "pid")
 _CATEGORICAL_COLUMNS = ("writer", "node", "program", "level", "kind", "resource", "operation", "status", "file")
@@ -20,8 +18,6 @@ def to_frame(events: Iterable[Event]) -> pd.DataFrame:
 
     Its columns are the fields of Event, with `time` (datetime64[us, UTC]) in place of `time_us`; numbers are Int64.
     """
-    import pandas as pd  # noqa: PLC0415 - see above
-
     # Strings stay in Python's memory: pyarrow, if installed, accepts no bytes that are not text, which lines may have.
     with pd.option_context("mode.string_storage", "python"):
         frame: pd.DataFrame = pd.DataFrame.from_records(list(events), columns=list(Event._fields))

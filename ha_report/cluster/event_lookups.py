@@ -239,7 +239,7 @@ def _most_detailed_first[AnyEvent: Event](events: Iterable[AnyEvent]) -> Iterato
     """Return the events file by file, those of the most detailed log first."""
     by_file = grouped(events, attrgetter("file"))
     files = sorted(by_file, key=lambda name: (file_rank(name), file_order(name)))
-    return chain.from_iterable(sorted(by_file[file], key=attrgetter("line")) for file in files)
+    return (*sorted(by_file[file], key=attrgetter("line")) for file in files)
 
 
 class TimeIndex[Row]:

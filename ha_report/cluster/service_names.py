@@ -74,7 +74,7 @@ def service_names(data: ClusterData, resource: str, agent: str | None, operation
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
     programs += programs_of_unit(data, agent, operation)
     words = re.findall(rf"{STAND_IN}|[A-Za-z]{{3,}}", f"{resource} {agent_type(agent) or ''}")
-    known_programs = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
+    known_programs = [*programs_of(word) for word in words] if agent is None else programs_of(agent)
     return frozenset(name.lower() for name in (*known_programs, *programs, *words)) - _COMMON_WORDS
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from datetime import tzinfo
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -26,9 +25,8 @@ from ha_report.reporting.masked_report import report_on
 from reports import write_report as reports
 from reports.report_folder import check_destination
 from reports.text.formatting import count_text
-
-if TYPE_CHECKING:
-    from collectors.redaction.pseudonyms import Pseudonyms
+lazy from collectors.redaction.pseudonyms import Pseudonyms
+lazy from reports.terminal.brief_view import state_and_headline
 
 ARCHIVE_SUFFIXES = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar", ".zip")
 _FILE_SUFFIXES = (
@@ -129,8 +127,6 @@ def write_report(
             edited_postmortem.save_beside(dest)
         page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:
-        from reports.terminal.brief_view import state_and_headline  # noqa: PLC0415 - not with --quiet
-
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
         failures, nodes = len(all_failed_operations(data)), len(data.nodes)
         click.echo(page_contents_text(logs, is_masked=redact))
@@ -145,8 +141,6 @@ def write_report(
 
 def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
     """Return an empty set of pseudonyms; raise DestinationExists if their map file may not be written."""
-    from collectors.redaction.pseudonyms import Pseudonyms  # noqa: PLC0415 - other reports need not compile its expressions
-
     path = _pseudonym_map_path(dest)
     refuse_links(path)
     if path.exists() and not (force and path.is_file()):

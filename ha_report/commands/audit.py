@@ -27,6 +27,10 @@ from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
 from ha_report.results.check_result import CheckLevel
 from reports.audit import json_and_monitoring, sentences, terminal
 from reports.text.language import language_of
+lazy from collectors import fence_trial
+lazy from collectors.collect import this_node
+lazy from ha_report.commands.collect import collect_quickly
+lazy from reports.audit.page import render
 
 # An audit looks at many more paths than a report, and nobody waits for it during an outage.
 _COLLECT_ARGUMENTS = (
@@ -139,8 +143,6 @@ def _sources_or_fresh_bundle(
     if sources:
         yield sources, []
         return
-    from ha_report.commands.collect import collect_quickly  # noqa: PLC0415 - only an audit on a node needs the collector
-
     arguments = [*_COLLECT_ARGUMENTS, "--try-addresses"] if try_addresses else [*_COLLECT_ARGUMENTS]
     with temporary_folder() as folder:
         try:
@@ -155,9 +157,6 @@ def _sources_or_fresh_bundle(
 
 def _query_fence_devices(data: ClusterData, login: Login) -> list[FenceTrial]:
     """Query the fence devices one at a time, since many allow only one login."""
-    from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
-    from collectors.collect import this_node  # noqa: PLC0415
-
     access, trials = login.access, []
     answers = {
         fence_trial.ON: FenceTrialResult.ON,
@@ -186,7 +185,5 @@ def _writable_page_path(dest: Path, sources: Sequence[str | Path], *, force: boo
 
 
 def _write_audit_page(page: Path, result: Audit, language: str) -> None:
-    from reports.audit.page import render  # noqa: PLC0415 - loads Jinja
-
     write_page(page, render(result, language))
     click.echo(f"Wrote {page}: {language_of(language).text(sentences.headline(result))}", err=True)

@@ -35,6 +35,9 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import REPORT_FILES, write_private
 from ha_report.files.interrupts import on_interrupt
+lazy from ha_report.commands.collect_result import finish
+lazy from ha_report.commands.load_ahead import load_diagnosis
+lazy from ha_report.commands.try_addresses import tries_on_cluster
 
 UNMASKED_WARNING = "ha-report: secrets are not masked: check the bundle before you share it."
 
@@ -146,21 +149,15 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login, 
 
 
 def _address_tries(job: CollectJob, login: Login) -> Mapping[str, Mapping[str, bytes]]:
-    from ha_report.commands.try_addresses import tries_on_cluster  # noqa: PLC0415 - it loads the readers
-
     return tries_on_cluster(login, list(job.items_by_node), job.local_node)
 
 
 def _load_finish() -> Callable[[CollectOptions, Path, Path, Manifest], None]:
     """Import `finish`.  Its modules take two thirds of the start-up time, so they are loaded while the nodes work."""
-    from ha_report.commands.collect_result import finish  # noqa: PLC0415 - see above
-
     return finish
 
 
 def _load_ahead(options: CollectOptions) -> None:
-    from ha_report.commands.load_ahead import load_diagnosis  # noqa: PLC0415 - see _load_finish
-
     _load_finish()
     if options.report:
         load_diagnosis()

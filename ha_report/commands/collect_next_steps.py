@@ -10,6 +10,7 @@ from ha_report.commands.login_options import Login
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest, NodeRecord
+lazy from ha_report.reading.read_sources import read_cluster_data
 
 _UNTRUSTED_FILE = "could have put it there"  # in the reason that safe_reading.sh gives
 
@@ -73,8 +74,6 @@ def _scope_arguments(manifest: Manifest) -> Iterator[str]:
 
 def _online_nodes(dest: Path) -> dict[str, bool]:
     """Return whether each node is online, according to the status of the nodes that answered."""
-    from ha_report.reading.read_sources import read_cluster_data  # noqa: PLC0415 - the report has loaded it by now
-
     statuses = [str(path) for path in sorted(dest.glob("*/crm_mon.txt"))]
     try:
         with read_cluster_data(statuses, None, lambda _: None) as (data, _):

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, closing, nullcontext
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -25,9 +25,11 @@ from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require_packages
 from ha_report.knowledge.base import active_site
 from ha_report.masking.mask import Mask
-
-if TYPE_CHECKING:
-    from ha_report.fleet.run_query import Filters, QueryResult
+lazy from ha_report.fleet.index import opened_for_writing
+lazy from ha_report.fleet.query_output import format_answer
+lazy from ha_report.fleet.report import write_fleet_report
+lazy from ha_report.fleet.run_query import Filters, QueryResult, bundle_named, open_index, ready_queries, run_query
+lazy from ha_report.fleet.workers import analyse_all
 
 BATCH_SIZE = 200  # bundles whose results are kept in memory before they are written
 PROGRESS_STEP_PERCENT = 10  # between progress lines when there is no terminal
@@ -77,9 +79,6 @@ def index(
     ha-report fleet index /srv/bundles --into index
     ha-report fleet index 's3://support/2026-*/*.tar.xz' --into index --scheduler tcp://dask:8786
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.index import opened_for_writing  # noqa: PLC0415 - loads pyarrow
-    from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - only this command has workers
-
     require_packages("pyarrow", "distributed")  # fail before any work is done
     with opened_for_writing(folder) as fleet_index:
         bundles = {bundle.name: bundle for source in sources for bundle in find_bundles(source)}.values()
@@ -104,7 +103,7 @@ def index(
             for batch in _write_in_batches(results, fleet_index.add):
                 failures += sum(bundle.error is not None for bundle in batch)
                 damaged += sum(bool(bundle.problems) for bundle in batch)
-                problems += [message for bundle in batch for message in _problem_messages(bundle)]
+                problems += [*_problem_messages(bundle) for bundle in batch]
                 already_indexed += sum(bundle.is_already_indexed for bundle in batch)
     if not quiet:
         unchanged = len(bundles) - len(todo) + already_indexed
@@ -223,9 +222,6 @@ def query(
     ha-report fleet query index similar hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report fleet query index --sql 'SELECT cluster, count(*) FROM bundles GROUP BY cluster'
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.query_output import format_answer  # noqa: PLC0415 - loads duckdb
-    from ha_report.fleet.run_query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
-
     if question is not None and sql is not None:
         raise click.UsageError("Give a QUESTION or --sql, not both.")
     if question is not None:
@@ -245,8 +241,6 @@ def query(
 
 
 def _run_question(folder: Path, question: str | None, bundle: str | None, sql: str, filters: Filters) -> QueryResult:
-    from ha_report.fleet.run_query import open_index, run_query  # noqa: PLC0415 - loads duckdb
-
     with open_index(folder, filters, sql) as connection:
         if question is None:
             return run_query(connection, sql, None)
@@ -256,8 +250,6 @@ def _run_question(folder: Path, question: str | None, bundle: str | None, sql: s
 
 def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
     """Return the parameters of the "similar" query: a bundle's hash and features, from the index or by analysing it."""
-    from ha_report.fleet.run_query import bundle_named  # noqa: PLC0415 - loads duckdb
-
     hash_and_features = bundle_named(connection, bundle)
     if hash_and_features is None and Path(bundle).exists():
         hash_and_features = _features_of(bundle)
@@ -307,9 +299,6 @@ def report(
     \b
     ha-report fleet report index -o fleet
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.report import write_fleet_report  # noqa: PLC0415 - loads duckdb
-    from ha_report.fleet.run_query import Filters  # noqa: PLC0415 - loads duckdb
-
     say = (lambda _line: None) if quiet else (lambda line: click.echo(line, err=True))
     page = write_fleet_report(
         folder,

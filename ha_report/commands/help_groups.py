@@ -1,12 +1,11 @@
 """Lists commands and options under headings in --help."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
-if TYPE_CHECKING:
-    from ha_report.commands.options import Decorator
+lazy from ha_report.commands.options import Decorator
 
 HelpRow = tuple[str, str]  # a term and its explanation
 _OTHER = "Other"

@@ -26,6 +26,7 @@ from ha_report.masking.mask import Mask
 from ha_report.masking.masked_messages import masked_messages
 from reports.terminal.merged_messages import Landmark, ShownMessage
 from reports.text.control_characters import one_line
+lazy from ha_report.reporting.page_logs.packed_files import MAX_FILE_BYTES, masked_files
 
 _BATCH = 2000  # messages that are masked at once
 _MAX_NAMED = 20
@@ -80,8 +81,6 @@ def moment_of(data: ClusterData, text: str, zone: tzinfo) -> tuple[int | None, S
 
 def neighbours_of(data: ClusterData, place: Source, mask: Mask, pattern: re.Pattern[str] | None) -> list[Evidence]:
     """Return the masked lines around one that has no time; with a pattern, those of its whole file that match."""
-    from ha_report.reporting.page_logs.packed_files import MAX_FILE_BYTES, masked_files  # noqa: PLC0415 - loads the page
-
     entries = [entry for entry in data.inputs if entry.path == place.file and entry.skipped is None]
     names = {place.file: mask([place.file])[0]}
     files = masked_files(data, entries, mask, names, most_bytes=MAX_FILE_BYTES, with_traces=True)
@@ -170,7 +169,7 @@ def _resource_filter(data: ClusterData, names: Sequence[str]) -> Callable[[LogMe
     chosen = set(map(base_name, names))
     if unknown := chosen - known:
         raise UserError(f"There is no resource {min(unknown)!r} in the files. They have: {_listed(known)}.")
-    primitives = {primitive for name in chosen for primitive in primitives_in(data, name)}
+    primitives = {*primitives_in(data, name) for name in chosen}
     voices = [voice_of_resource(data, name) for name in primitives]
     chosen |= primitives
     # Also within the key of an operation or the name of an attribute: web_start_0, fail-count-web#start_0.

@@ -44,6 +44,8 @@ from ha_report.views.incident_list.period_causes import period_causes
 from ha_report.views.replication import gap_entries
 from reports.incident_list import as_csv, as_json, as_markdown, as_text
 from reports.incident_list.model import IncidentList
+lazy from ha_report.commands.live_cluster import live_cluster_data
+lazy from ha_report.commands.status_scope import Scope
 
 _LIVE_PERIOD = "12H"  # as `collect` has by default
 
@@ -123,9 +125,6 @@ def list(  # noqa: A001 - a command is found by its name
 def _running_cluster(
     login: Login, asked: AskedWindow, cluster: str | None
 ) -> Iterator[tuple[ClusterData, builtins.list[str]]]:
-    from ha_report.commands.live_cluster import live_cluster_data  # noqa: PLC0415 - only without files
-    from ha_report.commands.status_scope import Scope  # noqa: PLC0415
-
     options.refuse_cluster_without_files(cluster)
     try:
         with live_cluster_data(login, Scope(asked.begin, asked.end), asked.zone) as result:
@@ -176,7 +175,7 @@ def _has_row(finding: Finding, on_gaps: Sequence[Finding]) -> bool:
     if finding.claim.scope.has_own_row:
         return True
     is_on_replica = finding.claim.scope.is_about_replicas or finding.claim.at_end.is_live_warning
-    quoted = {line for each in on_gaps if each.node == finding.node for line in each.evidence}
+    quoted = {*each.evidence for each in on_gaps if each.node == finding.node}
     return is_on_replica and not quoted.isdisjoint(finding.evidence)
 
 

@@ -17,6 +17,8 @@ from ha_report.errors import UserError
 from ha_report.files.bundle_format import UNREACHABLE, Manifest
 from ha_report.files.destination import temporary_folder
 from ha_report.reading.read_sources import read_cluster_data
+lazy from collectors.node.login_errors import may_be_down
+lazy from ha_report.commands.status_collection import collect
 
 BUNDLE_FOLDER = "cluster"  # within the temporary directory
 
@@ -37,8 +39,6 @@ def collected_logs(
     folder: Path, login: Login, scope: Scope, cib: bytes | None, zone: tzinfo | None = None
 ) -> Iterator[tuple[ClusterData, list[str], Manifest]]:
     """Collect a temporary bundle; yield its data, what it lacks, and its manifest."""
-    from ha_report.commands.status_collection import collect  # noqa: PLC0415 - a healthy node needs none of the collector
-
     bundle = folder / BUNDLE_FOLDER
     with ExitStack() as open_files:
 
@@ -65,8 +65,6 @@ def collected_logs(
 
 def _ways_around_ssh(manifest: Manifest, data: ClusterData, login: Login) -> list[str]:
     """Say how to include the nodes that are up but could not be reached."""
-    from collectors.node.login_errors import may_be_down  # noqa: PLC0415 - a healthy node needs none of the collector
-
     online = {node.name for node in data.nodes if node.is_active}
     unreached = [node for node in manifest.nodes if node.state == UNREACHABLE]
     names = ", ".join(node.name for node in unreached if node.name in online or not may_be_down(node.problem))

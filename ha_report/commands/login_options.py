@@ -14,9 +14,11 @@ from ha_report.cluster.canonical_names import aliases_among
 from ha_report.commands.help_groups import in_group
 from ha_report.commands.options import ANY_PATH
 from ha_report.files.destination import temporary_folder
+lazy from collectors.node import ssh_password, sudo_password
+lazy from collectors.node.shared_login import shared_logins
+lazy from collectors.node.ssh import Access
 
 if TYPE_CHECKING:
-    from collectors.node.ssh import Access
     from collectors.node.ssh_password import SshPassword
     from collectors.node.sudo_password import SudoPassword
 
@@ -42,8 +44,6 @@ class Login(NamedTuple):
     @property
     def access(self) -> Access:
         """The settings for ssh."""
-        from collectors.node.ssh import Access  # noqa: PLC0415 - a healthy node needs none of the collector
-
         return Access(
             command=self.ssh_command,
             config=self.ssh_config,
@@ -62,8 +62,6 @@ class Login(NamedTuple):
         if not nodes:
             yield self
             return
-        from collectors.node.shared_login import shared_logins  # noqa: PLC0415 - as above
-
         with shared_logins(self.access, nodes) as access:
             yield self._replace(sharing_options=tuple(access.sharing_options.items()))
 
@@ -73,8 +71,6 @@ class Login(NamedTuple):
         if not (self.ask_password or self.ask_sudo_password):
             yield self
             return
-        from collectors.node import ssh_password  # noqa: PLC0415 - as above
-
         login, password = self, None
         with ExitStack() as stack:
             if self.ask_password:
@@ -116,10 +112,8 @@ class Login(NamedTuple):
 
 
 def _ask_for_sudo_password(ssh_password: str | None) -> SudoPassword:
-    from collectors.node.sudo_password import SudoPassword  # noqa: PLC0415 - a healthy node needs none of the collector
-
     question = "Password for sudo (Enter for the same)" if ssh_password else "Password for sudo"
-    return SudoPassword(_ask(question, ssh_password))
+    return sudo_password.SudoPassword(_ask(question, ssh_password))
 
 
 def _ask(question: str, default: str | None = None) -> str:

@@ -3,15 +3,17 @@
 import os
 from importlib import import_module
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy from difflib import get_close_matches
 
 import click
+lazy from click.shell_completion import CompletionItem
 
 from ha_report import __version__, demo
 from ha_report.commands.screen import has_piped_input
-
-if TYPE_CHECKING:
-    from click.shell_completion import CompletionItem
+lazy from ha_report.commands.help_groups import write_groups
+lazy from ha_report.commands.show import show
+lazy from reports.exports.nagios_and_prometheus import PluginStatus, plugin_line, unknown_status_metrics
 
 # The summaries are repeated here because importing all commands would make --help ten times slower.
 COMMAND_GROUPS = {
@@ -84,8 +86,6 @@ def _is_source(argument: str) -> bool:
 
 def _is_valid_for_show(arguments: list[str]) -> bool:
     """Return whether `show` has all options of a command line; asking for help means the command."""
-    from ha_report.commands.show import show  # noqa: PLC0415 - --help loads no command
-
     try:
         show.make_context("show", [*arguments], help_option_names=[]).close()
     except click.UsageError:
@@ -115,14 +115,10 @@ class _Commands(click.Group):
             return super().invoke(context)
         except click.ClickException as error:
             if context.meta.get("prometheus"):
-                from reports.exports.nagios_and_prometheus import unknown_status_metrics  # noqa: PLC0415 - --help loads no report
-
                 click.echo(unknown_status_metrics(context.invoked_subcommand))
             if not context.meta.get("nagios"):
                 raise
             # Monitoring would take the usual statuses 1 and 2 for the state of the cluster.
-            from reports.exports.nagios_and_prometheus import PluginStatus, plugin_line  # noqa: PLC0415 - --help loads no report
-
             click.echo(plugin_line(PluginStatus.UNKNOWN, error.format_message().splitlines()[:1]))
             context.exit(PluginStatus.UNKNOWN.value)
 
@@ -130,15 +126,11 @@ class _Commands(click.Group):
         self, context: click.Context, arguments: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
         if arguments[0] not in COMMANDS and not context.resilient_parsing:
-            from difflib import get_close_matches  # noqa: PLC0415 - only for mistakes
-
             hint = "".join(f" Did you mean {name!r}?" for name in get_close_matches(arguments[0], COMMANDS, 1))
             context.fail(f"No such command or file {arguments[0]!r}.{_HINTS.get(arguments[0], hint)}")
         return super().resolve_command(context, arguments)
 
     def shell_complete(self, context: click.Context, incomplete: str) -> list[CompletionItem]:
-        from click.shell_completion import CompletionItem  # noqa: PLC0415 - only for the shell
-
         if incomplete.startswith("-"):
             return super().shell_complete(context, incomplete)
         commands = [
@@ -156,8 +148,6 @@ class _Commands(click.Group):
         return command
 
     def format_commands(self, _context: click.Context, formatter: click.HelpFormatter) -> None:
-        from ha_report.commands.help_groups import write_groups  # noqa: PLC0415 - only for --help
-
         width = max(map(len, COMMANDS))  # aligns the groups with each other
         groups = {
             heading: [(name.ljust(width), summary) for name, summary in commands.items()]

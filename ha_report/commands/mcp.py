@@ -20,6 +20,7 @@ from ha_report.commands.source_path import SourcePath
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.fleet.optional_packages import MissingExtra, install_instructions
+lazy from ha_report.commands.mcp_server import serve
 
 PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
 _INTERACTIVE_HINT = (
@@ -73,8 +74,6 @@ def mcp(
         print_problems([problem] if problem else [])
         if pseudonyms and map_file:
             _write_map(map_file, pseudonyms.as_json())
-
-    from ha_report.commands.mcp_server import serve  # noqa: PLC0415 - needs the extra
 
     with ExitStack() as stack:
         serve(BundleCatalogue(choices, BundleOptions(zone, cluster, limits, secrets, pseudonyms), stack, on_read))

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from datetime import datetime, tzinfo
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -15,9 +15,9 @@ from ha_report.commands.source_path import SourcePath
 from ha_report.common.times import local_zone, microseconds, named_zone, parse_time
 from ha_report.errors import ReversedWindow
 from reports.text.language import LANGUAGES, language_of
-
-if TYPE_CHECKING:
-    from reports.terminal.style import Terminal
+lazy from collectors.redaction.detect import SecretFinder
+lazy from collectors.redaction.hidden_words import why_not_hidden
+lazy from reports.terminal.style import Terminal
 
 ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
 _MONTHS_NOTED = "months noted"  # also a key there
@@ -81,8 +81,6 @@ def check_secret_patterns(
     _context: click.Context, _parameter: click.Parameter, patterns: tuple[str, ...]
 ) -> tuple[str, ...]:
     """Return the `patterns` of --secret, if they are regular expressions.  As in hb_report, blanks separate several."""
-    from collectors.redaction.detect import SecretFinder  # noqa: PLC0415 - most commands have no such option
-
     try:
         SecretFinder(patterns)
     except re.error as error:
@@ -156,8 +154,6 @@ redact = click.option(
 
 
 def _check_hidden_words(_context: click.Context, _option: click.Parameter, words: tuple[str, ...]) -> tuple[str, ...]:
-    from collectors.redaction.hidden_words import why_not_hidden  # noqa: PLC0415 - few commands have the option
-
     words = tuple(word.strip() for word in words)
     for word in words:
         if reason := why_not_hidden(word):
@@ -244,8 +240,6 @@ def refuse_cluster_without_files(cluster: str | None) -> None:
 
 def terminal(language: str) -> Terminal:
     """Return the colour, language and width settings for standard output."""
-    from reports.terminal.style import Terminal  # noqa: PLC0415 - a plugin wraps no text
-
     return Terminal(screen.wants_colour(), language_of(language), screen.width())
 
 

@@ -25,6 +25,7 @@ from ha_report.commands.source_path import SourcePath
 from ha_report.errors import PARTIAL, DestinationExists, NothingToRead, UserError
 from ha_report.files.destination import REPORT_FILES, refuse_links, temporary_folder, write_atomically
 from reports.text.control_characters import one_line
+lazy from ha_report.masking.file_forms import read_form
 
 OUTPUT_SUFFIXES = (".tar.xz", ".tar.gz", ".tar.zst", ".tar.bz2", ".tar")
 ARCHIVE_SUFFIXES = (*OUTPUT_SUFFIXES, ".tgz", ".tbz", ".tbz2", ".txz", ".tzst")  # identify even a damaged archive
@@ -64,8 +65,6 @@ def redact(
     ha-report redact --anonymize incident clean.tar.xz
     ha-report redact /var/log/pacemaker/pacemaker.log clean.log
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.masking.file_forms import read_form  # noqa: PLC0415 - `collect` imports this module, and starts without parsers
-
     pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words)) if anonymize or hidden_words else None
     _refuse_existing_output(out, pseudonyms)
     _refuse_unreadable(source)

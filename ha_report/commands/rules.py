@@ -32,6 +32,8 @@ from ha_report.knowledge.symptom_file import SymptomFile
 from ha_report.knowledge.toml_files import rule_texts
 from ha_report.knowledge.tried_cures import tried_cures
 from ha_report.results.command import Command
+lazy from ha_report.commands import validate_symptom_file
+lazy from ha_report.reading.build import build
 
 _PIPED_WIDTH = 100
 TRIED = "Trial: its cure has worked with the real agent."
@@ -82,8 +84,6 @@ def _check_paths(names: Iterable[str]) -> int:
 
 def _check_file(name: str) -> int:
     """Print what the check of a file finds, and return the number of mistakes."""
-    from ha_report.commands import validate_symptom_file  # noqa: PLC0415 - it loads the parsers
-
     try:
         checked = validate_symptom_file.check(SymptomFile(name, Path(name).read_bytes()))
     except OSError as problem:
@@ -236,8 +236,6 @@ def generic_steps(steps: Iterable[RowStep]) -> Iterator[str]:
 
 
 def _advice_lines(entry: Advice) -> Iterator[str]:
-    from ha_report.reading.build import build  # noqa: PLC0415 - only for advice
-
     arguments = tuple(command_synopsis(_OPTIONAL_ARGUMENT.sub("", argument)) for argument in entry.arguments)
     for step in expand_steps(build([], Readings()), [RowStep("", (entry._replace(arguments=arguments),))], {}):
         for choice in (step, *step.alternatives):

@@ -36,6 +36,16 @@ from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import Summary
 from reports.summary.told_state import without_told_state
 from reports.text.control_characters import visible
+lazy from ha_report.commands.script_files import write_scripts
+lazy from ha_report.diagnosis.trace import grouping_trace_of, trace_of
+lazy from ha_report.reporting.masked_report import report_on
+lazy from ha_report.reporting.plan_trace import plan_trace_of
+lazy from ha_report.views.build_report import build_for_terminal, build_without_timeline
+lazy from reports.exports import nagios_and_prometheus, verdict_json
+lazy from reports.exports.nagios_and_prometheus import summary_status
+lazy from reports.findings.remedy_steps import numbered, scripts_in
+lazy from reports.markdown import ticket
+lazy from reports.terminal import brief_view, default_view, full_view
 
 if TYPE_CHECKING:
     from reports.findings.scripts import Script
@@ -197,8 +207,6 @@ def answer_on(
             summary = without_told_state(summary, view.told)
         text = _short_report(summary, view)
         if view.form == "nagios":
-            from reports.exports.nagios_and_prometheus import summary_status  # noqa: PLC0415
-
             status = summary_status(summary).value
     elif view.everything:
         text = _full_report(data, diagnosis, question, mask, view, arguments)
@@ -208,8 +216,6 @@ def answer_on(
 
 
 def _scripts_of_plan(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> list[Script]:
-    from reports.findings.remedy_steps import numbered, scripts_in  # noqa: PLC0415
-
     summary = mask(build_summary(data, diagnosis.findings, version=__version__, question=question))
     return scripts_in(numbered(summary.answer.plan))
 
@@ -217,32 +223,21 @@ def _scripts_of_plan(data: ClusterData, diagnosis: Diagnosis, question: Question
 def print_and_exit(answer: Printout, view: ViewOptions, problems: list[str]) -> None:
     """Print an answer and what could not be read; return only if the exit status is 0."""
     if view.scripts:
-        from ha_report.commands.script_files import write_scripts  # noqa: PLC0415
-
         write_scripts(answer.scripts, view.scripts)
     screen.print_paged(answer.text, pager=view.pager and not view.brief and view.form == "text")
     exit_with_problems(problems, answer.exit_status)
 
 
 def _markdown_report(data: ClusterData, question: Question, mask: Mask, language: str) -> str:
-    from ha_report.reporting.masked_report import report_on  # noqa: PLC0415
-    from reports.markdown import ticket  # noqa: PLC0415
-
     return ticket.render(report_on(data, mask, question, logs="none").report, language).removesuffix("\n")
 
 
 def _short_report(summary: Summary, view: ViewOptions) -> str:
     form = view.form
     if form == "json":
-        from reports.exports import verdict_json  # noqa: PLC0415
-
         return verdict_json.render(summary)
     if form == "text":
-        from reports.terminal import brief_view  # noqa: PLC0415
-
         return "\n".join(brief_view.lines(summary, view.terminal))
-    from reports.exports import nagios_and_prometheus  # noqa: PLC0415
-
     if form == "nagios":
         return nagios_and_prometheus.nagios(summary)
     return nagios_and_prometheus.prometheus(summary)
@@ -251,9 +246,6 @@ def _short_report(summary: Summary, view: ViewOptions) -> str:
 def _default_report(
     data: ClusterData, findings: Sequence[Finding], question: Question, mask: Mask, view: ViewOptions
 ) -> str:
-    from ha_report.views.build_report import build_without_timeline  # noqa: PLC0415
-    from reports.terminal import default_view  # noqa: PLC0415
-
     report = mask(build_without_timeline(data, findings, version=__version__, question=question))
     terminal = view.terminal
     lines = default_view.lines(report, terminal, view.told)
@@ -265,9 +257,6 @@ def _default_report(
 def _full_report(
     data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask, view: ViewOptions, arguments: Sequence[str]
 ) -> str:
-    from ha_report.views.build_report import build_for_terminal  # noqa: PLC0415
-    from reports.terminal import full_view  # noqa: PLC0415
-
     report = mask(build_for_terminal(data, diagnosis.findings, version=__version__, question=question))
     lines = full_view.lines(
         report,
@@ -282,9 +271,6 @@ def _full_report(
 
 
 def _trace_text(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> str:
-    from ha_report.diagnosis.trace import grouping_trace_of, trace_of  # noqa: PLC0415
-    from ha_report.reporting.plan_trace import plan_trace_of  # noqa: PLC0415 - a plugin needs no planner
-
     encoding = sys.stdout.encoding or "ascii"
     lines = list(trace_of(data, diagnosis, mask(diagnosis.claims))) or ["No rule made a claim."]
     lines += mask(list(grouping_trace_of(data)))

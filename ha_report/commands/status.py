@@ -43,6 +43,7 @@ from ha_report.views.build_summary import build_summary
 from reports.terminal.brief_view import state_and_headline
 from reports.terminal.state_lines import state_lines
 from reports.text.local_times import in_zone
+lazy from ha_report.commands import status_saving
 
 
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
@@ -100,8 +101,6 @@ def status(
         raise click.UsageError("Give --try-addresses or --no-check-addresses, not both.")
     options.window_of(begin, None, None)
     if archive:
-        from ha_report.commands import status_saving  # noqa: PLC0415 - a healthy node needs none of the collector
-
         status_saving.check_destination(archive)
     asked = Scope(begin, ask_databases=ask_databases and form == "text")
     look = Look(try_addresses or (check_addresses and form == "text"), try_addresses, asked.ask_databases)

@@ -55,7 +55,7 @@ def maintenance_note(live: LiveState) -> str | None:
     labels = {part.label for part in troubles}
     if live.is_own_view or not labels or not labels <= {LABELS["not monitored"], _NOT_MANAGED}:
         return None
-    names = list_text([name for part in troubles for name in part.names])
+    names = list_text([*part.names for part in troubles])
     return Mask(live.data)(Phrase("The cluster is not managing {names}, so the nodes are asked.", names=names))
 
 

@@ -10,6 +10,7 @@ from ha_report.commands.status_queries import LiveState
 from ha_report.commands.status_samples import look_at, nodes_on_paths, with_files
 from ha_report.commands.status_second_sample import confirmed_look, path_faults
 from ha_report.history.nodes.address_tries import has_bad_try
+lazy from ha_report.commands.try_addresses import tries_after
 
 
 class Look(NamedTuple):
@@ -31,8 +32,6 @@ def looked_at(folder: Path, live: LiveState, look: Look) -> Iterator[LiveState]:
         if look.addresses:
             live = stack.enter_context(confirmed_look(folder, live))
         if look.tries:
-            from ha_report.commands.try_addresses import tries_after  # noqa: PLC0415 - few looks try anything
-
             live = stack.enter_context(with_files(folder, live, tries_after(live)))
         yield live
 

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
-from types import MappingProxyType
 from typing import NamedTuple
+lazy from concurrent.futures import ThreadPoolExecutor
 
 from collectors import live_status
 from ha_report.cluster.cluster_data import LIVE_CIB, ClusterData
@@ -35,7 +35,7 @@ def last_fencings(folder: Path, login: Login) -> dict[str, int]:
     path.write_bytes(output_of(login, live_status.FENCING_QUERY) or b"")
     try:
         with read_cluster_data([str(path)], None, lambda _: None) as (data, _):
-            events = [event for snapshot in data.snapshots for event in snapshot.fencings]
+            events = [*snapshot.fencings for snapshot in data.snapshots]
     except NothingToRead:
         return {}
     return dict(sorted((event.node, event.time_us) for event in events if event.node and event.time_us))
@@ -50,7 +50,7 @@ class LiveState(NamedTuple):
     problems: list[str]
     time_us: int
     is_from_peer: bool = False  # not from the node that the user chose
-    files: NodeFiles = MappingProxyType({})  # what a look at the nodes has added to `data`; not masked
+    files: NodeFiles = frozendict()  # what a look at the nodes has added to `data`; not masked
     cib_data: ClusterData | None = None  # `data` before that look
 
     @property
@@ -104,7 +104,6 @@ def _is_same_cluster(own: LiveState, peer: LiveState) -> bool:
 
 def _cibs_of_peers(own: LiveState) -> list[tuple[Login, bytes]]:
     """Ask, all at once, the nodes that are not in the same partition: the others have the same view."""
-    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - a healthy node needs no threads
 
     def cib_of(login: Login) -> bytes | None:
         with suppress(UserError):  # the collecting of the logs names the nodes that cannot be reached

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
@@ -17,9 +16,10 @@ from ha_report.history.nodes.address_look import UNREACHED_NOTE
 from ha_report.history.nodes.database_samples import database_instances, database_looks
 from ha_report.history.nodes.full_file_systems import full_file_systems
 from ha_report.reading.read_sources import read_cluster_data
-
-if TYPE_CHECKING:
-    from collectors.node.item import Item
+lazy from collectors import look
+lazy from collectors.look import SPACE_ITEM, database_item
+lazy from collectors.node.collected_items import ITEMS, PATH_ITEMS
+lazy from collectors.node.item import Item
 
 
 def has_running_address(data: ClusterData) -> bool:
@@ -43,9 +43,6 @@ def look_at(live: LiveState, *, addresses: bool, databases: bool, among: Collect
     instances = grouped(database_instances(live.data) if databases else (), lambda instance: instance[1])
     if not (on_paths or instances):
         return {}
-    from collectors.look import SPACE_ITEM, database_item  # noqa: PLC0415 - other clusters need none of the collector
-    from collectors.node.collected_items import ITEMS, PATH_ITEMS  # noqa: PLC0415
-
     items = {node: [database_item()] for node in instances}
     for node in on_paths:
         items.setdefault(node, []).extend(ITEMS[name] for name in PATH_ITEMS)
@@ -60,8 +57,6 @@ def look_at(live: LiveState, *, addresses: bool, databases: bool, among: Collect
 
 def files_from(live: LiveState, items: Mapping[str, list[Item]]) -> dict[str, dict[str, bytes]]:
     """Return the outputs of each node's items.  A node's name must be able to name a directory."""
-    from collectors import look  # noqa: PLC0415 - as above
-
     named = {node: own for node, own in items.items() if node == Path(node).name != ".."}
     return look.outputs_by_node(named, live.local_node, live.login.access)
 

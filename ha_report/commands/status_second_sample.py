@@ -35,7 +35,7 @@ def path_faults(data: ClusterData) -> frozenset[Fault]:
 
     An address in the middle of its move has no path, but may be seen first on one node and then on the next.
     """
-    faults = {key for path in present_paths(data) for key in path.fault_keys}
+    faults = {*path.fault_keys for path in present_paths(data)}
     for resource, address in address_resources(data):
         if (check := check_alone(data, resource.id, address)).is_fault:
             faults.add((resource.id, min(check.nodes), check.question, check.verdict))

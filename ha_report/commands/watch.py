@@ -19,6 +19,7 @@ from ha_report.commands.collect import collect
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.login_options import Login, with_login
 from ha_report.errors import PARTIAL, UserError
+lazy from ha_report.commands.show import show
 
 DEFAULT_BUNDLES_KEPT = 5
 SETTLE_S = 30  # wait for the consequences of a failure to be logged
@@ -222,8 +223,6 @@ def _collect_bundle(dest: Path, *, vendor_traces: bool) -> str:
 
 def _run_site_program(bundle: Path, program: Path) -> str | None:
     """Run the site's program with the verdict on a bundle; return what went wrong."""
-    from ha_report.commands.show import show  # noqa: PLC0415 - the other commands of watch need no diagnosis
-
     verdict = io.StringIO()
     try:
         with redirect_stdout(verdict), suppress(SystemExit):  # the bundle is partial

@@ -50,6 +50,11 @@ from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
+lazy from ha_report.commands.why_live import running_cluster
+lazy from ha_report.diagnosis.engine import findings_of
+lazy from ha_report.diagnosis.why.failure_causes import with_failure_causes
+lazy from ha_report.plan.planner import plan_of
+lazy from ha_report.plan.request import PlanRequest
 
 _MAX_NAMED = 20
 _RESOURCE_NAME = r"\w[\w.:-]*"
@@ -123,8 +128,6 @@ def why(
         options.parse_time_option("--at", at, zone)
     with ExitStack() as stack:
         if source is None or _is_resource(source, node, login):
-            from ha_report.commands.why_live import running_cluster  # noqa: PLC0415 - only without files
-
             options.refuse_cluster_without_files(cluster)
             resource, node = source, resource
             needs_history = moves or choice is not None
@@ -222,10 +225,6 @@ class _Question(NamedTuple):
 
     def _text_from_findings(self, resource: str, *, is_named: bool) -> str:
         """Return the findings on a `resource` that no CIB has.  The other answers do not load the planner."""
-        from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415
-        from ha_report.plan.planner import plan_of  # noqa: PLC0415
-        from ha_report.plan.request import PlanRequest  # noqa: PLC0415
-
         diagnosed = findings_of(self.data)
         findings = [finding for finding in diagnosed if resource in affected_resources(self.data, finding)]
         if findings:
@@ -252,8 +251,6 @@ class _Question(NamedTuple):
         return self.state is not None and bool(Explainer(self.state.placement).answers(resource))
 
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
-        from ha_report.diagnosis.why.failure_causes import with_failure_causes  # noqa: PLC0415 - --moves needs no rule
-
         answers = _answers(state, resource, self.node)
         if self.at_us is None:
             return self.mask(with_failure_causes(self.data, up_to_date_answers(self.data, answers), None))

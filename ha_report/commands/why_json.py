@@ -64,7 +64,7 @@ def _reason_entry(data: ClusterData, mask: Mask, file: str, reason: Reason) -> d
         "line": reason.line,
         "constraint": reason.element,
         "because": [_reason_entry(data, mask, file, cause) for cause in reason.because],
-        "remedy": [entry for step in mask(labelled_remedies(data, reason)) for entry in _step_entries(step)],
+        "remedy": [*_step_entries(step) for step in mask(labelled_remedies(data, reason))],
     }
 
 

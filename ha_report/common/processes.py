@@ -7,10 +7,9 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import cache
 from threading import Thread, active_count
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from concurrent.futures import Executor
+lazy from concurrent.futures import Executor
+lazy from concurrent.futures.process import BrokenProcessPool, ProcessPoolExecutor
+lazy from multiprocessing import active_children, get_context, parent_process
 
 
 def cores() -> int:
@@ -45,8 +44,6 @@ def map_in_processes[Task, Result](
 
     If a worker is killed, for example for lack of memory, this process runs the remaining tasks.
     """
-    from concurrent.futures.process import BrokenProcessPool  # noqa: PLC0415 - as in `forked_pool`
-
     with forked_pool(processes) as pool:
         futures = {number: pool.submit(work, tasks[number]) for number in order}
         for number, task in enumerate(tasks):
@@ -60,10 +57,6 @@ def map_in_processes[Task, Result](
 @contextmanager
 def forked_pool(processes: int) -> Iterator[Executor]:
     """Yield a pool whose processes are forked for its first task, and end with the context."""
-    # Only large inputs need them, and they load 25 modules.
-    from concurrent.futures.process import ProcessPoolExecutor  # noqa: PLC0415
-    from multiprocessing import active_children, get_context  # noqa: PLC0415
-
     others = active_children()  # a notebook may have some
     pool = ProcessPoolExecutor(processes, get_context("fork"), initializer=_initialise_worker)
     try:
@@ -86,8 +79,6 @@ def _initialise_worker() -> None:
 
 
 def _exit_with_parent() -> None:
-    from multiprocessing import parent_process  # noqa: PLC0415
-
     parent = parent_process()
     if parent is not None:
         parent.join()

@@ -21,6 +21,9 @@ from datetime import MAXYEAR, UTC, datetime, timedelta, timezone, tzinfo
 from functools import lru_cache, partial
 from typing import Any, Self
 
+lazy from dateutil import parser, tz
+lazy from dateutil.relativedelta import relativedelta
+
 # Not compiled here, since only --from and --to need them.
 _AGO = r"-?(?P<number>\d+)\s*(?P<unit>min|[YymdHhMS])(?:\s+ago)?"
 _AGO_IN_WORDS = r"(?i)(?P<number>\d+|an?\b)\s*(?P<unit>[a-z]+)\s+ago"
@@ -116,8 +119,6 @@ def is_time_of_day(text: str) -> bool:
 
 def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
     """Return the time `number` units before `now`; hours and smaller units count elapsed time, also across DST."""
-    from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
-
     try:
         if unit in ("hours", "minutes", "seconds"):
             return (now.astimezone(UTC) - timedelta(**{unit: number})).astimezone(now.tzinfo)
@@ -127,8 +128,6 @@ def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 
 
 def _parse_absolute(text: str, now: datetime) -> datetime:
-    from dateutil import parser  # noqa: PLC0415 - only for --from and --to
-
     match = re.search(_AMBIGUOUS_DATE, text)
     if match and int(match["one"]) <= MONTHS and int(match["other"]) <= MONTHS and match["one"] != match["other"]:
         raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")
@@ -237,8 +236,6 @@ def named_zone(name: str) -> tzinfo | None:
         return None
     if not re.match(r"[A-Za-z]", name):
         return None
-    from dateutil import tz  # noqa: PLC0415 - takes a hundredth of a small report
-
     return tz.gettz(name)
 
 
@@ -246,8 +243,6 @@ def local_zone() -> tzinfo:
     """Return the time zone of this machine."""
     if not time.daylight:
         return timezone(timedelta(seconds=-time.timezone))
-    from dateutil import tz  # noqa: PLC0415 - as above
-
     return tz.tzlocal()
 
 

@@ -3,12 +3,10 @@
 from collections import deque
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy from concurrent.futures import Executor, Future
 
 from ha_report.common.processes import forked_pool, may_fork
-
-if TYPE_CHECKING:
-    from concurrent.futures import Executor, Future
 
 MIN_SHARED_BYTES = 2 << 20  # less is done before the processes would have started
 _BYTES_AHEAD = 6 << 20  # of unfinished tasks, for each process

@@ -5,7 +5,6 @@ A table maps regular expressions to states, and the first match counts.  In name
 
 import re
 from collections.abc import Mapping
-from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.copies.model import CopyState
@@ -13,7 +12,7 @@ from ha_report.copies.model import CopyState
 PRIMARY, IN_SYNC, CATCHING_UP = CopyState.PRIMARY, CopyState.IN_SYNC, CopyState.CATCHING_UP
 STALE, DIVERGED = CopyState.STALE, CopyState.DIVERGED
 States = Mapping[str, CopyState]
-_NONE: States = MappingProxyType({})
+_NONE: States = frozendict()
 
 
 class AgentTable(NamedTuple):

@@ -45,13 +45,13 @@ class DataWarning(NamedTuple):
 @per_cluster
 def data_warnings(data: ClusterData) -> list[DataWarning]:
     """Return the warnings on each resource: its setbacks in order of time, and then its state."""
-    return [warning for resource in replicated_resources(data) for warning in _warnings_on(data, resource)]
+    return [*_warnings_on(data, resource) for resource in replicated_resources(data)]
 
 
 def _warnings_on(data: ClusterData, resource: str) -> Iterator[DataWarning]:
     warnings = [setback_warning(data, setback) for setback in setbacks_of(data, resource)]
     yield from warnings
-    named = {node for warning in warnings for node in warning.nodes}
+    named = {*warning.nodes for warning in warnings}
     for name, node in endangered_copies(data):
         if name == resource and node not in named:
             text = Phrase("{resource} on {node} may have changes that the primary lacks.", resource=name, node=node)

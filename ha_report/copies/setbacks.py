@@ -74,7 +74,7 @@ def endangered_copies(data: ClusterData) -> list[tuple[str, str]]:
     """Return the resource and the node of each copy that may have writes that the primary lacks."""
     copies: list[tuple[str, str]] = []
     for resource in replicated_resources(data):
-        nodes = {node for setback in setbacks_of(data, resource) for node in remaining_holders(data, setback)}
+        nodes = {*remaining_holders(data, setback) for setback in setbacks_of(data, resource)}
         if _may_have_diverged_by_writes(data, resource):
             nodes.update(copy.node for copy in copies_at(data, resource) if copy.state is CopyState.DIVERGED)
         copies += ((resource, node) for node in sorted(nodes))

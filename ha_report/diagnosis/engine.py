@@ -29,6 +29,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
+lazy from ha_report.diagnosis.claims.earlier_causes import with_earlier_cause
+lazy from ha_report.diagnosis.claims.earlier_lapses import claims_on_past_lapses, is_about
 
 
 class Diagnosis(NamedTuple):
@@ -123,8 +125,6 @@ class _ClaimGraph:
         """Given several bundles, let each trouble have the cause that the bundle of its time shows."""
         if not self._data.series.earlier:
             return
-        from ha_report.diagnosis.claims.earlier_causes import with_earlier_cause  # noqa: PLC0415 - rarely needed
-
         for number, finding in self._kept.items():
             if not postponed.issuperset(finding.claim.facts):
                 self._kept[number] = self._all[number] = with_earlier_cause(self._data, finding, _claims_on_troubles)
@@ -142,8 +142,6 @@ class _ClaimGraph:
         """Given several bundles, keep what an earlier one found.  That replaces what the logs alone say of the same time."""
         if not self._data.series.earlier:
             return
-        from ha_report.diagnosis.claims.earlier_lapses import claims_on_past_lapses, is_about  # noqa: PLC0415 - rarely needed
-
         for lapse, finding in claims_on_past_lapses(self._data, _claims_on_troubles):
             past = {number: each for number, each in self._kept.items() if each.claim.over_us}
             for number in (number for number, each in past.items() if is_about(each, lapse)):

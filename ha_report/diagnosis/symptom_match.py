@@ -167,7 +167,7 @@ def _choose_for_unknown_agent(matches: list[tuple[Symptom, re.Match[str]]]) -> t
     specific = [candidate for candidate in causes if candidate[0].breadth == BREADTH_ONE_AGENT]
     general = [candidate for candidate in causes if "ocf:*" in candidate[0].agents]
     if len(specific) > 1:  # many agents miss a program in the same words; one row may be about that very program
-        values = {value for _, match in general for value in values_in(match).values()}
+        values = {*values_in(match).values() for _, match in general}
         specific = [candidate for candidate in specific if not values.isdisjoint(candidate[0].anchors)]
     if len(specific) == 1:
         return specific[0]

@@ -70,7 +70,7 @@ class Bystanders:
     def _voices(self) -> list[Voice]:
         """Those of the service, and of the resources that it needs."""
         resource = self._trouble.resource
-        needed = {name for kind in ("order", "colocation") for name in linked_resources(self._data, kind, resource)}
+        needed = {*linked_resources(self._data, kind, resource) for kind in ("order", "colocation")}
         return [voice_of(self._data, self._trouble), *(voice_of_resource(self._data, name) for name in sorted(needed))]
 
     @cached_property

@@ -67,7 +67,7 @@ def done_before(
 ) -> tuple[Clue, ...]:
     """Return what was done on the node or to the cluster.  What names the service counts since its last good start."""
     changed = [_clue_of(data, trouble, period, used, change) for change in changes]
-    cited = {line for clue in changed for line in clue.proof}
+    cited = {*clue.proof for clue in changed}
     jobs = [clue for clue in _jobs(data, trouble, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changed, *jobs), key=attrgetter("time"))}
     clues = sorted(last_of_each.values(), key=attrgetter("time"))

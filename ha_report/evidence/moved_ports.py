@@ -53,7 +53,7 @@ def port_changes(data: ClusterData) -> Iterator[PortChange]:
 def _is_set_by_cluster(data: ClusterData, change: PortChange) -> bool:
     """Say whether the resource's parameters have the new ports of `change`, which then hold on every node."""
     values = (parameters_of(data, change.run.resource) or {}).values()
-    numbers = {number for value in values for number in _NUMBER.findall(value)}
+    numbers = {*_NUMBER.findall(value) for value in values}
     return numbers.issuperset(map(str, change.new))
 
 

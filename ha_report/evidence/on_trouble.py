@@ -8,7 +8,6 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.model.changes import COMMAND, Change
@@ -45,10 +44,10 @@ from ha_report.logs.reader.node_messages import system_lines, system_messages
 from ha_report.logs.reader.scheduled_jobs import ScheduledJob
 from ha_report.logs.reader.sessions import is_session_line
 from ha_report.results.trouble_evidence import Clue, TroubleEvidence
-
-if TYPE_CHECKING:
-    from ha_report.evidence.waited.node_silence import NodeSilence
-    from ha_report.evidence.waited.slow_runs import LastingWait
+lazy from ha_report.evidence.measures import measure_clues
+lazy from ha_report.evidence.waited.all_clues import waited_clues
+lazy from ha_report.evidence.waited.node_silence import NodeSilence, silence_of
+lazy from ha_report.evidence.waited.slow_runs import LastingWait, wait_of_trouble
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 
@@ -135,8 +134,6 @@ class LazyEvidence:
         """What the recorder saw the failed run wait for; for a lost node, its corosync."""
         if not self._data.recorder_files:
             return None
-        from ha_report.evidence.waited.slow_runs import wait_of_trouble  # noqa: PLC0415 - few nodes record
-
         return wait_of_trouble(self._data, self._trouble)
 
     @cached_property
@@ -149,8 +146,6 @@ class LazyEvidence:
         """What the recorder saw a lost node do."""
         if not self._data.recorder_files:
             return None
-        from ha_report.evidence.waited.node_silence import silence_of  # noqa: PLC0415 - few nodes record
-
         return silence_of(self._data, self._trouble)
 
     @cached_property
@@ -159,7 +154,7 @@ class LazyEvidence:
         data, trouble = self._data, self._trouble
         if trouble.period is None or trouble.time_us is None:
             return None
-        quoted = {line for message in self.said for line in message.lines}
+        quoted = {*message.lines for message in self.said}
         passage = [*self.said, *(message for message in self.log_ends if quoted.isdisjoint(message.lines))]
         has_hung = trouble.timed_out and trouble.has_agent_of("systemd")
         said = passage_clues(joined_statements(passage), has_hung=has_hung)
@@ -187,12 +182,8 @@ class LazyEvidence:
             differs=differences_for(data, trouble, period, used, done),
         )
         if run or data.recorder_files:
-            from ha_report.evidence.waited.all_clues import waited_clues  # noqa: PLC0415 - most troubles have none
-
             evidence = evidence._replace(waited=waited_clues(data, trouble, run, self.wait, self.silence))
         if data.metric_files:
-            from ha_report.evidence.measures import measure_clues  # noqa: PLC0415 - many bundles have no measures
-
             return evidence._replace(waited=evidence.waited + measure_clues(data, trouble, len(evidence.waited)))
         return evidence
 

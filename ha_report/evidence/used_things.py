@@ -42,7 +42,7 @@ class UsedThings(NamedTuple):
     @property
     def with_folders(self) -> set[str]:
         """Its paths, and the directories above them."""
-        return {part for path in self.paths for part in with_parents(path)}
+        return {*with_parents(path) for path in self.paths}
 
     def is_named_in(self, text: str) -> bool:
         """Say whether a text has one of its paths or names."""

@@ -91,7 +91,7 @@ def facts_of_resource(data: ClusterData, resource: str, *kinds: FactKind) -> lis
 def facts_of_services(data: ClusterData, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about the named resources, or about their members if they are groups or clones."""
     members = (member for name in names for member in primitives_in(data, name))
-    return [fact for member in members for fact in facts_of_resource(data, member, *kinds)]
+    return [*facts_of_resource(data, member, *kinds) for member in members]
 
 
 def facts_of_node(data: ClusterData, node: str, *kinds: FactKind) -> list[Fact]:

@@ -93,7 +93,7 @@ def _with_unlogged_end(data: ClusterData, loss: Fact) -> Fact:
 def _lost_ping_nodes(data: ClusterData) -> list[Fact]:
     """Return when Heartbeat did not reach a ping node, by the node's own log or else by ipfail's comparison."""
     states = grouped(events_of(data, "ping-node"), lambda event: (event.writer, event.reason))
-    losses = [loss for events in states.values() for loss in _losses_of_ping_node(data, events)]
+    losses = [*_losses_of_ping_node(data, events) for events in states.values()]
     known = {loss.node for loss in losses}
     return [*losses, *(loss for loss in _losses_by_comparison(data) if loss.node not in known)]
 

@@ -12,6 +12,7 @@ from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
 from pathlib import Path
 from typing import Any
+lazy from hashlib import sha256
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -232,7 +233,7 @@ class Manifest:
 
     def gap_messages(self, *, essential: bool) -> list[str]:
         """Return the messages on the gaps in the essential items, or else in the others.  `missing` includes the former."""
-        return [message for node in self.nodes for message in _gap_messages(node, essential=essential)]
+        return [*_gap_messages(node, essential=essential) for node in self.nodes]
 
     def absent(self, present: Collection[str]) -> list[str]:
         """Return the collected paths that are missing from `present`; a compressed copy counts as present."""
@@ -461,8 +462,6 @@ def _known_fields(row_type: type, row: dict[str, Any]) -> dict[str, Any]:
 
 def sha256_of(paths: Iterable[Path]) -> str:
     """Return the SHA-256 of the concatenated files."""
-    from hashlib import sha256  # noqa: PLC0415 - it loads OpenSSL, and only our own bundles need it
-
     digest = sha256()
     for path in paths:
         with path.open("rb") as file:

@@ -16,6 +16,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, BinaryIO, cast
+lazy from compression import zstd
+
+lazy from indexed_bzip2 import IndexedBzip2FileRaw
+lazy from isal import igzip
 
 from ha_report.common.processes import cores
 from ha_report.files.joined_streams import JoinedStreams, has_data_after_bzip2_stream
@@ -117,8 +121,6 @@ def _standard_decoder(kind: str, file: BinaryIO) -> Any:
         file.seek(0)
     if kind != "zstd":
         return _STANDARD_DECODERS[kind](file)
-    from compression import zstd  # noqa: PLC0415 - few files need it
-
     return zstd.ZstdFile(file)
 
 
@@ -153,8 +155,6 @@ class _SmallBzip2Files:
             self._contents[data] = lambda: content
             self._size += len(data) + len(content)
             return
-        from compression import zstd  # noqa: PLC0415 - as above
-
         packed = zstd.compress(content, level=1)
         self._contents[data] = lambda: zstd.decompress(packed)
         self._size += len(data) + len(packed)
@@ -166,8 +166,6 @@ _small_bzip2_files = _SmallBzip2Files()
 def _fast_decoder(kind: str, file: BinaryIO) -> Any:
     """Return the fast decoder of a format; raises an error if it is not installed, or unfit for the file."""
     if kind == "gzip":
-        from isal import igzip  # noqa: PLC0415 - each only for a large file of its format
-
         return igzip.IGzipFile(fileobj=file)  # type: ignore[no-untyped-call]
     if has_data_after_bzip2_stream(file):
         raise ValueError("indexed_bzip2 would skip a damaged stream without an error")
@@ -260,8 +258,6 @@ class _Bzip2(io.BufferedReader):
     """The multi-threaded bzip2 decoder, whose progress cannot be taken from the file position."""
 
     def __init__(self, file: BinaryIO) -> None:
-        from indexed_bzip2 import IndexedBzip2FileRaw  # noqa: PLC0415
-
         fewest, most = _THREADS
         raw = IndexedBzip2FileRaw(file, max(fewest, min(cores(), most)))
         super().__init__(raw, _BUFFER)

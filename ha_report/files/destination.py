@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory, gettempdir, mkdtemp, mkstemp
 from typing import BinaryIO
+lazy import ctypes
 
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.interrupts import uninterrupted
@@ -141,8 +142,6 @@ def exchange(new: Path, old: Path) -> None:
 
 
 def _try_atomic_exchange(new: Path, old: Path) -> bool:
-    import ctypes  # noqa: PLC0415 - only where an earlier result is replaced
-
     library = ctypes.CDLL(None, use_errno=True)
     if not hasattr(library, "renameat2"):
         return False

@@ -50,7 +50,7 @@ def find_bundles(source: str) -> Iterator[FoundBundle]:
         return
     is_pattern = has_magic(source) and not Path(source).exists()
     paths = sorted(glob(source, recursive=True)) if is_pattern else [source]  # noqa: PTH207 - pathlib takes no absolute pattern
-    bundle_paths = [bundle for path in paths for bundle in bundles_at(Path(path))]
+    bundle_paths = [*bundles_at(Path(path)) for path in paths]
     if not bundle_paths:
         raise NothingToRead(f"{source}: no bundle there.\nGive a bundle, a directory of bundles, a pattern, or a URL.")
     yield from map(_describe_bundle, dict.fromkeys(bundle_paths))

@@ -94,7 +94,7 @@ class Index:
         for partition in sorted(by_partition.keys() | obsolete.keys()):
             fresh = by_partition[partition]
             for table, row_type in TABLES.items():
-                rows = [row for bundle in sorted(fresh) for row in fresh[bundle].rows.get(table, [])]
+                rows = [*fresh[bundle].rows.get(table, []) for bundle in sorted(fresh)]
                 path, replaced = partition.file(self.folder, table), fresh.keys() | obsolete.get(partition, set())
                 replace(path, _merged_table(path, _arrow_table(rows, row_type), replaced))
 

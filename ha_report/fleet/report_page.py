@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from pathlib import Path
-from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from ha_report.common.times import MONTH_NAMES
@@ -74,7 +73,7 @@ class FleetPage(NamedTuple):
     worst: list[WorstCluster]
     unreadable: list[dict[str, Any]]
     filters: Filters = NO_FILTERS
-    reports: Mapping[str, str] = MappingProxyType({})  # by source: the folder of its report, relative to the page
+    reports: Mapping[str, str] = frozendict()  # by source: the folder of its report, relative to the page
 
     @property
     def period(self) -> str:

@@ -137,7 +137,7 @@ def final_resource_states(data: ClusterData, agents: Mapping[str, str]) -> list[
     updated = {name: list(_updated_rows(data, name, old_rows, since_us)) for name, old_rows in rows.items()}
     if updated == rows and changed_since <= {base_name(instance.id) for instance in status_rows}:
         return status_rows or configured  # in the order of the status
-    return [row for resource_rows in updated.values() for row in resource_rows]
+    return [*resource_rows for resource_rows in updated.values()]
 
 
 def _updated_rows(
@@ -288,7 +288,7 @@ def _logged_member_count(data: ClusterData) -> int:
 def _split_sides(data: ClusterData) -> tuple[tuple[str, ...], ...]:
     """Return the sides of a split that are up and still apart; none if the cluster is whole."""
     for partition in partitions(data):
-        names = [name for side in partition.sides for name in side]
+        names = [*side for side in partition.sides]
         lasts = partition.end_us is None and any(current_away_periods(data, name) for name in names)
         if lasts and all(is_node_up(data, name) for name in names):
             return partition.sides

@@ -74,7 +74,7 @@ def history_of(data: ClusterData) -> History:
     recorder = PeriodRecorder(data, coverage, StopCauses(data, disabled_spans, node_modes), unwatched)
     observations = [*results, *undisturbed_runs(data, results), *overdue_starts(data, results, nodes, coverage)]
     observations += runs_seen_by_scheduler(data, results)
-    observations += [observation for stop in unwatched for observation in stop.observations()]
+    observations += [*stop.observations() for stop in unwatched]
     for _, _, evidence in sorted(_timed_evidence(data, observations, nodes, disabled_spans), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)

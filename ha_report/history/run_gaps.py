@@ -105,11 +105,7 @@ def _has_outside_cause(data: ClusterData, gap: RunGap) -> bool:
 def _gaps_by_resource(data: ClusterData) -> dict[str, list[RunGap]]:
     history = history_of(data)
     return {
-        name: [
-            part
-            for gap in _gaps_between_runs(data, name)
-            for part in _split_by_intent(data, gap, _intended_stops(data, name))
-        ]
+        name: [*_split_by_intent(data, gap, _intended_stops(data, name)) for gap in _gaps_between_runs(data, name)]
         for name in history.periods
         if is_user_service(data, name)
     }

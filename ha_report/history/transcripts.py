@@ -25,7 +25,7 @@ def transcripts_of(data: ClusterData) -> dict[str, Transcript]:
 
 def typed_commands(data: ClusterData) -> list[TypedCommand]:
     """Return the commands of all sessions."""
-    return [command for transcript in transcripts_of(data).values() for command in transcript.commands]
+    return [*transcript.commands for transcript in transcripts_of(data).values()]
 
 
 def change_by(command: TypedCommand) -> Change:

@@ -254,7 +254,7 @@ def last_witness_left_us(data: ClusterData) -> int | None:
     """Return when the last node with a log left for good, if other nodes went on and no later status shows a member."""
     history = history_of(data)
     logged_nodes = [node for node in history.nodes if coverage_of(data).has_log(node)]
-    last_absences = [absence for node in logged_nodes for absence in absences_of(data, node)[-1:]]
+    last_absences = [*absences_of(data, node)[-1:] for node in logged_nodes]
     final_absences = [
         absence for absence in last_absences if absence.end is None and absence.onset is not Onset.CUT_OFF
     ]

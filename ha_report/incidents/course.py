@@ -35,6 +35,7 @@ from ha_report.incidents.outage_phases import (
 from ha_report.incidents.typed_requests import actions_of, clears_other_operation
 from ha_report.wording.statements import Statement, describe_end, describe_start
 from ha_report.wording.times import time_formatter
+lazy from ha_report.incidents.replicas import replica_statements
 
 MAX_OTHER_COURSES = 20  # each may take runs of the scheduler
 _WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
@@ -134,8 +135,6 @@ def _span_to_explain(wait: OutagePhase, outage: ServiceOutage) -> tuple[int, int
 def _replication(data: ClusterData, incident: Incident) -> tuple[Statement, ...]:
     if not (has_sap(data) or replicated_resources(data)):
         return ()
-    from ha_report.incidents.replicas import replica_statements  # noqa: PLC0415 - only with replicas
-
     return replica_statements(data, incident)
 
 

@@ -59,4 +59,4 @@ def _starts_that_follow_recovery(data: ClusterData) -> Iterator[tuple[str, str]]
 def names_in_logged_constraints(data: ClusterData) -> set[str]:
     """Return the resources that a logged constraint ties to another."""
     constraints = (change for change in changes_of(data) if change.kind == CONSTRAINT and len(change.resources) > 1)
-    return {name for change in constraints for name in change.resources}
+    return {*change.resources for change in constraints}

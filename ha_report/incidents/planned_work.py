@@ -190,7 +190,7 @@ def _edit_before_transition(data: ClusterData, requests: Sequence[Fact], stop: F
 
 def _planned_with(data: ClusterData, decision: StopDecision) -> set[str]:
     """Return the resources that the scheduler acted on in the same run as `decision`."""
-    return {name for run in runs_at(data, decision.time_us) for name in run.resources}
+    return {*run.resources for run in runs_at(data, decision.time_us)}
 
 
 def _unwatched_period(data: ClusterData, stop: Fact) -> Fact | None:

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from ha_report.knowledge.base import Site, using_site
 from ha_report.knowledge.model import Symptom
+lazy from ha_report.knowledge.symptom_file import SymptomFile
 
 SYSTEM_FOLDER = Path("/etc/ha-report/knowledge")
 SiteFiles = tuple[tuple[str, bytes], ...]  # names and contents, as they are sent to other machines
@@ -31,8 +32,6 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
     files: list[tuple[str, bytes]] = []
     problems: list[str] = []
     for path in symptom_paths([*filter(os.path.isdir, default_folders()), *folders], problems):
-        from ha_report.knowledge.symptom_file import SymptomFile  # noqa: PLC0415 - most sites have no file
-
         try:
             file = SymptomFile(str(path), path.read_bytes())
         except OSError as problem:
@@ -69,8 +68,6 @@ def using_files(files: SiteFiles) -> AbstractContextManager[None]:
 @lru_cache(maxsize=1)  # a worker gets the same files with each bundle
 def _site_of(files: SiteFiles) -> Site:
     """Return the rows of the files; those of a later file come first, and replace those with the same id."""
-    from ha_report.knowledge.symptom_file import SymptomFile  # noqa: PLC0415 - as above
-
     rows: dict[str, Symptom] = {}
     for name, data in reversed(files):
         rows |= {row.id: row for row in SymptomFile(name, data).symptoms if row.id not in rows}

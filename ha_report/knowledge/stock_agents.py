@@ -1,6 +1,7 @@
 """The agents of the provider heartbeat in all releases of resource-agents: their names, parameters and programs."""
 
 from functools import cache
+lazy from difflib import get_close_matches
 
 from ha_report.knowledge.toml_files import DATA, Table, read_data_file
 
@@ -34,8 +35,6 @@ def is_unknown_agent(agent: str | None) -> bool:
 
 def nearest_agent(agent: str) -> str | None:
     """Return the stock agent with the most similar name, ignoring case."""
-    from difflib import get_close_matches  # noqa: PLC0415 - only for unknown agents
-
     names = {name.lower(): name for name in _stock_agent_names()}
     matches = get_close_matches(agent.rpartition(":")[2].lower(), names, n=1, cutoff=0.75)
     return _HEARTBEAT + names[matches[0]] if matches else None

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
+lazy import tomllib
 
 from ha_report.common.safe_regex import lazy_compile
 
@@ -20,8 +21,6 @@ _POSITION = lazy_compile(r" \(at line (\d+), column (\d+)\)$")
 
 def parse_toml(text: str) -> dict[str, Any]:
     """Parse a TOML text.  Raises ValueError if it is invalid."""
-    import tomllib  # noqa: PLC0415 - a report on a healthy cluster reads no TOML
-
     try:
         content: dict[str, Any] = tomllib.loads(text)
     except ValueError as problem:

@@ -17,6 +17,7 @@ from parsers.logs.anchor_search import Finder, finder
 from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, Hits
 from parsers.logs.parallel import split_offsets
 from parsers.logs.scan import blocks_of
+lazy from collectors.redaction.hints import COMMAND_HINTS, hints
 
 HINTS_FROM_BYTES = 16 << 20  # size of a log from which compiling the hints pays
 _OVERLAP_BYTES = 1 << 14  # enough for a private key
@@ -136,8 +137,6 @@ def _literal_finder(anchors: tuple[bytes, ...]) -> Finder:
 
 @lru_cache(maxsize=4)
 def _hint_finder(anchors: tuple[bytes, ...]) -> Finder:
-    from collectors.redaction.hints import COMMAND_HINTS, hints  # noqa: PLC0415 - only for large logs
-
     of_secrets_alone = {literal: hint for literal, hint in COMMAND_HINTS.items() if literal not in anchors}
     return finder([*anchors, *_literals()], of_secrets_alone, [*map(_as_expression, anchors), *hints()])
 

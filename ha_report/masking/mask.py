@@ -9,7 +9,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from io import BytesIO
 from itertools import groupby
 from pathlib import PurePath
-from typing import TYPE_CHECKING
 
 from collectors.redaction.comments import without_file_comments
 from collectors.redaction.detect import MASK
@@ -33,11 +32,10 @@ from ha_report.masking.all_files import learn_files
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
 from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
-
-if TYPE_CHECKING:
-    from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.cluster.cluster_data import ClusterData
-    from ha_report.cluster.model.core import Evidence
+lazy from collectors.redaction.pseudonyms import Pseudonyms
+lazy from ha_report.cluster.cluster_data import ClusterData
+lazy from ha_report.cluster.model.core import Evidence
+lazy from ha_report.masking.names import description_pseudonyms, learn_names, lines_with_pseudonyms, with_pseudonyms
 
 _KEY_MARKER = lazy_compile(rb"-----(?:BEGIN|END) [A-Z0-9 ]{0,40}PRIVATE KEY-----")
 
@@ -60,7 +58,7 @@ class Mask:
         self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
         self._pseudonyms = pseudonyms
         self._clusters = clusters
-        names = short_names([source for data in clusters for source in data.sources])
+        names = short_names([*data.sources for data in clusters])
         files = {entry.path for data in clusters for entry in data.inputs}
         self._shorten_source = shortener(names)
         self._shorten_file = shortener({path: name for path, name in names.items() if path in files})
@@ -69,8 +67,6 @@ class Mask:
             if self._redactor:
                 _learn_secrets(self._redactor, data, settings)
             if pseudonyms:
-                from ha_report.masking.names import learn_names  # noqa: PLC0415 - only with --anonymize
-
                 learn_names(pseudonyms, data, settings)
 
     def __call__[T](self, rows: T) -> T:
@@ -86,8 +82,6 @@ class Mask:
             new = _without_secrets(self._redactor, new, walker.lines)
             values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
-            from ha_report.masking.names import description_pseudonyms, with_pseudonyms  # noqa: PLC0415 - as above
-
             new = with_pseudonyms(self._pseudonyms, new)
             descriptions = old.get(TextKind.DESCRIPTION, ())
             new[TextKind.DESCRIPTION] = [*map(self._pseudonyms.descriptions.pseudonym_of, descriptions)]
@@ -108,8 +102,6 @@ class Mask:
         if self._redactor:
             lines = mask_lines(self._redactor, lines)
         if self._pseudonyms:
-            from ha_report.masking.names import lines_with_pseudonyms  # noqa: PLC0415 - only with --anonymize
-
             lines = lines_with_pseudonyms(self._pseudonyms, lines)
         return [line.decode("utf-8", "replace") for line in lines]
 
@@ -125,8 +117,6 @@ class Mask:
                 return None
             lines = masked
         if self._pseudonyms:
-            from ha_report.masking.names import lines_with_pseudonyms  # noqa: PLC0415 - only with --anonymize
-
             self._pseudonyms.learn(name, text)
             lines = without_file_comments(name, b"\n".join(lines), is_anonymous=True).split(b"\n")
             lines = lines_with_pseudonyms(self._pseudonyms, lines)

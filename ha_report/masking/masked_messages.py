@@ -9,7 +9,7 @@ from ha_report.masking.mask import Mask
 
 def masked_messages(reader: LogReader, messages: Sequence[LogMessage], mask: Mask) -> Sequence[LogMessage]:
     """Return the messages with their lines masked, and their texts read anew from these.  Paths stay as they are."""
-    lines = sorted([line for message in messages for line in message.lines])
+    lines = sorted([*message.lines for message in messages])
     texts = [line.text for line in lines]
     masked_texts = mask.lines(texts)
     if masked_texts == texts:

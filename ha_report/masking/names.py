@@ -1,7 +1,6 @@
 """Collects the hosts, users and networks of a cluster, and replaces them with pseudonyms in outputs."""
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from collectors.redaction.mask_texts import TEXT_SEPARATOR, mask_across_lines
 from ha_report.cluster.config.lookups import configurations, configured_resources, known_nodes
@@ -11,10 +10,8 @@ from ha_report.cluster.model.transcript import Transcript
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.transcripts import transcripts_of
 from ha_report.masking.text_fields import TextKind, Texts, encoded
-
-if TYPE_CHECKING:
-    from collectors.redaction.pseudonyms import Pseudonyms
-    from ha_report.cluster.cluster_data import ClusterData
+lazy from collectors.redaction.pseudonyms import Pseudonyms
+lazy from ha_report.cluster.cluster_data import ClusterData
 
 FIRST_LINES = 200  # of each file: hosts, resolv.conf and the nodes of a configuration
 # The name of a nested archive may have been mistaken for a node name.

@@ -1,7 +1,6 @@
 """Collects the values to mask in a cluster's configurations, units and process lists, which outputs may quote."""
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from collectors.redaction.settings.masking import merge_secrets
 from collectors.redaction.settings.sections import SERVICE_CONFIG_TITLE
@@ -10,11 +9,9 @@ from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.node_system import ConfigFile, SystemFacts, UnitSetting
 from ha_report.common.phrases import shortened
 from ha_report.masking.text_fields import encoded
-
-if TYPE_CHECKING:
-    from collectors.redaction.mask_file import Redactor
-    from ha_report.cluster.cluster_data import ClusterData
-    from ha_report.cluster.model.core import Evidence
+lazy from collectors.redaction.mask_file import Redactor
+lazy from ha_report.cluster.cluster_data import ClusterData
+lazy from ha_report.cluster.model.core import Evidence
 
 MAX_CONTINUATION_LINES = 100  # lines of a setting of a unit
 MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list

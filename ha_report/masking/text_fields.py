@@ -145,7 +145,7 @@ class TextWalker:
             return with_words(text, self._walk_word)
         if isinstance(text, Description):
             text_kind = TextKind.DESCRIPTION
-        names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
+        names = [*getattr(kind, "__slots__", ()) for kind in type(text).__mro__]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
         new = [self._walk_strings(old[:1], text_kind)[0], *map(self._walk_value, names, old[1:], strict=False)]
         if all(map(is_, old, new, strict=False)):

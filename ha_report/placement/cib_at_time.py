@@ -19,11 +19,12 @@ from ha_report.history.time_bounds import is_later, last_of
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult
+lazy from ha_report.cluster.cluster_data import ClusterData
+lazy from ha_report.placement.reasons.explain import Explainer
+lazy from ha_report.placement.schedule import evaluate, scheduler_result
 
 if TYPE_CHECKING:
-    from ha_report.cluster.cluster_data import ClusterData
     from ha_report.placement.cluster_model import ClusterModel
-    from ha_report.placement.reasons.explain import Explainer
 
 _VERSION_ATTRIBUTES = ("admin_epoch", "epoch", "num_updates")
 
@@ -45,8 +46,6 @@ class EvaluatedCib(NamedTuple):
 
     def explainer(self) -> Explainer:
         """Return an explainer for the placement in this CIB."""
-        from ha_report.placement.reasons.explain import Explainer  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
         return Explainer(self.placement)
 
 
@@ -127,8 +126,6 @@ def evaluate_cib(data: ClusterData, state: StateFile) -> EvaluatedCib:
 
 def scheduled(root: Element, now: datetime | None) -> SchedulerResult:
     """Return the scheduler's decisions on a CIB."""
-    from ha_report.placement.schedule import evaluate, scheduler_result  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
     return scheduler_result(*evaluate(root, now))
 
 
@@ -164,8 +161,6 @@ def latest_cib(data: ClusterData) -> LatestCib | None:
         return LatestCib(state.file, state.placement.cluster, has_state=True)
     for file, read in reversed(data.cibs.items()):
         if (root := read()) is not None:
-            from ha_report.placement.schedule import evaluate  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
             return LatestCib(file, evaluate(root)[0], has_state=False)
     return None
 

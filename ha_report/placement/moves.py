@@ -49,7 +49,7 @@ def moves(data: ClusterData, name: str) -> list[Move]:
         inputs = [
             input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= SCHEDULER_RUN for time_us in times)
         ]
-    all_moves = [move for time_us in inputs[-_MAX_INPUTS:] for move in _moves_from_input(data, name, time_us)]
+    all_moves = [*_moves_from_input(data, name, time_us) for time_us in inputs[-_MAX_INPUTS:]]
     all_moves += [
         move
         for event in planned

@@ -106,7 +106,7 @@ def read_cluster(document: IndexedCib, now: datetime) -> ClusterModel:
 
 def _read_resources(cluster: ClusterModel) -> None:
     elements = list(children(cluster.document.section("configuration", "resources"), *KINDS))
-    elements += [guest for element in elements for guest in _guest_connections(element)]
+    elements += [*_guest_connections(element) for element in elements]
     for element in elements:
         if is_connection(element) and cluster.node(element.attrib.get("id")) is None:
             add_node(cluster, element.attrib["id"], element.attrib["id"], is_remote=True)
@@ -128,7 +128,7 @@ def _guest_connections(element: Element) -> list[Element]:
     if element.tag == "group":
         candidates += children(element, "primitive")
     for candidate in candidates:
-        pairs = [pair for sets in children(candidate, "meta_attributes") for pair in children(sets, "nvpair")]
+        pairs = [*children(sets, "nvpair") for sets in children(candidate, "meta_attributes")]
         values = {pair.attrib.get("name", ""): pair.attrib.get("value", "") for pair in pairs}
         name = values.get("remote-node")
         if not name or candidate.tag != "primitive":

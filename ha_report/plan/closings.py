@@ -129,7 +129,7 @@ def requested_bans(data: ClusterData, resources: Sequence[str]) -> list[Closing]
     if has_configuration(data) or any(snapshot.marks.bans is not None for snapshot in data.snapshots):
         return []
     tops = {top_of(data, name) for name in resources}
-    runs = [run for name in resources for run in facts_of_resource(data, name, FactKind.RAN)]
+    runs = [*facts_of_resource(data, name, FactKind.RAN) for name in resources]
     bans: dict[tuple[str, str], Closing] = {}
     for action, change in _requests(data):
         if action.verb is Verb.REMOVE_CONSTRAINT:

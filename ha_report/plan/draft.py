@@ -167,7 +167,7 @@ class _Planner:
             steps += tuple(advice.lost_node_steps(self._data, node, None, fenced=True))
         if not (self._is_service_up and services_of(self._data)):
             return for_purpose(Purpose.REJOIN, steps)
-        nodes = {node for finding in findings for node in lost_nodes_of(finding)}
+        nodes = {*lost_nodes_of(finding) for finding in findings}
         return for_spares(steps, Purpose.REJOIN, sorted({*nodes, *fenced}))
 
     def _absences(self, services: Sequence[ClientService]) -> list[Finding]:

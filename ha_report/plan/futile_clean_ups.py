@@ -17,9 +17,7 @@ def with_repairs_demanded(data: ClusterData, steps: Steps, findings: Sequence[Fi
     The warning is given if the steps before the clean-up only search for the cause. Only the steps since the last one
     that lets the cluster carry on are considered.
     """
-    failed_starts = {
-        scope for start in _lasting_failed_starts(data, findings) for scope in scopes_covering(data, start)
-    }
+    failed_starts = {*scopes_covering(data, start) for start in _lasting_failed_starts(data, findings)}
     warning = Phrase("Repair the cause first: a clean-up alone only repeats the start.")
     is_searching, is_repairing = False, False
     for step in steps:

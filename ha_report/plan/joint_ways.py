@@ -36,13 +36,13 @@ def shares_of(steps: Steps, groups: Sequence[CauseGroup]) -> list[Share]:
     if len(groups) == 1:
         return [Share(step, groups[0].services) for step in steps]
     owners = _Owners(groups)
-    parts = [part for step in steps for part in owners.parts_of(step)]
+    parts = [*owners.parts_of(step) for step in steps]
     end_of_own = max((index + 1 for index, part in enumerate(parts) if len(part.groups) == 1), default=0)
     shared = [part for part in parts[:end_of_own] if len(part.groups) > 1]
     own = sorted((part for part in parts if len(part.groups) == 1), key=lambda part: part.groups)
     shares = []
     for step, positions in (*shared, *own, *parts[end_of_own:]):
-        shares.append(Share(step, [service for position in positions for service in groups[position].services]))
+        shares.append(Share(step, [*groups[position].services for position in positions]))
     return shares
 
 

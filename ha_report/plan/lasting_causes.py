@@ -62,7 +62,7 @@ def is_obstacle(finding: Finding) -> bool:
 
 def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) -> list[Finding]:
     """Return `causes` and the lasting `findings` that share a clean-up with one, and so need repair first."""
-    clean_ups = {action for finding in causes for action in clean_ups_of(finding)}
+    clean_ups = {*clean_ups_of(finding) for finding in causes}
     lasting = (each for each in findings if each.claim.over_us is None)
     return distinct([*causes, *(each for each in lasting if not clean_ups.isdisjoint(clean_ups_of(each)))])
 
@@ -78,7 +78,7 @@ def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterat
     """
     known = [each for each in findings if each.basis.names_cause]
     explained = {each.resource for each in known if each.claim.failures}
-    kept_down = {name for each in known if not _is_failed_monitor(data, each) for name in each.claim.outages}
+    kept_down = {*each.claim.outages for each in known if not _is_failed_monitor(data, each)}
     for finding in findings:
         is_superseded = finding.resource in kept_down and _is_failed_monitor(data, finding)
         is_explained_elsewhere = is_superseded or finding.resource in explained

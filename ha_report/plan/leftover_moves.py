@@ -27,7 +27,7 @@ def with_preferences_removed(data: ClusterData, steps: Sequence[Step], services:
             index = _first_opening(data, plan, service, str(preference.node))
             if index is None:
                 continue
-            done = {action for step in plan[:index] for action in step.actions}
+            done = {*step.actions for step in plan[:index]}
             if not _is_removed(preference, done):
                 plan.insert(index, _removal(data, preference, done).in_place_of(plan[index]))
     return plan

@@ -37,7 +37,7 @@ def steps_to_end_locked_standbys(data: ClusterData, steps: Iterable[Step]) -> It
     A later pass then adds the recipe for that copy.  Otherwise, whoever ended the standby would learn of the lock only
     from a failed start.
     """
-    actions = {action for step in steps for action in step.actions}
+    actions = {*step.actions for step in steps}
     for node in locked_standby_nodes(data):
         sentence = Phrase("Take {node} out of standby when it is ready:", node=node)
         ending = Step.run(sentence, *node_command(data, "unstandby", node))

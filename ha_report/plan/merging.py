@@ -40,7 +40,7 @@ def each_once(data: ClusterData, steps: Iterable[Step]) -> Steps:
 
 def is_repeat(step: Step, steps: Iterable[Step]) -> bool:
     """Say whether `steps` already run every command of `step`, on all the same nodes."""
-    done = {work for other in steps for work in _work_in(other)}
+    done = {*_work_in(other) for other in steps}
     return set(_work_in(step)) - {step.key} <= done
 
 

@@ -46,6 +46,7 @@ from ha_report.plan.steps_from_account import with_undoing
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
+lazy from ha_report.placement.reasons.explain import Explainer, units_of
 
 
 class Doubt(IntEnum):
@@ -75,8 +76,6 @@ def obstacles_on(state: SettledCluster, resources: Sequence[str], node: str) -> 
 
     The reasons that keep a dependency off another node come last.
     """
-    from ha_report.placement.reasons.explain import Explainer, units_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
     result = state.result_for(resources)
     explainer, host = Explainer(result), result.cluster.node(node)
     if host is None:
@@ -97,7 +96,7 @@ class Removals:
         self._data, self.findings, self._undoing = data, findings, undoing
         self._by_cause = grouped((each for each in findings if each.claim.outages), cause_key)
         steps = (*undoing, *(step for finding in findings for step in finding.steps))
-        self._advised = {action for step in steps for action in step.actions}
+        self._advised = {*step.actions for step in steps}
 
     @cached_property
     def _by_failure(self) -> dict[tuple[str | None, str | None], Finding]:

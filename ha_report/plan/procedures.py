@@ -84,7 +84,7 @@ def started_nodes(steps: Iterable[Step]) -> set[str | None]:
 
 def clean_ups_of(finding: Finding) -> set[Action]:
     """Return the clean-ups among the steps of a finding."""
-    return {action for step in finding.steps if step.is_clean_up for action in step.actions}
+    return {*step.actions for step in finding.steps if step.is_clean_up}
 
 
 def divided(steps: Sequence[Step]) -> Procedure:

@@ -221,7 +221,7 @@ class _Replica:
             others = [*sparing_hold(self._data, others, action)]
         end = self._end_of_repairs(others)
         before = self._with_standby_adopted(others[:end], hold.rejoin)
-        done = {action for step in before if self._brings_node_back(step) for action in step.actions}
+        done = {*step.actions for step in before if self._brings_node_back(step)}
         if any(map(self._clears_failure, before)):
             done.add(Action(Verb.CLEAR_FAILURES, self._resource, self._node))
         remaining = without_void(

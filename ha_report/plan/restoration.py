@@ -181,7 +181,7 @@ class Restoration:
         way = self._finder([service]).best_unproven()
         if way is None or way.findings:
             return []
-        return [action for step in way.steps for action in step.actions]
+        return [*step.actions for step in way.steps]
 
 
 def _resources_of(services: Iterable[ClientService]) -> tuple[str, ...]:

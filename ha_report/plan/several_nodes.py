@@ -68,7 +68,7 @@ def _work_of(step: Step) -> object:
 def _nodes_of(step: Step) -> list[str]:
     """Return the nodes on which the commands of `step` run, or else the node that the sentence names."""
     if step.stands_for:
-        return [node for original in step.stands_for for node in _nodes_of(original)]
+        return [*_nodes_of(original) for original in step.stands_for]
     if nodes := dict.fromkeys(node for command in step.all_commands for node in command.nodes):
         return list(nodes)
     words = step.sentence.words if isinstance(step.sentence, Phrase) else {}

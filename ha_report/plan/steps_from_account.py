@@ -22,6 +22,7 @@ from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps, commands_in
 from ha_report.wording.attributions import TiedChange, undo_by_hand_instruction, undo_instruction
+lazy from ha_report.diagnosis.checks.fence_winner import delay_advice
 
 
 def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequence[Finding]) -> Steps:
@@ -123,6 +124,4 @@ def fence_race_steps(data: ClusterData, account: IncidentAccount) -> Steps:
     """Return the advice to set a fencing delay if `account` has a fence race, unless the delays are already right."""
     if not account.course.race:
         return ()
-    from ha_report.diagnosis.checks.fence_winner import delay_advice  # noqa: PLC0415 - races are rare
-
     return tuple(delay_advice(data))

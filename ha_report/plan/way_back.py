@@ -126,7 +126,7 @@ class ClosedNodes:
         since_us = (closing.time.earliest_us or closing.time.latest_us or 0) - CAUSE_TO_EFFECT
         services = filter(None, (service_of(self._data, name) for name in self._resources))
         times = []
-        for name in {name for service in services for name in service.resources}:
+        for name in {*service.resources for service in services}:
             for failure in failures_at(self._data, name, closing.node):
                 if not is_cleaned_up(self._data, failure):
                     times += [(name, microseconds(each.time)) for each in failure.operations if each.time]

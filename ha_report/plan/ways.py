@@ -372,7 +372,7 @@ class WayFinder:
     ) -> Iterator[tuple[Removal, SettledCluster]]:
         """Yield the removals for `node` that are not yet `chosen` and change `state`, each with the resulting state."""
         reasons = obstacles_on(state, self._resources, node)
-        removals = [removal for reason in reasons for removal in self._removals.of(state, reason)]
+        removals = [*self._removals.of(state, reason) for reason in reasons]
         for removal in sorted(removals, key=self._reluctance):
             if removal.doubt <= limit and all(removal.procedure != other.procedure for other in chosen):
                 steps = each_once(self._data, removal.procedure.steps)
@@ -417,7 +417,7 @@ class WayFinder:
 
     def _hidden_faults(self, way: Way, starts: Iterable[tuple[str, str]]) -> list[Removal]:
         """Return the repairs that the (resource, node) pairs in `starts` need, beyond what `way` repairs."""
-        return [each for resource, node in starts for each in self._removals.of_faults(resource, node, way.findings)]
+        return [*self._removals.of_faults(resource, node, way.findings) for resource, node in starts]
 
     def _uses_current_data(self, way: Way) -> bool:
         """Say whether a way promotes only the copy that has the latest changes."""
@@ -439,7 +439,7 @@ class WayFinder:
         caused the failure, the resource would use the same data there.
         """
         repaired = {finding.resource for finding in way.findings}
-        openings = {step for each in way.removals if each.doubt is Doubt.NONE for step in each.procedure.steps}
+        openings = {*each.procedure.steps for each in way.removals if each.doubt is Doubt.NONE}
         bypassed = [each for each in self._causes if each.resource not in repaired]
         if way.leads_back:  # a resource that only failed to start still has the data of its last good run
             bypassed = [each for each in bypassed if not _has_only_failed_starts(self._data, each)]

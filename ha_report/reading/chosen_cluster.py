@@ -13,6 +13,8 @@ from ha_report.reading.multiple_clusters import (
     readings_by_cluster,
     without_other_clusters,
 )
+lazy from ha_report.diagnosis.engine import findings_of
+lazy from ha_report.incidents.service_state import service_state
 
 
 class _Severity(NamedTuple):
@@ -69,9 +71,6 @@ def _only_cluster(readings: Readings) -> DetectedCluster:
 
 
 def _severity_of(readings: Readings, window: Window) -> _Severity:
-    from ha_report.diagnosis.engine import findings_of  # noqa: PLC0415 - reading one cluster needs no rule
-    from ha_report.incidents.service_state import service_state  # noqa: PLC0415
-
     data = build([], readings, window)
     state, findings = service_state(data), findings_of(data)
     errors = [finding for finding in findings if finding.severity == "error"]

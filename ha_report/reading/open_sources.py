@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING, BinaryIO, NamedTuple
+from typing import BinaryIO, NamedTuple
 
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
@@ -24,9 +24,8 @@ from ha_report.cluster.model.core import UNPACKED_AS, InputFile
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from parsers.source_files import MemberChoice, files_of
-
-if TYPE_CHECKING:
-    from collectors.archives.safe_members import UnpackResult
+lazy from collectors.archives.safe_members import UnpackResult
+lazy from collectors.archives.unpack import unpack
 
 MAX_NESTED = 100  # archives inside the sources that are unpacked
 MAX_NESTING_DEPTH = 3  # levels of archives within archives
@@ -132,8 +131,6 @@ def refusal_messages(display_name: str, refused: Iterable[InputFile]) -> list[st
 
 def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[UnpackResult, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
-    from collectors.archives.unpack import unpack  # noqa: PLC0415
-
     if whole:
         return unpack(path, into, limits), Counter()
     choice = MemberChoice()

@@ -48,6 +48,7 @@ from parsers.readers_by_format import SYSTEM_READERS
 from parsers.recognise import MANIFEST, NON_CLUSTER_FORMATS
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
+lazy from ha_report.reading.series.one_history import as_one_history
 
 _SKIP_MESSAGES = {
     EMPTY_FILE: "the file is empty",
@@ -211,8 +212,6 @@ def _merged_bundles(readings: Readings, opened: Sequence[OpenedSource], cluster:
     prefixes = [f"{source.name}/" for source in opened if source.root.is_dir() and not source.inside]
     if len(prefixes) <= 1 and len(readings.manifests) <= 1:
         return readings
-    from ha_report.reading.series.one_history import as_one_history  # noqa: PLC0415 - most runs read one bundle
-
     return as_one_history(readings, prefixes, cluster)
 
 
@@ -307,7 +306,7 @@ def _manifests(readings: Readings) -> Iterator[_BundleContents]:
 
 def _uncollected_caveats(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
     """Name the nodes from which a collection got nothing, unless another source has their files."""
-    nodes = [node for _, manifest, _ in manifests for node in manifest.nodes]
+    nodes = [*manifest.nodes for _, manifest, _ in manifests]
     unreachable = {node.name for node in nodes if node.state == bundle_format.UNREACHABLE}
     if missing := sorted(unreachable.difference(entry.node for entry in readings.inputs)):
         yield bundle_format.uncollected_caveat(missing)

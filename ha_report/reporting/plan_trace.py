@@ -28,7 +28,7 @@ def plan_trace_of(data: ClusterData, findings: Sequence[Finding], question: Ques
 
 
 def _lines_of(steps: Steps) -> list[str]:
-    return [line for step in steps for line in _lines_of_step(step)]
+    return [*_lines_of_step(step) for step in steps]
 
 
 def _lines_of_step(step: Step) -> Iterator[str]:

@@ -1,6 +1,6 @@
 """Builds the report, plain data that all outputs show, from a `ClusterData` and its findings."""
 
-from typing import TYPE_CHECKING
+lazy from collections.abc import Callable, Iterable, Sequence
 
 from ha_report.answer.blocks import findings_that_need_clues
 from ha_report.answer.build_answer import whole_answer
@@ -34,16 +34,22 @@ from ha_report.views.node_cards import node_cards, stopped_resources
 from ha_report.views.replication import copy_periods, gap_entries
 from reports.content.report_data import Excerpt, Placement, Report, StoryStep, Timeline
 from reports.incident_list.model import IncidentEntry
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from ha_report.cluster.cluster_data import ClusterData
-    from ha_report.cluster.model.core import Evidence
-    from ha_report.results.finding import Finding
-    from ha_report.results.placement_answers import ClusterAnswers
-    from reports.content.event_table import EventRow
-    from reports.summary.summary_data import Summary
+lazy from ha_report.answer.event_importance import change_rows, event_table_of, quoted_rows
+lazy from ha_report.cluster.cluster_data import ClusterData
+lazy from ha_report.cluster.model.core import Evidence
+lazy from ha_report.results.finding import Finding
+lazy from ha_report.results.placement_answers import ClusterAnswers
+lazy from ha_report.views.event_excerpt import eventful_periods, excerpt_of
+lazy from ha_report.views.incident_list.entries import incident_entries
+lazy from ha_report.views.incident_list.overview import overview_of
+lazy from ha_report.views.incident_tabs import other_tabs, tab_findings
+lazy from ha_report.views.postmortem.build_postmortem import postmortem_of
+lazy from ha_report.views.story_steps import ranked_story, story_of
+lazy from ha_report.views.ticket_details import ticket_details
+lazy from ha_report.views.timeline.build_timeline import build_timeline
+lazy from ha_report.views.timeline.metric_charts import metric_charts
+lazy from reports.content.event_table import EventRow
+lazy from reports.summary.summary_data import Summary
 
 _FINDINGS_IN_FULL_VIEW = 30  # more than it lists
 _INCIDENTS_IN_FULL_VIEW = 20
@@ -61,12 +67,6 @@ def build_report(
 
     `answers` say where each resource may run.  A report on a chosen incident has only the findings of that incident.
     """
-    from ha_report.answer.event_importance import event_table_of  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.incident_list.overview import overview_of  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.incident_tabs import other_tabs, tab_findings  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
-    from ha_report.views.ticket_details import ticket_details  # noqa: PLC0415 - a terminal shows none
-
     findings = _with_evidence_on(
         data, findings, [*shown_findings(data, findings, question), *tab_findings(data, findings)]
     )
@@ -85,8 +85,6 @@ def build_report(
     report.services = tuple((name, service_name(data, name)) for name in names)
     report.downtime, report.facts = tuple(downtimes_in_window(data)), facts_in_window(data)
     if data.metric_files:
-        from ha_report.views.timeline.metric_charts import metric_charts  # noqa: PLC0415 - many bundles have none
-
         report.charts = metric_charts(data, shown)
     if replicated_resources(data):
         report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
@@ -150,8 +148,6 @@ def _entries(
     data: ClusterData, findings: Sequence[Finding], report: Report, question: Question, *, latest: int | None
 ) -> tuple[IncidentEntry, ...]:
     """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
-    from ha_report.views.incident_list.entries import incident_entries  # noqa: PLC0415 - the default view has none
-
     entries = incident_entries(data, findings, report.answer.incident, latest=latest)
     if question.incident is None:
         return entries
@@ -166,8 +162,6 @@ def _focused_timeline(data: ClusterData, report: Report, *, for_terminal: bool) 
     leading = report.answer.main_finding
     candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(data, entry)]
     time = next((finding.time for finding in candidates if finding.time is not None), None)
-    from ha_report.views.timeline.build_timeline import build_timeline  # noqa: PLC0415 - most views have none
-
     return build_timeline(data, report.node_names, time, for_terminal=for_terminal)
 
 
@@ -209,8 +203,6 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
 
 
 def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
-    from ha_report.views.story_steps import ranked_story, story_of  # noqa: PLC0415 - the default view has none
-
     return ranked_story(story_of(data, report.incidents), report.main_incident)
 
 
@@ -225,9 +217,6 @@ def _quoted_lines(summary: Summary) -> list[Evidence]:
 
 def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
-    from ha_report.answer.event_importance import change_rows, event_table_of, quoted_rows  # noqa: PLC0415 - most views have none
-    from ha_report.views.event_excerpt import eventful_periods, excerpt_of  # noqa: PLC0415 - most views have none
-
     events = event_table_of(data)
     rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.headline.evidence).first}

@@ -17,6 +17,7 @@ from ha_report.results.finding import Finding
 from ha_report.views.node_cards import node_names
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
+lazy from ha_report.answer.proof_lines import proofs_of
 
 ANY_INCIDENT = Question()
 
@@ -35,8 +36,6 @@ def build_summary(
     answer = (short_answer if is_short else whole_answer)(data, choice, findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     if not is_short:
-        from ha_report.answer.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
-
         summary.proofs = proofs_of(data, answer.findings, answer.headline)
     return in_original_lines(summary, data.line_maps)
 

@@ -216,7 +216,7 @@ def _merge_across_nodes(sets: Iterable[list[Fact]]) -> Iterator[list[Fact]]:
     """Merge the groups that differ only in their node."""
     for similar in grouped(sets, _key_without_node).values():
         for run in in_runs(similar, _is_on_another_node):
-            yield [fact for facts in run for fact in facts]
+            yield [*facts for facts in run]
 
 
 def _key_without_node(facts: list[Fact]) -> object:

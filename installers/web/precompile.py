@@ -14,16 +14,17 @@ import sys
 from pathlib import Path
 from zipfile import ZipFile, ZipInfo
 
+# These are in SITE, which does not exist yet.
+lazy import web_commands
+
+lazy from ha_report import demo
+
 BUILD, SITE = Path("/build"), Path("/site")
 UNCHECKED = py_compile.PycInvalidationMode.UNCHECKED_HASH  # the files get new times in the browser
 
 
 def run_samples() -> None:
     """Run each command of the page, so that its modules are loaded and its templates are cached."""
-    import web_commands  # noqa: PLC0415 - it is in SITE
-
-    from ha_report import demo  # noqa: PLC0415
-
     sample = str(demo.path("nic"))
     for command in (
         ["redact", sample, "copy.tar.gz"],

@@ -134,7 +134,7 @@ def _members(resource_set: XmlElement) -> Iterator[str]:
 
 def _resource_ids(element: XmlElement) -> list[str]:
     named = [element.get(name) for name in ("rsc", "with-rsc", "first", "then")]
-    in_sets = [name for resource_set in element.findall("resource_set") for name in _members(resource_set)]
+    in_sets = [*_members(resource_set) for resource_set in element.findall("resource_set")]
     return [name for name in (*named, *in_sets) if name]
 
 

@@ -62,7 +62,7 @@ def _histories(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[Xml
 
 def failed_operations(root: XmlElement, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
-    return [record for resource, node in _histories(root, names) for record in failures_in(resource, node, file)]
+    return [*failures_in(resource, node, file) for resource, node in _histories(root, names)]
 
 
 def failures_in(resource: XmlElement, node: str | None, file: str) -> list[OperationRecord]:

@@ -59,7 +59,7 @@ def resource_rows(top: Resource) -> ResourceRows:
     """Return the rows of the outermost resource `top`."""
     primitives = [primitive for primitive in top.walk() if primitive.kind == ResourceKind.PRIMITIVE]
     return ResourceRows(
-        states=[state for primitive in primitives for state in _resource_states(primitive)],
+        states=[*_resource_states(primitive) for primitive in primitives],
         agents={base_name(primitive.id): agent for primitive in primitives if (agent := agent_of(primitive.element))},
         thresholds=_thresholds(primitives),
     )

@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.common.safe_regex import lazy_compile
+lazy from parsers.configuration import crm, pcs
 
 _PCS = lazy_compile(
     r"\s*(?:(?:Resource|Group|Clone|Master|Bundle): \S+(?: \(.*\))?|Cluster Name:.*|Stonith Devices:"
@@ -19,9 +20,5 @@ def read(lines: Sequence[str], file: str) -> Configuration:
 def reader_for(lines: Sequence[str]) -> Callable[[Sequence[str], str], Configuration]:
     """Return the reader for the shell that printed `lines`."""
     if any(_PCS.fullmatch(line) for line in lines):
-        from parsers.configuration import pcs  # noqa: PLC0415 - a cluster has one of the two shells
-
         return pcs.read
-    from parsers.configuration import crm  # noqa: PLC0415
-
     return crm.read

@@ -97,7 +97,7 @@ def _starts_of_lasting_runs(events: Iterable[Event]) -> set[Event]:
             runs[event.file, event.resource].clear()
         else:
             runs[event.file, event.resource].append(event)
-    return {event for run in runs.values() for event in run}
+    return {*run for run in runs.values()}
 
 
 def _drop(readings: Readings, noise: set[Event]) -> None:

@@ -10,7 +10,6 @@ from datetime import tzinfo
 from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
-from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import TIMED_OUT, Event, OperationRecord
@@ -71,7 +70,7 @@ class DatingParameters(NamedTuple):
 
     zone: tzinfo
     years: int  # to add to the times without a year
-    shifts: Mapping[str, int] = MappingProxyType({})  # microseconds to add to the naive times of some nodes
+    shifts: Mapping[str, int] = frozendict()  # microseconds to add to the naive times of some nodes
     path: Path | None = None  # of the log, whose lines show where an hour is repeated
     has_viewer_times: bool = False  # so the times that messages quote may be in another zone
 

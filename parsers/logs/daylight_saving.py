@@ -8,6 +8,8 @@ from operator import sub
 from pathlib import Path
 from typing import NamedTuple
 
+lazy from dateutil import tz
+
 from ha_report.cluster.clocks.changing_zone import ChangingZone
 from ha_report.cluster.time_tolerances import IDLE_LOG, LINES_OUT_OF_ORDER
 from ha_report.common.times import SECOND, instant, named_zone
@@ -100,8 +102,6 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
         )
         if zone is None or len(offsets) == 1:
             continue
-        from dateutil import tz  # noqa: PLC0415 - few logs have a change of the clock
-
         if after < before and all(tz.datetime_ambiguous(time, zone) for time in (before, after)):
             yield ClockChange(name, zone, offsets, None)
         elif [tz.datetime_exists(time, zone) for time in (before, middle, after)] == [True, False, True]:

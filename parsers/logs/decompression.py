@@ -3,6 +3,7 @@
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+lazy from concurrent.futures import ThreadPoolExecutor
 
 from ha_report.common.processes import has_threads
 from parsers.logs.scan import BLOCK
@@ -18,8 +19,6 @@ def blocks_ahead(fill: Readinto) -> Iterator[Readinto]:
     if not has_threads():
         yield fill
         return
-    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
-
     with ThreadPoolExecutor(1) as thread:
         blocks = (memoryview(bytearray(BLOCK)) for _ in range(_READ_AHEAD_BLOCKS))
         pending = deque((block, thread.submit(fill, block)) for block in blocks)

@@ -37,6 +37,7 @@ from parsers.logs.unknown_errors import (
 from parsers.logs.unpacked_copy import UnpackedCopy
 from parsers.system import sudo_lines
 from parsers.text.plain_text import without_terminal_codes
+lazy from parsers.logs.decompression import blocks_ahead
 
 MAX_EXAMPLES = 20  # unmatched lines that are kept to be shown
 EXAMPLE_LENGTH = 300  # characters of such a line
@@ -71,8 +72,6 @@ def read_log(
             if log.input.bytes != size:
                 log.line_offsets.checkpoints = []
             return
-        from parsers.logs.decompression import blocks_ahead  # noqa: PLC0415 - only for compressed logs
-
         large = path.stat().st_size >= _READ_AHEAD_MIN_BYTES
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
             blocks = blocks_of(readinto)

@@ -53,7 +53,7 @@ def localhost_aliases(logs: Mapping[str, ParsedLog]) -> dict[str, dict[str, str]
     }
     if not results:
         return {}
-    nodes = {node for log in logs.values() for node in _named_nodes(log)}
+    nodes = {*_named_nodes(log) for log in logs.values()}
     by_folder: dict[PurePath, set[str]] = defaultdict(set)
     for name, own_nodes in results.items():
         by_folder[PurePath(name).parent] |= own_nodes

@@ -64,7 +64,7 @@ def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress)
     """Yield the content of each log, in order; large inputs are shared among `jobs` processes."""
     sizes = [_estimated_size(log) for log in logs]
     use_workers = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
-    tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if use_workers else 1)]
+    tasks = [*_tasks(number, log, jobs if use_workers else 1) for number, log in enumerate(logs)]
     parts: Iterator[ParsedLog] = map(_run_task, tasks)
     if use_workers and len(tasks) > 1:
         # So all processes end at about the same time.

@@ -36,7 +36,7 @@ def logs_outside(heads: Sequence[LogHead], window: ReadWindow) -> set[int]:
     groups: dict[tuple[tuple[str, ...], str], list[LogHead]] = defaultdict(list)
     for head in heads:
         groups[head.folder, unrotated(head.name)].append(head)
-    return {number for group in groups.values() for number in _outside_in_group(group, window)}
+    return {*_outside_in_group(group, window) for group in groups.values()}
 
 
 def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:

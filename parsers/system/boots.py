@@ -11,6 +11,8 @@ from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
 from itertools import pairwise
 
+lazy from dateutil.parser import parse
+
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import ListedBoot, Panic, SystemFacts
 from ha_report.common.safe_regex import lazy_compile
@@ -46,8 +48,6 @@ def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
 
 
 def _parse_time(text: str, time: NodeTime, zone: str = "") -> int | None:
-    from dateutil.parser import parse  # noqa: PLC0415 - takes a hundredth of a small report
-
     try:
         written: datetime = parse(text)
         default_zone = UTC if zone == "UTC" else time.zone

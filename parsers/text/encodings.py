@@ -4,6 +4,8 @@ import codecs
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
+lazy import chardet
+
 from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import HEAD_BYTES, is_binary
 from parsers.text.forms.model import lines_in
@@ -62,8 +64,6 @@ def _has_enough_ascii(text: str) -> bool:
 
 
 def _detect(data: bytes, encodings: tuple[str, ...]) -> str | None:
-    import chardet  # noqa: PLC0415 - few files need it, and its models take 0.1 s to load
-
     guess = chardet.detect(data, include_encodings=encodings, no_match_encoding=None, compat_names=False)
     return guess["encoding"] if guess["confidence"] >= _MIN_CONFIDENCE else None
 

@@ -3,6 +3,7 @@
 import os
 import shutil
 from pathlib import Path
+lazy import subprocess
 
 from ha_report.cluster.model.core import PARTLY_READ
 from ha_report.errors import UserError
@@ -44,8 +45,6 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
 
 def _run_journalctl(command: list[str], text_path: Path) -> str | None:
     """Write the output of journalctl to `text_path`; return its last error message."""
-    import subprocess  # noqa: PLC0415 - few inputs are binary journals
-
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "SYSTEMD_COLORS": "0"}
     with text_path.open("xb") as output:
         try:

@@ -44,10 +44,10 @@ def pipelines_in(line: str, depth: int = 0) -> list[Pipeline]:
     pipelines: list[Pipeline] = []
     for commands in _split(_words_in(_HIDDEN_OUTPUT.sub("", line))):
         inner = [_unwrapped(words, depth) for words in commands]
-        pipelines += [pipeline for own in inner for pipeline in own[:-1]]
+        pipelines += [*own[:-1] for own in inner]
         if joined := [own[-1] for own in inner if own]:
             remote = next((pipeline for pipeline in joined if pipeline.host), joined[0])
-            pipelines.append(remote._replace(commands=[words for pipeline in joined for words in pipeline.commands]))
+            pipelines.append(remote._replace(commands=[*pipeline.commands for pipeline in joined]))
     return pipelines
 
 

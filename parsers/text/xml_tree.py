@@ -8,13 +8,11 @@ refused: Pacemaker writes none, and they can make a small file grow without end 
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from xml.parsers import expat
+lazy from xml.etree import ElementTree as ET
 
 from parsers.text.encodings import text_of_xml
-
-if TYPE_CHECKING:
-    from xml.etree import ElementTree as ET
 
 UTF_16_MARKS = (b"\xff\xfe", b"\xfe\xff")
 
@@ -59,8 +57,6 @@ class XmlElement:
 
     def as_standard(self) -> ET.Element:
         """Return this element and its descendants as elements of the standard library."""
-        from xml.etree import ElementTree as ET  # noqa: PLC0415 - only for collecting
-
         root = ET.Element(self.tag, self.attrib)
         to_copy = [(self, root)]
         while to_copy:

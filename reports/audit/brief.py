@@ -52,7 +52,7 @@ def _informational_sentences(audit: Audit) -> Iterator[str]:
         yield words.differences_sentence(abbreviated_list(audit.differences))
     yield from map(_node_loss_text, losses[:1])
     for rule, (first, *others) in grouped(audit.of_level(CheckLevel.ADVICE), lambda problem: problem.rule).items():
-        resources = {name for problem in (first, *others) for name in problem.resources}
+        resources = {*problem.resources for problem in (first, *others)}
         if len(resources) > _MAX_NAMED_RESOURCES:
             yield Phrase("Advice on {count} resources [{rule}]", count=str(len(resources)), rule=rule)
         else:

@@ -56,5 +56,5 @@ def counts_by_resource(fail_counts: Iterable[FailCount]) -> CountsByResource:
 def counts_by_node(resource: ResourceState, counts: CountsByResource) -> dict[str, str]:
     """Return the fail counts of a resource, node -> value; Pacemaker counts for "p_state" what it shows as "p_state:0"."""
     names = {resource.id, base_name(resource.id)}
-    numbered = [entry for name in names for entry in counts.get(name, ())]
+    numbered = [*counts.get(name, ()) for name in names]
     return {count.node: count.value for _, count in sorted(numbered, key=itemgetter(0))}

@@ -23,7 +23,7 @@ def shortened_story(story: Sequence[StoryStep], most: int) -> list[StoryPart]:
     chosen = set(nsmallest(most, numbers, key=lambda number: story[number].rank))
     chosen.update(number for number in numbers if story[number].is_essential)
     runs = [(is_chosen, tuple(run)) for is_chosen, run in groupby(numbers, key=chosen.__contains__)]
-    shown = {number for is_chosen, run in runs if is_chosen or len(run) < MIN_FOLDED_STEPS for number in run}
+    shown = {*run for is_chosen, run in runs if is_chosen or len(run) < MIN_FOLDED_STEPS}
     return [
         StoryPart(tuple(story[number] for number in run), folded=not is_shown)
         for is_shown, run in groupby(numbers, key=shown.__contains__)

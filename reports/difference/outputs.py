@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from reports.difference.changes import CHANGED, GONE, NEW, ChangedValue, ClusterDiff, DiffSection
 from reports.markdown.escaping import code, code_in_cell, escaped, row
 from reports.text.control_characters import encodable, one_line
+lazy from reports.html.environment import environment, render_page
 
 WIDTH = 80
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}
@@ -103,6 +104,4 @@ def as_json(difference: ClusterDiff) -> str:
 
 def render(difference: ClusterDiff) -> str:
     """Return the differences as one self-contained page."""
-    from reports.html.environment import environment, render_page  # noqa: PLC0415 - loads Jinja
-
     return render_page(environment().get_template("difference.html.j2"), STYLES, difference=difference, signs=SIGNS)

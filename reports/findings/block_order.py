@@ -68,7 +68,7 @@ def state_above_blocks(answer: Answer) -> tuple[StateLine, ...]:
     """Return the state lines without the times that the headings of the blocks have."""
     if len(answer.blocks) == 1:
         return answer.state_lines
-    headed = {name for block in answer.blocks if block.state for name in block.state.names}
+    headed = {*block.state.names for block in answer.blocks if block.state}
 
     def shortened(line: StateLine) -> StateLine:
         is_headed = line.names and headed.issuperset(line.names)

@@ -199,7 +199,7 @@ def _adds_nothing(quote: Quote | None, headline: Headline, report: Summary, even
     finding = headline.finding
     if quote.is_told or (events and report.proof(headline.evidence).is_result):
         return True
-    sources = {source for link in events for source in link.statement.sources}
+    sources = {*link.statement.sources for link in events}
     return bool(finding and finding.basis.names_cause) and (quote.line.file, quote.line.line) in sources
 
 
@@ -323,7 +323,7 @@ def _untold_failure(block: Block, events: Sequence[AccountLink]) -> str | None:
     is_ambiguous = block.related_troubles and not block.services  # nothing above says which failure it is about
     if finding.wording.gist.has_effects or finding.wording.gist.has_period or is_ambiguous:
         return finding.wording.gist.failure
-    told = {fact for link in events for fact in link.statement.facts}
+    told = {*link.statement.facts for link in events}
     return finding.wording.gist.failure if told.isdisjoint(finding.claim.facts[:1]) else None
 
 
@@ -355,7 +355,7 @@ def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     if part.words:
         return _is_told_message(part.words, block)
     if part.aspect is Aspect.CHANGED:
-        lines = {source for link in events for source in link.statement.sources}
+        lines = {*link.statement.sources for link in events}
         return any((line.file, line.line) in lines for line in part.proof[:1])
     if part.aspect is Aspect.IMPACT:
         return bool(events)

@@ -69,8 +69,8 @@ def parts_not_in_state_lines(subject: Finding | Headline, summary: Summary) -> l
 
 def parts_not_in_account(groups: list[LabelledParts], links: Sequence[AccountLink]) -> list[LabelledParts]:
     """Return an explanation without the impact and the changes that the account beside it tells."""
-    facts = {fact for link in links for fact in link.statement.facts}
-    lines = {source for link in links if link.kind is FactKind.CHANGED for source in link.statement.sources}
+    facts = {*link.statement.facts for link in links}
+    lines = {*link.statement.sources for link in links if link.kind is FactKind.CHANGED}
 
     def is_shown_already(part: Part) -> bool:
         if part.aspect is Aspect.CHANGED and not part.is_trigger:

@@ -112,7 +112,7 @@ class PlanReferences:
         """Yield the steps of `block`.  A `headline` on a resource's failures leaves out the repairs of other resources."""
         own = _resources_of(headline).union(block.resources)
         is_on_failures = bool(headline.resource and headline.claim.failures)
-        for number in sorted({number for step in block.steps for number in self._by_step[step]}):
+        for number in sorted({*self._by_step[step] for step in block.steps}):
             is_repair = self._plan[number - 1].purpose is Purpose.REPAIR
             if not (is_on_failures and is_repair and self._is_for_others(number, own)):
                 yield number
@@ -134,7 +134,7 @@ class PlanReferences:
         """
         own = _resources_of(finding)
         numbers = self._steps_doing(_asked_by(finding), own)
-        for goal in {goal for name in finding.claim.outages for goal in self._goals_by_resource.get(name, ())}:
+        for goal in {*self._goals_by_resource.get(name, ()) for name in finding.claim.outages}:
             numbers.update(self._common_steps(goal))
         saving = () if numbers.isdisjoint(self._with_actions) else self._saving
         for goal in {self._goals[number] for number in numbers if number in self._goals}:
@@ -152,7 +152,7 @@ class PlanReferences:
 
     def _steps_doing(self, works: Iterable[Hashable], resources: set[str]) -> set[int]:
         """Return the steps that do any of `works`.  If `resources` are given, steps on other resources are left out."""
-        on_resources = {number for name in resources for number in self._by_resource[name]}
+        on_resources = {*self._by_resource[name] for name in resources}
         numbers: set[int] = set()
         for work in works:
             if resources:
@@ -168,7 +168,7 @@ class PlanReferences:
     @cached_property
     def _asked(self) -> set[int]:
         """The steps that do what some finding asks for."""
-        asked = {work for finding in self._answer.findings for work in _asked_by(finding)}
+        asked = {*_asked_by(finding) for finding in self._answer.findings}
         return {number for number, work in self._work.items() if not asked.isdisjoint(work)}
 
     @cached_property
@@ -183,7 +183,7 @@ def _resources_of(finding: Finding) -> set[str]:
 
 
 def _asked_by(finding: Finding) -> set[Hashable]:
-    return {work for step in finding.steps if step.purpose is not Purpose.PROTECT for work in _work_in(step)}
+    return {*_work_in(step) for step in finding.steps if step.purpose is not Purpose.PROTECT}
 
 
 def advice_of(finding: Finding) -> Steps:

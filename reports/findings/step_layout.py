@@ -32,7 +32,7 @@ class StepItem(NamedTuple):
     @property
     def commands(self) -> list[StepCommand]:
         """The commands of all its runs."""
-        return [command for run in self.runs for command in run.commands]
+        return [*run.commands for run in self.runs]
 
 
 def step_items(step: RemedyStep) -> list[StepItem]:

@@ -59,7 +59,7 @@ def recovery_notes(course: RecoveryCourse, events: Sequence[AccountLink] = ()) -
     A wait is left out if the race, or the fencing among the `events`, tells it.
     """
     fencings = (link.statement for link in events if link.kind is FactKind.FENCED)
-    told = {source for statement in (*course.race, *fencings) for source in statement.sources}
+    told = {*statement.sources for statement in (*course.race, *fencings)}
     delays = tuple(delay for delay in course.delays if not (delay.sources and told.issuperset(delay.sources)))
     notes = (WHY_IT_LASTED, delays), (Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)
     return tuple(

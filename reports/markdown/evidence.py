@@ -26,8 +26,8 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
     headline = report.headline
     lines = report.proof(headline.evidence)
     parts = headline.finding.wording.parts if headline.finding else ()
-    quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
-    cited = [line for part in parts for line in part.proof]
+    quotations = [*part.proof for part in parts if part.aspect is Aspect.SAID]
+    cited = [*part.proof for part in parts]
     with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MAX_PASSAGES]
     ordered = dict.fromkeys((*with_context, *lines.first, *cited, *lines.rest))
     proof_sources = {line[:2] for line in ordered}

@@ -148,7 +148,7 @@ def tick_interval(span: timedelta) -> str:
 def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     """Return the states and failures of a lane within the window, in order of time."""
     shortest = (window[1] - window[0]) / MIN_DURATION_DIVISOR
-    bars = [row for bar in lane.bars if bar.state in STATE_TEXTS for row in bar_rows(bar, window, say)]
+    bars = [*bar_rows(bar, window, say) for bar in lane.bars if bar.state in STATE_TEXTS]
     bars = merge_adjacent_rows(row for row in bars if row.is_trouble or row.end - row.begin >= shortest)
     troubles = {row.begin for row in bars if row.is_trouble}
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]

@@ -79,7 +79,7 @@ def _with_quote(groups: Sequence[LabelledParts], quote: Quote | None) -> list[La
         line = Part(Aspect.SAID, quote.words, (quote.line,) if quote.line else (), words=quote.words)
         return [LabelledParts(Aspect.SAID, "", (line,)), *groups]
     label = speaker_label(quote.part)
-    same_speaker = [part for group in groups if group.label == label for part in group.parts]
+    same_speaker = [*group.parts for group in groups if group.label == label]
     others = [group for group in groups if group.label != label]
     return [LabelledParts(Aspect.SAID, label, (quote.part, *same_speaker)), *others]
 

@@ -70,7 +70,7 @@ def _proof_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     headline = report.headline
     proof = report.proof(headline.evidence)
     parts = headline.finding.wording.parts if headline.finding else ()
-    quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof[:1]]
+    quotations = [*part.proof[:1] for part in parts if part.aspect is Aspect.SAID]
     lines = {line[:2]: line for line in (*proof.first[:1], *quotations, *proof.first)}
     lines = dict([*lines.items()][:MAX_LOG_LINES]) | {line[:2]: line for line in _proof_of_other_failures(report)}
     if lines:

@@ -2,7 +2,6 @@
 
 import shlex
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import is_known
@@ -17,9 +16,7 @@ from reports.summary.summary_data import Summary
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text, common_day
-
-if TYPE_CHECKING:
-    from reports.content.report_data import Report, StoryStep
+lazy from reports.content.report_data import Report, StoryStep
 
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own
 _PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph

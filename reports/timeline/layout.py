@@ -212,7 +212,7 @@ class TimelineLayout(NamedTuple):
 
     def shown_marks(self, lane: Lane) -> list[ShownMark]:
         """Return the marks of a lane as they are drawn on a common screen, where some hide others."""
-        return [mark for group in self._overlapping_groups(lane.marks) for mark in _collapsed(group)]
+        return [*_collapsed(group) for group in self._overlapping_groups(lane.marks)]
 
     def _overlapping_groups(self, marks: Sequence[Mark]) -> Iterator[list[Mark]]:
         """Yield the groups of marks that would overlap."""

@@ -1,18 +1,19 @@
 """`list` and --incident: the grouping, the downtime of services, and the course of a recovery."""
 
 import json
-import sys
 
 import pytest
 from click.testing import CliRunner
 
 import ha_report
 from ha_report import demo
+from ha_report.cluster import dataframes
 from ha_report.commands.main import main
 from ha_report.common.times import SECOND
 from ha_report.incidents.course_model import PhaseKind
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of
+from tests.support.missing_package import hide_package
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -69,7 +70,7 @@ def test_an_overnight_bundle_lists_incidents_planned_work_and_totals():
 
 
 def test_the_totals_need_no_pandas(monkeypatch):
-    monkeypatch.setitem(sys.modules, "pandas", None)
+    hide_package(monkeypatch, "pandas", dataframes)
     text = run("list", MORNING).stdout
     assert "SIGSEGV" in text
     assert "54–60%" in text

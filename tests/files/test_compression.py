@@ -5,7 +5,6 @@ import gzip
 import io
 import lzma
 import random
-import sys
 from compression import zstd
 from functools import partial
 from itertools import cycle
@@ -24,6 +23,7 @@ from ha_report.files.compression import (
 from ha_report.files.joined_streams import has_data_after_bzip2_stream
 from parsers.recognise import HEAD_BYTES
 from parsers.text.file_head import read_beginning
+from tests.support.missing_package import hide_package
 
 pytestmark = pytest.mark.bulk
 
@@ -67,7 +67,7 @@ def test_a_fast_decoder_is_used_if_available(kind, monkeypatch):
 
 @pytest.mark.parametrize("kind", FAST)
 def test_the_standard_decoder_is_the_fallback(kind, monkeypatch):
-    monkeypatch.setitem(sys.modules, FAST[kind], None)  # as if it were not installed
+    hide_package(monkeypatch, FAST[kind], compression)
     assert read(PACK[kind](TEXT), kind, fast=True) == (TEXT, None)
 
 

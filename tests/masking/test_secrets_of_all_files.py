@@ -2,7 +2,6 @@
 
 import gzip
 import re
-import sys
 from functools import cache
 
 import pytest
@@ -12,9 +11,10 @@ from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from ha_report.masking import log_sieve
 from ha_report.masking.log_sieve import HINTS_FROM_BYTES, sift_file, sifting_finder
-from parsers.logs import parallel, window
+from parsers.logs import anchor_search, parallel, window
 from parsers.logs.message_matching import pattern_table
 from tests.masking.outputs import files_in, run
+from tests.support.missing_package import hide_package
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -91,7 +91,7 @@ def sifted(*blocks, size=HINTS_FROM_BYTES):
 @pytest.mark.parametrize(("size", "has_fast"), [(0, True), (HINTS_FROM_BYTES, True), (HINTS_FROM_BYTES, False)])
 def test_the_passages_reveal_all_that_the_whole_log_does(size, has_fast, monkeypatch):
     if not has_fast:
-        monkeypatch.setitem(sys.modules, "hyperscan", None)
+        hide_package(monkeypatch, "hyperscan", anchor_search)
         monkeypatch.setattr(log_sieve, "_hint_finder", cache(log_sieve._hint_finder.__wrapped__))  # noqa: SLF001
     examples = [row.example.replace("Kx7.pQ2", "Kx7pQ2zW9") for row in SECRET_PATTERNS]
     examples += (ROOT / "tests/collectors/redaction/places.txt").read_text().splitlines()
@@ -105,7 +105,7 @@ def test_the_passages_reveal_all_that_the_whole_log_does(size, has_fast, monkeyp
 @pytest.mark.parametrize("has_fast", [True, False])
 def test_one_pass_finds_an_anchor_that_also_announces_a_secret(size, has_fast, monkeypatch):
     if not has_fast:
-        monkeypatch.setitem(sys.modules, "hyperscan", None)
+        hide_package(monkeypatch, "hyperscan", anchor_search)
     for name in ("_hint_finder", "_literal_finder"):
         monkeypatch.setattr(log_sieve, name, getattr(log_sieve, name).__wrapped__)
     passages = []

@@ -21,6 +21,7 @@ from tests.collectors.fake_ssh import collector_in
 from tests.masking import written_configurations as written
 from tests.masking.outputs import data_of
 from tests.support.sample import ONE_IN, Turn, Turns
+lazy from tests.assistant.client import served
 
 pytestmark = [pytest.mark.commands, pytest.mark.long]
 
@@ -128,8 +129,6 @@ def test_why_and_fleet_give_no_secret(cib, tmp_path):
 
 
 def test_mcp_serves_no_secret(cib):
-    from tests.assistant.client import served  # noqa: PLC0415 - skips the test without the SDK
-
     questions = {"report": {}, "facts": {}, "audit": {}, "read": {"file": "cib.xml"}, "search": {"pattern": "nvpair"}}
     with served(cib.parent) as ask:
         assert_only_secrets_are_missing([(tool, ask(tool, **given).encode()) for tool, given in questions.items()])

@@ -47,7 +47,7 @@ def test_each_reader_exists_and_accepts_its_arguments(name):
 
 
 def test_every_text_has_a_reader():
-    assert all(row.reader and is_document("", row.format) for row in TEXT_SIGNATURES)
+    assert all(row.format in READERS and is_document("", row.format) for row in TEXT_SIGNATURES)
 
 
 @pytest.mark.parametrize("text", ["", "Dear colleague,\nall is well.\n", "a = 1\n"])

@@ -5,12 +5,12 @@ from itertools import count
 
 import pytest
 
+lazy from tests.support.cluster_data import data_of, set_date
+
 
 @pytest.fixture
 def read(tmp_path):
     """Return a function that reads the lines of a log, and other files by their paths."""
-    from tests.support.cluster_data import data_of, set_date  # noqa: PLC0415 - it loads the whole product
-
     numbers = count()
 
     def read_files(*lines, files=None):

@@ -14,7 +14,7 @@ from tests.support.paths import ROOT
 
 @cache
 def imports_of(source):
-    """Return the modules that a source imports, also inside functions; names of a package count as its modules."""
+    """Return the modules that a source imports, also lazily; names of a package count as its modules."""
     names = []
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Import):
@@ -46,7 +46,7 @@ def cycles_in(imports):
 
 
 def test_no_modules_import_each_other():
-    """Imports inside functions and for annotations count, too."""
+    """Lazy imports and those for annotations count, too."""
     names = {module_of(path): imports_of(path.read_text()) for path in SOURCES}
     modules = {
         module: {name if name in names else name.rpartition(".")[0] for name in imported}

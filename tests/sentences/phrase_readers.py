@@ -12,6 +12,15 @@ from pathlib import Path
 
 from ha_report.common.translation import Phrase
 
+# Lazy, since their patterns must be compiled after `watch`.
+lazy from ha_report import demo
+lazy from reports.html import page
+lazy from reports.markdown import ticket
+lazy from reports.postmortem import as_markdown
+lazy from reports.terminal import default_view
+lazy from reports.terminal.style import Terminal
+lazy from tests.reports.postmortem.web_cluster import report_of
+
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
 # The plain result of the last three could be searched unseen.
 STRING_METHODS = (
@@ -77,15 +86,6 @@ def readers():
 
 
 def report_on(sources):
-    # ruff: noqa: PLC0415 - their patterns must be compiled after `watch`
-    from ha_report import demo
-    from reports.html import page
-    from reports.markdown import ticket
-    from reports.postmortem import as_markdown
-    from reports.terminal import default_view
-    from reports.terminal.style import Terminal
-    from tests.reports.postmortem.web_cluster import report_of
-
     for source in (*map(demo.path, ("nic", "outage", "morning")), *sources):
         report = report_of(source)
         list(default_view.lines(report, Terminal(width=100)))

@@ -56,7 +56,7 @@ class _MarkupWords:
 
     @cached_property
     def _words(self) -> set[bytes]:
-        words = {word for tag, piece in self._pieces for word in _WORD_WITHOUT_DIGITS.findall(_markup_of(tag, piece))}
+        words = {*_WORD_WITHOUT_DIGITS.findall(_markup_of(tag, piece)) for tag, piece in self._pieces}
         return words | {word.capitalize() for word in words}  # headings
 
     def __contains__(self, word: object) -> bool:

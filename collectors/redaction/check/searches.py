@@ -22,7 +22,7 @@ class SecretSearch:
 
     def __init__(self, values: Iterable[bytes], unmistakable: Collection[bytes] = ()) -> None:
         self._unmistakable = unmistakable
-        self._literals = sorted({spelling for value in values for spelling in _escaped(value)})
+        self._literals = sorted({*_escaped(value) for value in values})
         self._find = literal_finder(self._literals)
 
     def spans_in(self, text: bytes, markup: Collection[bytes] = ()) -> Iterator[Span]:
@@ -39,7 +39,7 @@ class NameSearch:
     """Finds names in any case and inside longer words, except in `usual_words`, and addresses in their usual spellings."""
 
     def __init__(self, names: Iterable[bytes], addresses: Iterable[bytes], usual_words: Iterable[bytes] = ()) -> None:
-        self._addresses = {spelling for address in addresses for spelling in _spellings(address.lower())}
+        self._addresses = {*_spellings(address.lower()) for address in addresses}
         wanted = {name.lower() for name in names if len(name) >= MIN_LENGTH} | self._addresses
         self._usual_words = set(usual_words) - wanted
         self._literals = [*wanted, *self._usual_words]  # the longest match wins

@@ -17,6 +17,7 @@ from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setti
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.masked_values import MASKED
 from ha_report.files.sudo_arguments import Span, looks_generated
+lazy from collectors.redaction.host_names import AMBIGUOUS_TLDS, CERTAIN_TLDS
 
 
 class KnownNames(NamedTuple):
@@ -215,8 +216,6 @@ def _is_host(word: str, known: KnownNames) -> bool:
     host = _HOST.fullmatch(word)
     if host is None:
         return False
-    from collectors.redaction.host_names import AMBIGUOUS_TLDS, CERTAIN_TLDS  # noqa: PLC0415 - few reports need it
-
     return host["ending"].encode() in (*CERTAIN_TLDS, *AMBIGUOUS_TLDS) or known.has(word.partition(".")[0])
 
 

@@ -19,6 +19,8 @@ from collectors.redaction.structure.known_names import is_known_name
 from collectors.redaction.structure.model import Quoting, Slot, Syntax
 from collectors.redaction.structure.xml_syntax import XML, XML_START
 from ha_report.common.safe_regex import lazy_compile
+lazy from collectors.redaction.structure.toml_syntax import TOML
+lazy from collectors.redaction.structure.yaml_syntax import YAML
 
 MAX_DOCUMENT_BYTES = 16 << 20  # a larger file is masked block by block, as plain text
 _MAX_SETTINGS_BYTES = 1 << 18  # of YAML and TOML, whose parsers are slow
@@ -103,12 +105,8 @@ def _possible_syntaxes(name: str, text: bytes) -> Iterator[Syntax]:
         yield JSON
     if len(text) <= _MAX_SETTINGS_BYTES and (ending := _SETTINGS_NAME.search(name)):
         if ending[1] == "toml":
-            from collectors.redaction.structure.toml_syntax import TOML  # noqa: PLC0415 - few bundles have any
-
             yield TOML
         else:
-            from collectors.redaction.structure.yaml_syntax import YAML  # noqa: PLC0415 - as above
-
             yield YAML
 
 

@@ -27,8 +27,7 @@ class LabelledNames:
         """Search `line`.  The `own` words of ha-report count only where nothing but a name can stand."""
         self._own = own
         self._certain, self._likely = (
-            {offset for name in pattern.finditer(line) for offset in range(*name.span(1))}
-            for pattern in (_CERTAIN, _LIKELY)
+            {*range(*name.span(1)) for name in pattern.finditer(line)} for pattern in (_CERTAIN, _LIKELY)
         )
 
     def has(self, word: str, begin: int) -> bool:

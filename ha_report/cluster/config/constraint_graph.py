@@ -76,9 +76,9 @@ def constraint_edges(data: ClusterData) -> list[ConstraintEdge]:
     """Return all edges, those of groups first."""
     configuration = next(configurations(data), None)
     groups = [resource for resource in configuration.resources if resource.kind == "group"] if configuration else []
-    neighbours = [pair for group in groups for pair in pairwise(group.children)]
+    neighbours = [*pairwise(group.children) for group in groups]
     group_edges = [ConstraintEdge(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
-    return group_edges + [edge for constraint in constraints(data) for edge in _edges_of(constraint)]
+    return group_edges + [*_edges_of(constraint) for constraint in constraints(data)]
 
 
 def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:

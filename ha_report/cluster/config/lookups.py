@@ -346,7 +346,7 @@ def sbd_settings(data: ClusterData, node: str | None = None) -> dict[str, SbdSet
 
 def collected_nodes(data: ClusterData) -> list[CollectedNode]:
     """Return the result of collecting on each node, from the manifests of bundles."""
-    return [node for _, facts in machine_facts(data) for node in facts.nodes]
+    return [*facts.nodes for _, facts in machine_facts(data)]
 
 
 def stack_facts(data: ClusterData) -> list[StackFacts]:
@@ -365,7 +365,7 @@ def multi_node_resources(data: ClusterData) -> frozenset[str]:
     kinds = {resource.id: resource.kind for resource in configured_resources(data)}
     clones = [name for name, kind in kinds.items() if kind in CLONES]
     # Old versions of crm_mon name the clone alone.
-    cloned = {name for clone in clones for name in members_in(data, clone)}
+    cloned = {*members_in(data, clone) for clone in clones}
     for snapshot in data.snapshots:
         if snapshot.format != "cib":
             cloned.update(_clones_in_status(snapshot, kinds))

@@ -37,7 +37,7 @@ def likely_agent_type(data: ClusterData, resource: str) -> str | None:
     """Return the type of the agent of `resource`.  A status names none for a clone, so attributes or the name tell."""
     if agent := agent_of(data, resource):
         return agent_type(agent)
-    attributes = {name for values in data.attributes.values() for name in values}
+    attributes = {*values for values in data.attributes.values()}
     if f"{resource}-data-status" in attributes or resource in _logged_as_postgresql(data):
         return "pgsql"
     if f"{resource}-last-committed" in attributes:

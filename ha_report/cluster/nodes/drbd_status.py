@@ -133,7 +133,7 @@ def _nodes_in_captions(data: ClusterData, names: set[str], own_node: str | None)
 
 def _with_inferred_nodes(statuses: Sequence[DrbdStatus]) -> Iterator[DrbdStatus]:
     """Name the node of a status by the only node that is not among its peers."""
-    names = {peer for status in statuses for peer in status.peers}
+    names = {*status.peers for status in statuses}
     for status in statuses:
         others = names - status.peers
         if status.peers and len(others) == 1 and status.node not in names:

@@ -157,7 +157,7 @@ def _rules_by_receiver(data: ClusterData) -> dict[str, list[FirewallRule]]:
 @per_cluster
 def filters_of(data: ClusterData, node: str | None) -> list[PacketFilter]:
     """Return a node's filters. firewalld's zones count only if the rules that it made of them are incomplete."""
-    filters = [row for owner, facts in machine_facts(data) if owner == node for row in facts.packet_filters]
+    filters = [*facts.packet_filters for owner, facts in machine_facts(data) if owner == node]
     cut_off = {entry.path for entry in data.inputs if not entry.is_whole}
     if any(row.policy and row.policy.source.file in cut_off for row in filters):
         return []

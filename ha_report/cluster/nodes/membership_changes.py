@@ -105,7 +105,7 @@ def node_names(data: ClusterData) -> dict[str, str]:
 def _name_by_elimination(data: ClusterData, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
     lists = (event.value_text for event in events_of(data, "membership") if "Members[" in event.text)
-    ids = {node_id for members in lists for node_id in members.split()}
+    ids = {*members.split() for members in lists}
     nodes = {node for node in _joins_by_node(data) if node}
     unnamed, without_id = ids - names.keys(), nodes - set(names.values())
     if len(ids) == len(nodes) and len(unnamed) == len(without_id) == 1:

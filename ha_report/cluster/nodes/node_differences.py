@@ -94,7 +94,7 @@ def _compare_tables(
     kind: str, tables: Mapping[str, Mapping[str, NodeValue]], *, is_whole: bool
 ) -> Iterator[NodeDifference]:
     """Yield the names whose values differ.  A missing name counts only if the tables are complete (`is_whole`)."""
-    for name in sorted({name for table in tables.values() for name in table}):
+    for name in sorted({*table for table in tables.values()}):
         values = tuple(
             table.get(name) or NodeValue(node, MISSING, None)
             for node, table in tables.items()

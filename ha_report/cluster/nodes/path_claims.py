@@ -60,7 +60,7 @@ def service_at(data: ClusterData, place: str) -> list[ConfiguredResource]:
         if (name := _PLACE_PARAMETERS.get(agent_type(resource.agent) or ""))
         and resource.parameters.get(name, "").rstrip("/") == place
     ]
-    groups = [parent for maker in makers for parent in parents_of(data, maker.id)]
+    groups = [*parents_of(data, maker.id) for maker in makers]
     return [
         each for each in primitives if each in makers or any(group in groups for group in parents_of(data, each.id))
     ]

@@ -96,7 +96,7 @@ class Unit(NamedTuple):
 
     def all(self, *names: str) -> list[UnitSetting]:
         """Return all effective assignments of the list settings `names`."""
-        return [setting for name in names for setting in self._assignments(name)]
+        return [*self._assignments(name) for name in names]
 
     def get(self, *names: str) -> UnitSetting | None:
         """Return the effective assignment of the first of `names` that is set."""

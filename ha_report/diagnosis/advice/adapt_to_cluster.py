@@ -31,7 +31,7 @@ def for_this_cluster(data: ClusterData, steps: Iterable[Step]) -> Steps:
     Unavailable commands are dropped, with a sentence that only introduces them.
     """
     if is_heartbeat(data) and runs_pacemaker(data) is False:
-        steps = [own for step in steps for own in _for_haresources(data, step)]
+        steps = [*_for_haresources(data, step) for step in steps]
     adapted = without_void(step.with_commands(partial(_adapt_command, data)) for step in steps)
     if replicated_resources(data):
         return with_copies_saved(data, adapted)

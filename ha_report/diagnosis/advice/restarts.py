@@ -6,7 +6,7 @@ The tests compare it with crm_simulate.  Source on unfencing: lib/pacemaker/pcmk
 from collections import defaultdict, deque
 from collections.abc import Iterator
 from itertools import islice, pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import per_cluster
 from ha_report.cluster.config.devices_in_logs import seems_fence_device
@@ -21,10 +21,8 @@ from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
 from ha_report.results.command import Interruption
-
-if TYPE_CHECKING:
-    from ha_report.cluster.cluster_data import ClusterData
-    from ha_report.placement.cluster_model import ClusterModel
+lazy from ha_report.cluster.cluster_data import ClusterData
+lazy from ha_report.placement.cluster_model import ClusterModel
 
 _MAX_NAMED = 8
 _ACTIVATING_ACTIONS = ("start", "promote")

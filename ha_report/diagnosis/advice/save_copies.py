@@ -99,7 +99,7 @@ def _rejoins_at_boot(data: ClusterData, node: str) -> bool:
 
 def _steps_to_end_standby(data: ClusterData, steps: Steps) -> Iterator[Step]:
     """Yield the steps that end the standby that was set for saving, on the nodes that `steps` bring back."""
-    actions = {action for command in commands_in(steps) for action in command.actions}
+    actions = {*command.actions for command in commands_in(steps)}
     may_start_any = any(action.verb is Verb.SITE_COMMAND for action in actions)
     for node in dict.fromkeys(node for _, node in endangered_copies(data)):
         ending = Step.run(
@@ -139,4 +139,4 @@ def lets_rejoin(data: ClusterData, command: Command, resource: str, node: str) -
 def _needed_by(data: ClusterData, resource: str) -> set[str]:
     """Return the names of a resource, and of all that must start before it."""
     needed = (resource, *linked_resources(data, "order", resource))
-    return {name for each in needed for name in name_and_parent_names(data, each)}
+    return {*name_and_parent_names(data, each) for each in needed}

@@ -17,6 +17,8 @@ from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.results.claim import Basis
+lazy from ha_report.diagnosis.causes import vendor_causes
+lazy from ha_report.diagnosis.causes.recorded_causes import recorded_cause
 
 # The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
 # agrees with, never is.  An entry with a confidence takes only the causes that have it.
@@ -97,8 +99,6 @@ def _offers(
     """Return all causes that a trouble may have, that of its known message, and what its programs said."""
     is_vendor_instance = trouble.failure is not None and trouble.agent_type in VENDOR_AGENTS
     if is_vendor_instance:
-        from ha_report.diagnosis.causes import vendor_causes  # noqa: PLC0415 - only for SAP and databases
-
         match = vendor_causes.deciding_symptom(data, trouble, match)
     row: Cause | None = None
     candidates: list[Cause] = []
@@ -136,8 +136,6 @@ def _offers(
         _earlier_cause(data, trouble, result),
     ]
     if data.recorder_files and not any(map(_confirms_error, probed)):
-        from ha_report.diagnosis.causes.recorded_causes import recorded_cause  # noqa: PLC0415 - few nodes record
-
         offers.insert(0, recorded_cause(data, trouble, result))
     if not has_reason:
         offers.append(preceding_job_cause(data, trouble))

@@ -55,7 +55,7 @@ def _may_be_node(data: ClusterData, client: ListedStandby, node: str) -> bool:
     """Say whether `client` has an address of `node` or, if those are not known, a default name or one like `node`."""
     address = ip_of(client.address or "")
     of_interfaces = [row.address for each in last_networks(data) if each.node == node for row in each.addresses]
-    of_corosync = [each for member in corosync_node_list(data) if member.name == node for each in member.addresses]
+    of_corosync = [*member.addresses for member in corosync_node_list(data) if member.name == node]
     if address and address in map(ip_of, (*of_interfaces, *of_corosync)):
         return True
     if address and of_interfaces:

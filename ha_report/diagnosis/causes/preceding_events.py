@@ -110,7 +110,7 @@ def _jobs_before_each_run(data: ClusterData, failure: Failure) -> list[str]:
 
 def _jobs_before_first_exit(data: ClusterData, failure: Failure) -> list[str]:
     """Return the jobs that ran before a monitor first failed, except those that began after the service had ended."""
-    jobs = [job for first in evidence_on_failure(data, failure).scheduled_jobs[:1] for job in first]
+    jobs = [*first for first in evidence_on_failure(data, failure).scheduled_jobs[:1]]
     if jobs and (end := service_end(data, from_failures.trouble_of_failure(data, failure))):
         jobs = [job for job in jobs if job.time_us <= end.time_us]
     return list(dict.fromkeys(job.name for job in jobs))

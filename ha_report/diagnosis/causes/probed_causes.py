@@ -3,7 +3,6 @@
 Most probes are loaded only for a trouble that can have their kind of fault.
 """
 
-# ruff: noqa: PLC0415
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
@@ -48,6 +47,21 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.lines.named_things import Error, Message
 from ha_report.results.claim import Basis
 from ha_report.results.finding_wording import Part
+lazy from ha_report.diagnosis.probes.address_setup import address_setup_faults
+lazy from ha_report.diagnosis.probes.agent_files import agent_file_faults
+lazy from ha_report.diagnosis.probes.differing_values import differing_value_faults
+lazy from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
+lazy from ha_report.diagnosis.probes.httpd_modules import httpd_module_faults
+lazy from ha_report.diagnosis.probes.path_faults import path_faults, shared_volume_faults
+lazy from ha_report.diagnosis.probes.ports import connection_faults, port_faults
+lazy from ha_report.diagnosis.probes.processes import lock_faults, signal_command_faults
+lazy from ha_report.diagnosis.probes.restored_access import restored_access_faults
+lazy from ha_report.diagnosis.probes.routes import route_faults
+lazy from ha_report.diagnosis.probes.selinux_and_apparmor import denial_faults
+lazy from ha_report.diagnosis.probes.spares.all_faults import spare_faults, unmet_needs_on_failed_node
+lazy from ha_report.diagnosis.probes.storage import storage_faults
+lazy from ha_report.diagnosis.probes.units.unit_faults import unit_faults
+lazy from ha_report.diagnosis.probes.unmounting_agents import unmount_kill_faults
 
 _MAX_LINES = 50  # lines of the trouble that are searched for more names
 _STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")
@@ -129,23 +143,11 @@ def _message_naming(path: str, messages: Sequence[ProgramMessage]) -> ProgramMes
 
 
 def _find_faults(inquiry: Inquiry) -> list[Fault]:
-    from ha_report.diagnosis.probes.agent_files import agent_file_faults
-
     if inquiry.trouble.failure and is_address(inquiry.trouble.failure):  # the rules on addresses compare the networks
-        from ha_report.diagnosis.probes.address_setup import address_setup_faults
-
         of_agent = agent_file_faults(inquiry) if inquiry.has_valid_facts else ()
         return best_faults(chain(of_agent, address_setup_faults(inquiry)))
     if not (inquiry.has_valid_facts and inquiry.data.facts):
         return best_faults(chain(logged_faults(inquiry), carriage_return_faults(inquiry)))
-    from ha_report.diagnosis.probes.differing_values import differing_value_faults
-    from ha_report.diagnosis.probes.failed_tasks import traced_space_faults
-    from ha_report.diagnosis.probes.httpd_modules import httpd_module_faults
-    from ha_report.diagnosis.probes.path_faults import path_faults, shared_volume_faults
-    from ha_report.diagnosis.probes.ports import connection_faults, port_faults
-    from ha_report.diagnosis.probes.processes import lock_faults
-    from ha_report.diagnosis.probes.routes import route_faults
-
     finders = (
         agent_file_faults,
         misspelt_parameter_faults,
@@ -233,34 +235,21 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
 
 def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the faults that the logs show, which also works for a trouble that is over."""
-    from ha_report.diagnosis.probes.processes import signal_command_faults
-
     yield from signal_command_faults(inquiry)
     if events_of(inquiry.data, "process-signalled"):
-        from ha_report.diagnosis.probes.unmounting_agents import unmount_kill_faults
-
         yield from unmount_kill_faults(inquiry)
     if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.data, *_STORAGE_EVENT_KINDS)):
-        from ha_report.diagnosis.probes.storage import storage_faults
-
         yield from storage_faults(inquiry, storage_events)
     if inquiry.node == inquiry.trouble.node and inquiry.reports(Error.DENIED):
-        from ha_report.diagnosis.probes.restored_access import restored_access_faults
-        from ha_report.diagnosis.probes.selinux_and_apparmor import denial_faults
-
         yield from denial_faults(inquiry)
         yield from restored_access_faults(inquiry)
     if unit_name(inquiry.trouble.agent):
-        from ha_report.diagnosis.probes.units.unit_faults import unit_faults
-
         yield from unit_faults(inquiry)
 
 
 def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the needs that the node of a failure does not meet, also if no message points to them."""
     if inquiry.peers and system_of(inquiry.data, inquiry.node).needs:
-        from ha_report.diagnosis.probes.spares.all_faults import unmet_needs_on_failed_node
-
         yield from unmet_needs_on_failed_node(inquiry)
 
 
@@ -268,6 +257,4 @@ def start_obstacles(data: ClusterData, resource: str, node: str) -> tuple[Fault,
     """Return the faults of a start on a node, with the unmet needs if these were recorded."""
     if not system_of(data, node).needs:
         return start_faults(data, resource, node)
-    from ha_report.diagnosis.probes.spares.all_faults import spare_faults
-
     return spare_faults(data, resource, node)

@@ -288,7 +288,7 @@ def match_candidate(candidate: CandidateCause, texts: Sequence[str]) -> tuple[Te
     """
     lines = [join_escaped_lines(text)[:MAX_SEARCHED_LENGTH] for text in texts]
     joined = "; ".join(lines)[:MAX_SEARCHED_LENGTH]
-    matches = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
+    matches = [*candidate.pattern.finditer(line) for line in (*lines, joined)]
     if not matches:
         return TestResult(None), None
     names = max(map(values_in, matches), key=len)  # of the match that captures most

@@ -37,6 +37,7 @@ from ha_report.knowledge.templates import concrete_values, fill_template
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.results.command import Blank
 from ha_report.results.step import Step, Steps
+lazy from ha_report.evidence.vendors.instances import sap_names
 
 _ABOUT_LINE = lazy_compile(r"\{(?:faulty_)?line[|}]")  # in the template of a step
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
@@ -61,8 +62,6 @@ def placeholder_values(
     if trouble.agent_type == "apache" and trouble.node:
         names |= _httpd_values(Inquiry(data, trouble, trouble.node))
     if "InstanceName" in names:
-        from ha_report.evidence.vendors.instances import sap_names  # noqa: PLC0415 - only for SAP
-
         names = sap_names(names) | names
     if sap_sid := names.get("sap_sid") or names.get("SID"):
         names["sid"] = sap_sid.lower()  # as in the name of SAP's account

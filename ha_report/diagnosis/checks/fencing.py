@@ -291,7 +291,7 @@ def check_fence_delay(data: ClusterData) -> Verdicts:
         yield PASSED
     else:
         delayed = switches if accepts(data, Form.RANDOM_DELAY) else []
-        steps = [step for switch in delayed for step in set_parameter(data, switch.id, "pcmk_delay_max", _RANDOM_DELAY)]
+        steps = [*set_parameter(data, switch.id, "pcmk_delay_max", _RANDOM_DELAY) for switch in delayed]
         yield Violation(
             "none", [device.source for device in switches], steps, devices=listed(switch.id for switch in switches)
         )

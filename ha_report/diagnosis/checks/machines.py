@@ -50,7 +50,7 @@ def _check_hosts_file(data: ClusterData) -> Verdicts:
         yield PASSED
     else:
         yield MissingInput("hosts")
-    links = [address for member in corosync_node_list(data) for address in member.addresses]
+    links = [*member.addresses for member in corosync_node_list(data)]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
         entries = {node: _entries(hosts, name) for node, hosts in files.items()}

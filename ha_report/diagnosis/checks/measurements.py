@@ -6,7 +6,9 @@ The tables are DataFrames.  pandas is slow to load, so it is imported when one i
 from collections.abc import Iterable, Iterator
 from importlib.util import find_spec
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+lazy import pandas as pd
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
@@ -25,9 +27,6 @@ from ha_report.history.nodes.signs_of_life import pause_ms
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cib_at_time import latest_cib
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 NEAR_LIMIT_SHARE = 0.75  # corosync also warns at this share of the token timeout
 _DURATION = lazy_compile(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
@@ -238,8 +237,6 @@ def _deadtime_ms(data: ClusterData) -> float | None:
 
 
 def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
-    import pandas as pd  # noqa: PLC0415 - see above
-
     # Strings stay in Python's memory: pyarrow, if installed, accepts no bytes that are not text.
     with pd.option_context("mode.string_storage", "python"):
         columns = ["time", "node", *names, "seconds", "limit_s", "file", "line"]

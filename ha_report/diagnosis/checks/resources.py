@@ -1,6 +1,7 @@
 """Checks of resources: monitors, timeouts, parameters, constraints, stickiness and thresholds."""
 
 from collections.abc import Iterator
+lazy from difflib import get_close_matches
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_linked
@@ -86,7 +87,7 @@ def _check_monitors(data: ClusterData) -> Verdicts:
             listed(resource.id for resource in unmonitored),
             [resource.source for resource in unmonitored[:3]],
         )
-        steps = [step for resource in unmonitored for step in add_monitor(data, resource.id)]
+        steps = [*add_monitor(data, resource.id) for resource in unmonitored]
         yield Violation("none", sources, steps, resource=unmonitored[0].id, resources=names, count=len(unmonitored))
 
 
@@ -185,8 +186,6 @@ def _check_advised_timeouts(data: ClusterData) -> Verdicts:
 
 @check("parameters", needs_configuration)
 def _check_parameters(data: ClusterData) -> Verdicts:
-    from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
-
     for resource in _ocf_primitives(data):
         metadata = agent_metadata(data, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
@@ -256,12 +255,7 @@ def _check_order_and_colocation(data: ClusterData) -> Verdicts:
 def _share_their_only_node(data: ClusterData, *names: str) -> bool:
     """Say whether location constraints restrict the resources to the same single node."""
     instances = [instances_of(data).get(inner) for name in names for inner in primitives_in(data, name)]
-    nodes = {
-        node
-        for resource_instances in instances
-        if resource_instances
-        for node in allowed_nodes(data, resource_instances[0])
-    }
+    nodes = {*allowed_nodes(data, resource_instances[0]) for resource_instances in instances if resource_instances}
     return all(instances) and len(nodes) == 1
 
 
@@ -336,7 +330,7 @@ def _check_failures_expire(data: ClusterData) -> Verdicts:
     first = with_threshold[0].id if with_threshold else None
     names = listed(resource.id for resource in with_threshold)
     owners: list[str | None] = [row.id for row in with_threshold]
-    steps = [step for name in owners or [None] for step in set_failure_timeout(data, name)]
+    steps = [*set_failure_timeout(data, name) for name in owners or [None]]
     kind = "own" if with_threshold else "default"
     yield Violation(kind, [source], steps, resource=first, value=value, resources=names)
 

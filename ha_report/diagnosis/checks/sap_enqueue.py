@@ -50,7 +50,7 @@ def _pairs(data: ClusterData) -> Iterator[tuple[SapInstance, SapInstance]]:
             for row in instances
             if row.sid == ascs.sid and row.kind in (*CENTRAL_SERVICES, REPLICATOR) and row is not ascs
         ]
-        named = {name for row in constraints_on(data, ascs.resource.id) for name in row.resources}
+        named = {*row.resources for row in constraints_on(data, ascs.resource.id)}
         for ers in others:
             if ers.kind == REPLICATOR and (len(others) == 1 or named & name_and_parent_names(data, ers.resource.id)):
                 yield ascs, ers

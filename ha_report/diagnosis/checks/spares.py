@@ -80,7 +80,7 @@ def _violations_on_spares(data: ClusterData, service: CheckedService, *kinds: st
         violation_kind = "masked" if kind == "unit-masked" else "missing"
         yield Violation(
             violation_kind,
-            [source for fault in faults for source in start_proof(data, resource.id, fault)],
+            [*start_proof(data, resource.id, fault) for fault in faults],
             dict.fromkeys(step for node, fault in by_node.items() for step in fix_and_check(fault, node)),
             at_most=failing_if(service.has_no_spare_but(by_node) and all(fault.rc for fault in faults)),
             resource=resource.id,

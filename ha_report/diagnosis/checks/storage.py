@@ -70,7 +70,7 @@ def _drbd_options(data: ClusterData, resource: ConfiguredResource) -> tuple[dict
     node, section = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
     if section is None:
         return None
-    common = [option for other, row in sections if other == node and row.name is None for option in row.options]
+    common = [*row.options for other, row in sections if other == node and row.name is None]
     return {option.name: option for option in (*common, *section.options)}, section.source
 
 

@@ -15,14 +15,13 @@ from ha_report.knowledge.actions import Verb
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, Steps
+lazy from ha_report.diagnosis.advice.locked_copies import with_locks_announced
 
 
 def with_steps_completed(data: ClusterData, findings: Sequence[Finding]) -> list[Finding]:
     """Return `findings` with the steps from which the planner chooses."""
     completed = [_with_cures(data, finding, findings) for finding in findings]
     if replicated_resources(data):
-        from ha_report.diagnosis.advice.locked_copies import with_locks_announced  # noqa: PLC0415 - only for replicated data
-
         completed = [finding._replace(steps=with_locks_announced(data, finding.steps)) for finding in completed]
     return [_with_restoring_steps(data, finding) for finding in completed]
 
@@ -65,7 +64,7 @@ def _with_restoring_steps(data: ClusterData, finding: Finding) -> Finding:
     is_held_back = finding.claim.topic is Topic.HELD_BACK  # nothing is broken, so there is nothing to fix
 
     def purpose_of(step: Step) -> Purpose:
-        actions = [action for command in step.all_commands for action in command.actions]
+        actions = [*command.actions for command in step.all_commands]
         if step.purpose in (Purpose.PROTECT, Purpose.PREVENT):
             return step.purpose
         releases = is_held_back or any(action.resumes or action.settles_fencing for action in actions)

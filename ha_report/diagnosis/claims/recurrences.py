@@ -46,7 +46,7 @@ def recurrences(data: ClusterData, claims: Claims, rules: Mapping[str, Rule]) ->
     for *earlier, latest in groups.values():
         if earlier:
             merged = _merge_claims(claims[latest], [claims[number] for number in earlier])
-            merged_failures = [failure for number in (*earlier, latest) for failure in failed[number]]
+            merged_failures = [*failed[number] for number in (*earlier, latest)]
             yield (
                 _with_cleanups(data, merged, merged_failures),
                 [Edge(latest, Relation.RECURS, number) for number in earlier],
@@ -128,7 +128,7 @@ def in_place_of(kept: Finding, *dropped: Finding) -> Finding:
         long_standing=tuple(
             fact_id for fact_id in _union(each.long_standing for each in links) if fact_id not in opening
         ),
-        incidents=tuple(sorted({number for each in links for number in each.incidents})),
+        incidents=tuple(sorted({*each.incidents for each in links})),
     )
     claim = kept.claim._replace(facts=_union(finding.claim.facts for finding in findings))
     return kept._replace(claim=claim, links=joined)
@@ -144,7 +144,7 @@ def _with_cleanups(data: ClusterData, finding: Finding, merged_failures: Sequenc
     if clean_up is None:
         return finding
     resource_failures = (failure for failure in merged_failures if failure.resource == merged_failures[-1].resource)
-    present = {action for command in commands_in(finding.steps) for action in command.actions}
+    present = {*command.actions for command in commands_in(finding.steps)}
     missing = [command for command in cleanup_commands(data, resource_failures) if command.action not in present]
     if not missing:
         return finding

@@ -66,7 +66,7 @@ def _is_settled_by(steps: Steps, corrections: Steps) -> bool:
     """Say whether `steps` already have a choice that can be pasted, and that sets what `corrections` would."""
     if any(map(_edits_operation, corrections)):
         return any(map(_edits_operation, steps))
-    wanted = {action for step in corrections for action in step.actions}
+    wanted = {*step.actions for step in corrections}
     if any(wanted <= {*choice.actions} for step in steps for choice in step.alternatives if _is_runnable(choice)):
         return True
     return bool(_parameters_set_by(corrections) & _parameters_set_by(filter(_is_runnable, steps)))
@@ -160,7 +160,7 @@ def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change
         return
     if not names and (trouble.lasts is False or present_state(data).location(resource).runs):
         return
-    commands = [command for change in changes for command in _commands_to_undo(data, change)]
+    commands = [*_commands_to_undo(data, change) for change in changes]
     words = {"names": listed(names) or None, "subject": resource, "resource": trouble.resource}
     sentence = Phrase("Undo the change to {names|the parameters} of {subject}", **words)
     if any(change.before is None and change.effect != ADDED for change in changes):

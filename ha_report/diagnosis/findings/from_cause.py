@@ -225,7 +225,7 @@ def _supporting_parts(decision: Decision) -> Iterator[Part]:
     others = decision.other_faults
     if cause.basis is Basis.CONFIRMED:
         others = [other for other in others if other.confidence == CERTAIN]
-    yield from [part for other in others for part in other.parts][:_MAX_OTHER_FAULTS]
+    yield from [*other.parts for other in others][:_MAX_OTHER_FAULTS]
     if cause is not decision.row:
         return
     candidates = [other for other in decision.considered if other.kind is CauseKind.CANDIDATE]

@@ -241,7 +241,7 @@ def _finding_of(
             open_question=open_question_of(decision, names_change=bool(trigger_clause(trigger, decision))),
         )
     faults = filter(None, (decision.row, decision.cause, decision.fact))
-    also_on = [node for fault in faults for node in fault.also_on]
+    also_on = [*fault.also_on for fault in faults]
     return _with_consequences(data, [*earlier, *failures], finding, also_on)
 
 
@@ -295,9 +295,9 @@ def _draft(
     data: ClusterData, failures: list[Failure], conclusion: Finding, consequences: Iterable[Failure] = ()
 ) -> Finding:
     """Add the resource, node, time and log lines of the failures to a rule's conclusion."""
-    lines = [line for failure in failures for line in _failure_evidence(data, failure)]
+    lines = [*_failure_evidence(data, failure) for failure in failures]
     followed = list(consequences)
-    lines += [line for failure in followed for line in result_lines(data, failure)]
+    lines += [*result_lines(data, failure) for failure in followed]
     facts = *conclusion.claim.facts, *failure_ids(data, failures)
     return conclusion._replace(
         claim=conclusion.claim._replace(facts=facts, failures=failure_ids(data, followed)),

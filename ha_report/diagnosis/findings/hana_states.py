@@ -256,7 +256,7 @@ def _two_primaries(data: ClusterData, database: HanaDatabase, sites: Sequence[Ha
     )
     draft = Finding(
         evidence=(
-            *quotes(data, [source for site in sites for source in site.sources]),
+            *quotes(data, [*site.sources for site in sites]),
             *status_line_of(data, f"hana_{database.sid}_roles", ":P:"),
         ),
         steps=(

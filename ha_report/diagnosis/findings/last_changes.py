@@ -72,7 +72,7 @@ def with_changes(data: ClusterData, finding: Finding) -> Finding:
     if finding.resource and finding.claim.topic is not Topic.FAULT:  # nothing failed, so it has no evidence
         related += _stop_commands(data, finding, names[0], recent)
     if not related:  # then those to the rest of its group, such as its address
-        members = {member for name in resources for member in members_in(data, name)}
+        members = {*members_in(data, name) for name in resources}
         related = _fitting(data, finding, trouble, [change for change in recent if members & {*change.resources}])
     told = {(line.file, line.line) for part in finding.wording.parts if part.is_trigger for line in part.proof}
     if finding.claim.topic is Topic.HELD_BACK:

@@ -26,7 +26,7 @@ def tied_to(data: ClusterData, trouble: Trouble, draft: Finding) -> Finding:
     links = draft.links._replace(
         placed_by=own or context,
         long_standing=tuple(fact_id for fact_id in context if _began_long_after(trouble, fact_with_id(data, fact_id))),
-        incidents=tuple(sorted({number for fact_id in own or context for number in numbers[fact_id]})),
+        incidents=tuple(sorted({*numbers[fact_id] for fact_id in own or context})),
     )
     claim = draft.claim._replace(
         facts=facts,

@@ -31,7 +31,7 @@ def _step_for(data: ClusterData, trouble: Trouble) -> Step | None:
     if has_service_log(data, trouble.resource, trouble.node, trouble.time_us):
         return None
     of_agent = (line.words for line in messages_of(data, trouble) if line.origin is MessageOrigin.AGENT)
-    redirections = [match for words in of_agent for match in _REDIRECTION.finditer(words)]
+    redirections = [*_REDIRECTION.finditer(words) for words in of_agent]
     if not redirections:
         return None
     of_errors = [match for match in redirections if match["stream"] == "2"]

@@ -55,7 +55,7 @@ class ToldParts:
         if time_us is None:
             return paragraph not in self._dated
         hour = time_us // RECURRENCE_PAUSE
-        near_us = [each for other in (hour - 1, hour, hour + 1) for each in self._hours.get(other, ())]
+        near_us = [*self._hours.get(other, ()) for other in (hour - 1, hour, hour + 1)]
         return all(abs(time_us - each) > RECURRENCE_PAUSE for each in near_us)
 
     def events_apart(self, events: Sequence[Event]) -> list[Event]:

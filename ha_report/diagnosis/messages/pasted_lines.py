@@ -112,7 +112,7 @@ def pasted_lines(data: ClusterData) -> list[PastedLine]:
     files = (entry for entry in files if entry.first_time_us or not _SETTINGS_FILE.search(entry.path))
     if data.failed_operations:  # a trace misleads as often as it helps, so it is only named
         files = (entry for entry in files if not is_agent_trace(entry.path))
-    lines = [line for entry in files for line in _lines_of(data, entry)]
+    lines = [*_lines_of(data, entry) for entry in files]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
     lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
     if not data.failed_operations:  # otherwise any line may give the reason for a failure

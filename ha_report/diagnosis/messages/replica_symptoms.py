@@ -34,11 +34,7 @@ def replica_symptom(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     """Return the first row that states a cause for what the servers logged during a trouble."""
     peers = sorted(node for node in nodes_of(data) if node and node != trouble.node)
     for period in _periods(data, trouble):
-        messages = [
-            message
-            for node in (trouble.node, *peers)
-            for message in first_of_each_shape(in_own_logs(data, trouble, node, period))
-        ]
+        messages = [*first_of_each_shape(in_own_logs(data, trouble, node, period)) for node in (trouble.node, *peers)]
         if found := stated_symptom(data, trouble, messages):
             return found
     return None

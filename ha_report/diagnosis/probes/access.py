@@ -355,7 +355,7 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
     account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
     if account is None or account.uid == 0:
         return None
-    paths = [path for message in inquiry.messages for path in message.paths]
+    paths = [*message.paths for message in inquiry.messages]
     entry_groups = system_of(inquiry.data, inquiry.node).folder_entries  # one for each owner and mode
     for entry_group in sorted(entry_groups, key=lambda entries: is_other_account(entries.owner, account.name)):
         folder = status_of(inquiry.data, inquiry.node, entry_group.folder)

@@ -31,6 +31,7 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import latest_cib
+lazy from ha_report.diagnosis.probes.units.unit_faults import unit_obstacles
 
 # Parameters that name what a service reads.  It may create other paths itself.
 _INPUT_PARAMETER = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
@@ -185,6 +186,4 @@ def _with_failure_rc(fault: Fault | None, *, is_certain: bool) -> Fault | None:
 def _obstacles_of_unit(inquiry: Inquiry) -> Iterator[Fault]:
     """Report what is certain to make the start of a unit fail."""
     if unit_name(inquiry.trouble.agent):
-        from ha_report.diagnosis.probes.units.unit_faults import unit_obstacles  # noqa: PLC0415
-
         yield from unit_obstacles(inquiry)

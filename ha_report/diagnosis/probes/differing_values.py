@@ -46,7 +46,7 @@ def differing_value_faults(inquiry: Inquiry, faults: Sequence[Fault]) -> Iterato
     sure_faults = [fault for fault in faults if fault.confidence in (CERTAIN, LIKELY)]  # no other points to a value
     by_culprit = grouped(sure_faults, lambda fault: fault.culprit.rstrip("/"))
     for differing in _differing_values(inquiry):
-        nearby = [fault for path in _with_parents(differing.value) for fault in by_culprit.get(path, ())]
+        nearby = [*by_culprit.get(path, ()) for path in _with_parents(differing.value)]
         confidence = _confidence_in(inquiry, differing, nearby)
         if confidence and _can_take_peer_value(inquiry, differing):
             yield _fault(inquiry, differing, confidence)

@@ -50,7 +50,7 @@ def _with_task(inquiry: Inquiry, fault: Fault, task: str, folder: str, line: Pro
 def _denied_target(inquiry: Inquiry, task: ProgramMessage) -> Fault | None:
     """Return the fault of a directory in which the task was denied a file, if the service still may not write there."""
     denials = (line for line in _earlier_lines(inquiry) if "Permission denied" in line.words)
-    denied = {path for line in denials for path in Message(line.words).paths}
+    denied = {*Message(line.words).paths for line in denials}
     for path in sorted(denied.intersection(Message(task.words).paths)):
         fault = probe_access(inquiry, posixpath.dirname(path), "wx").fault
         if fault and inquiry.held_then(fault):

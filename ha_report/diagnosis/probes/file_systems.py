@@ -42,7 +42,7 @@ def probe_file_system(inquiry: Inquiry, path: str) -> ProbeResult:
 
 def disks_of(inquiry: Inquiry) -> list[FileSystem]:
     """Return what df showed on the node."""
-    return [disk for node, facts in machine_facts(inquiry.data) if node == inquiry.node for disk in facts.file_systems]
+    return [*facts.file_systems for node, facts in machine_facts(inquiry.data) if node == inquiry.node]
 
 
 def space_faults(inquiry: Inquiry) -> Iterator[Fault]:

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import wraps
-from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -85,7 +84,7 @@ class TestResult(NamedTuple):
     holds: bool | None  # None if the files do not show it
     fact: str = ""  # the sentence that justifies the result
     sources: tuple[Source, ...] = ()
-    names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
+    names: Mapping[str, str] = frozendict()  # values for the candidate's texts
     is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
 
 
@@ -98,7 +97,7 @@ class Inquiry(NamedTuple):
     peers: tuple[str, ...] = ()  # nodes without this failure; those on which the resource has run come first
     messages: tuple[Message, ...] = ()  # the messages that the finding quotes
     context: tuple[Message, ...] = ()  # its parameters and the operation's other lines, without error classes
-    named: Mapping[str, str] = MappingProxyType({})  # values for a symptom's placeholders
+    named: Mapping[str, str] = frozendict()  # values for a symptom's placeholders
 
     @property
     def subject(self) -> str:

@@ -117,7 +117,7 @@ def _is_cluster_link(inquiry: Inquiry, path: str) -> bool:
 
 def _faults_of(inquiry: Inquiry, path: str, messages: list[Message]) -> Iterator[Fault | None]:
     """Probe a path's mount options, access, existence and content.  `messages` are those that name it."""
-    errors = {error for message in messages for error in message.errors}
+    errors = {*message.errors for message in messages}
     if Error.READ_ONLY in errors:
         yield read_only_mount_fault(inquiry, path)
     denials = (text for text in (*messages, *inquiry.context) if "ermission denied" in text.words)
@@ -256,7 +256,7 @@ def _paths_of_service(inquiry: Inquiry) -> Iterator[str]:
 
 
 def _configured_paths(inquiry: Inquiry) -> list[str]:
-    return [path for line in service_lines(inquiry) if "/" in line.text for path in Message(line.text).paths]
+    return [*Message(line.text).paths for line in service_lines(inquiry) if "/" in line.text]
 
 
 def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:

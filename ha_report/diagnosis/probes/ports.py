@@ -109,7 +109,7 @@ def _configured_ports(inquiry: Inquiry) -> list[int]:
     if unit := unit_name(inquiry.trouble.agent):
         texts += [command.value for command in unit_on(inquiry.data, inquiry.node, unit).all("ExecStart")]
     ports = [int(number) for text in texts for number in _NUMBER.findall(text)]
-    ports += [port for text in inquiry.context for port in text.ports]
+    ports += [*text.ports for text in inquiry.context]
     # If the service has run beside a listener on another node, that listener is a server which it uses.
     shared = {
         (listener.port, listener.process) for peer in inquiry.peers for listener in listeners_on(inquiry.data, peer)

@@ -26,7 +26,7 @@ _KILL = lazy_compile(r"(?:\S*/)?kill (?!-0 |-(?:SIG)?(?:CONT|HUP|USR\d) )")
 
 def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the processes that hold a lock on a file that a locking error names, or else that the service uses."""
-    paths = [path for message in inquiry.messages if "lock" in message.words.lower() for path in message.paths]
+    paths = [*message.paths for message in inquiry.messages if "lock" in message.words.lower()]
     is_proved = bool(paths) and inquiry.reports(Error.LOCKED)
     if not paths and inquiry.reports(Error.LOCKED):
         needs = needs_of(inquiry.data, inquiry.node, inquiry.resource).paths("names", "writes")

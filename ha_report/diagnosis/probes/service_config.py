@@ -87,7 +87,7 @@ def _words_before_returns(message: Message) -> list[str]:
 
 def _line_end_faults(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Iterator[Fault]:
     """Report the lines with a Windows line ending whose last word a message repeats with the carriage return."""
-    values = {word for message in inquiry.messages for word in _words_before_returns(message)}
+    values = {*_words_before_returns(message) for message in inquiry.messages}
     for line in lines:
         text = line.text.removesuffix(_RETURN_IN_FILE)
         if text != line.text and values.intersection(_WORD.findall(text)[-1:]):
@@ -112,7 +112,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     if not files or not inquiry.resource:
         return []
     is_only_failed_resource = len(failures_of_resource(inquiry.data, inquiry.resource)) == len(failures(inquiry.data))
-    named = {path for text in (*inquiry.messages, *inquiry.context) for path in text.paths}
+    named = {*text.paths for text in (*inquiry.messages, *inquiry.context)}
     folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
     service_files = {
         path
@@ -124,7 +124,7 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     service_files -= _other_instances_files(inquiry, service_files) - named
     if not service_files and is_only_failed_resource:
         service_files = set(files)
-    return [line for path, file in files.items() if path in service_files for line in file.lines]
+    return [*file.lines for path, file in files.items() if path in service_files]
 
 
 def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:

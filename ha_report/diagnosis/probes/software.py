@@ -157,7 +157,7 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for node in (inquiry.node, *inquiry.peers[:1]):
         used |= {need.name for need in needs_of(inquiry.data, node, inquiry.resource).named("user", "account")}
     messages = (message for message in inquiry.messages if Error.LOGIN not in message.errors)
-    named = {name for message in messages for name in message.names}
+    named = {*message.names for message in messages}
     for account in system_of(inquiry.data, inquiry.node).accounts:
         fault = probe_account(inquiry, account.name).fault
         if fault and account.name in named:
@@ -332,9 +332,7 @@ def _confidence(inquiry: Inquiry, package: str) -> Confidence | None:
         provides_program = package in _programs(message) or (service_words and all(map(is_program_path, message.paths)))
         if is_library or (Error.MISSING in message.errors and provides_program):
             return CERTAIN
-    message_words = {
-        word for message in inquiry.messages for word in _significant_words(message.words)
-    } - _GENERIC_WORDS
+    message_words = {*_significant_words(message.words) for message in inquiry.messages} - _GENERIC_WORDS
     reports_missing = inquiry.reports(Error.MISSING)
     if (service_words and (words - service_words) & message_words) or (reports_missing and words & message_words):
         return LIKELY

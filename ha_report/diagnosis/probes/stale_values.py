@@ -36,7 +36,7 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
     configured = next(configurations(data), None)
     current = set()
     if configured:
-        current = {value for resource in configured.resources for value in resource.parameters.values()}
+        current = {*resource.parameters.values() for resource in configured.resources}
     for change in inquiry.evidence.changes_in(TimeRange(run.begin_us, END_OF_TIME)):
         old = change.before
         if not old or not change.after:

@@ -91,7 +91,7 @@ def outage_chains(data: ClusterData) -> dict[str, list[Reason]]:
     chains = {}
     for name in sorted(present_state(data).unintended_outages)[:_MAX_RESOURCES]:
         main_reasons = (reason for answer in latest_answers(data, name) for reason in answer.reasons[:1])
-        chains[name] = [link for reason in main_reasons for link in links_of(with_origins(data, reason))]
+        chains[name] = [*links_of(with_origins(data, reason)) for reason in main_reasons]
     return chains
 
 

@@ -210,7 +210,7 @@ def _capacity_origins(data: ClusterData, reason: Reason) -> Iterator[Reason]:
     state, name = latest_evaluation(data), reason.name
     if state is None or name is None:
         return
-    resources = [part for top in state.placement.cluster.resources for part in top.walk()]
+    resources = [*top.walk() for top in state.placement.cluster.resources]
     placed = (
         resource
         for resource in resources

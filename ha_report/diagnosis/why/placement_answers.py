@@ -20,6 +20,7 @@ from ha_report.results.placement_answers import (
     NodeAnswer,
     ResourceAnswers,
 )
+lazy from ha_report.placement.held_back import instances_by_name, is_held_back
 
 # Limits on the resource-node pairs that are explained. A hundred pairs add ten milliseconds to the page.
 MAX_ANSWERS_FOR_ALL_RESOURCES = 300  # above this, only resources that are held back are explained
@@ -31,8 +32,6 @@ def answers_of(data: ClusterData) -> ClusterAnswers | None:
     state = latest_evaluation(data)
     if state is None:
         return None
-    from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
     model, explainer = state.placement.cluster, state.explainer()
     instances, nodes = instances_by_name(model), len(model.nodes)
     held_back = [name for name, resource_instances in instances.items() if is_held_back(model, resource_instances)]

@@ -160,9 +160,7 @@ class _Server:
 def _bursts(refusals: Iterable[_Served]) -> list[list[_Served]]:
     by_serving = grouped(refusals, lambda each: (each.serving.node, each.serving.begin)).values()
     return [
-        burst
-        for own in by_serving
-        for burst in in_runs(own, lambda run, each: each.line.time_us - run[-1].line.time_us <= ONE_BURST)
+        *in_runs(own, lambda run, each: each.line.time_us - run[-1].line.time_us <= ONE_BURST) for own in by_serving
     ]
 
 

@@ -53,7 +53,7 @@ def node_changes(data: ClusterData) -> Iterator[Change]:
     nodes = dict.fromkeys(file.node for file in data.facts if file.node and isinstance(file.facts, SystemFacts))
     commands = {node: list(_sudo_changes(system_of(data, node))) for node in nodes}
     # A command that polls on one node is ignored on all, as another node's log may be too short to show the pattern.
-    polls = {poll for own in commands.values() for poll in _polls(own)}
+    polls = {*_polls(own) for own in commands.values()}
     for node in nodes:
         facts = system_of(data, node)
         deliberate = (change for change in commands[node] if (change.user, change.command_text) not in polls)

@@ -8,6 +8,7 @@ from ha_report.cluster.model.core import TRUE
 from ha_report.cluster.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
 from ha_report.history.changes.revisions import saved_configurations
+lazy from ha_report.history.changes.configuration import configuration_history
 
 
 @per_cluster
@@ -15,8 +16,6 @@ def configuration_changes(data: ClusterData) -> tuple[list[Change], int | None]:
     """Return the changes of the configuration, and when a new cluster's first resources were added."""
     if not events_of(data, "cib-diff") and len(saved_configurations(data)) <= 1:
         return [], None
-    from ha_report.history.changes.configuration import configuration_history  # noqa: PLC0415 - few pastes come here
-
     return configuration_history(data)
 
 

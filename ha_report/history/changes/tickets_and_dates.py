@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+lazy from dateutil.parser import isoparse
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.event_lookups import timed_events_of
@@ -99,8 +101,6 @@ def rule_date_changes(data: ClusterData) -> Iterator[Change]:
         return
     for constraint in _latest_constraints(data):
         for match in _DATE.finditer(constraint.text):
-            from dateutil.parser import isoparse  # noqa: PLC0415 - few configurations have dates
-
             try:
                 date = isoparse(f"{match['day']}T{match['clock'] or '00:00'}{match['zone'] or ''}")
                 if not date.tzinfo:

@@ -90,10 +90,10 @@ class _Firewall:
 
         If `peers` admit only some of the ports, the rest count as closed on purpose.
         """
-        blocked = sorted({port for own in ports.values() for port in own})
+        blocked = sorted({*own for own in ports.values()})
         admitting = {port: [peer for peer in peers if self.access(port, peer) in _ADMITTED] for port in blocked}
         blocked = [port for port in blocked if admitting[port]] or blocked
-        rules = [rule for port in blocked for rule in dropping_rules(self._data, self._node, *port, self._address)]
+        rules = [*dropping_rules(self._data, self._node, *port, self._address) for port in blocked]
         for port in blocked:
             rules += list(peer_openings(self._data, self._node, *port, self._address).values())[:1]
         return Check(
@@ -191,7 +191,7 @@ def check_present_firewall(
     if check.is_fault or tie.is_balanced:
         return check
     serving = listening.serving(address)
-    sockets = [each for own in serving.values() for each in own]
+    sockets = [*own for own in serving.values()]
     ports = ports_of(sockets)
     for port in ports[:MAX_PORTS]:
         rule = diverting_rule(data, node, *port, address)
@@ -244,5 +244,5 @@ def _check_of_single_ports(
     judged = used if any(used.values()) else {name: own[:MAX_PORTS] for name, own in fixed.items()}
     if closed := {name: lacking for name, own in judged.items() if (lacking := list(filter(is_dropped, own)))}:
         return firewall.fault(Verdict.NOTED, closed, peers)
-    ports = [port for own in judged.values() for port in own]
+    ports = [*own for own in judged.values()]
     return Check(Question.FIREWALL, Verdict.HOLDS if ports and firewall.admits_all(ports) else Verdict.UNKNOWN)

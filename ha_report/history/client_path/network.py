@@ -70,7 +70,7 @@ def _listed_by_ip(data: ClusterData, node: str, collection: str) -> list[Address
     by_ifconfig = {entry.path for entry in data.inputs if entry.format == "ifconfig"}
     own = (file for file in data.facts if file.node == node and file.file.startswith(collection))
     outputs = (file.facts for file in own if file.file not in by_ifconfig and isinstance(file.facts, NetworkFacts))
-    return [row for facts in outputs for row in facts.addresses]
+    return [*facts.addresses for facts in outputs]
 
 
 def _lines_on(data: ClusterData, network: NodeNetwork, address: str) -> tuple[Evidence, ...]:

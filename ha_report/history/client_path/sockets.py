@@ -166,7 +166,7 @@ def check_listener(data: ClusterData, tie: Tie, node: str, address: str) -> Chec
     """
     listening = listening_for(data, tie, node)
     serving = listening.serving(address)
-    taking = [each for own in serving.values() for each in own]
+    taking = [*own for own in serving.values()]
     astray = _astray_sockets(data, listening, taking)
     if astray and not any(is_for_clients(data, each, address) for each in taking[:MAX_PORTS]):
         if used := [each for each in astray if is_for_clients(data, each, address)]:
@@ -198,7 +198,7 @@ def _astray_sockets(data: ClusterData, listening: Listening, taking: Sequence[Li
     `taking` are the services' sockets that accept connections to the address. Return none if any service is bound to
     one of the cluster's addresses, as its sockets were then placed on purpose.
     """
-    sockets = [each for own in listening.own.values() for each in own]
+    sockets = [*own for own in listening.own.values()]
     if any(ip_of(each.address) in _floating_addresses(data) for each in sockets):
         return []
     served = {(each.protocol, each.port) for each in taking}

@@ -120,7 +120,7 @@ def fencings(data: ClusterData) -> tuple[Fencing, ...]:
     by_node: dict[str, list[TimedEvent]] = {}
     for source in sources:
         by_node |= {node: events for node, events in source.items() if node not in by_node}
-    attempts = [fencing for node, events in by_node.items() for fencing in _fencings_of(data, node, events)]
+    attempts = [*_fencings_of(data, node, events) for node, events in by_node.items()]
     return tuple(sorted(attempts, key=lambda fencing: fencing.begin_us))
 
 

@@ -148,7 +148,7 @@ def nodes_with_contact(data: ClusterData) -> set[str | None]:
     """Return the nodes that a log or a status shows in the same membership as another node."""
     groups = [{event.node, event.writer} for event in events_of(data, "node-state")]
     groups += [{node.name for node in status.nodes if node.state == "online"} for status in data.snapshots]
-    return {node for group in groups if len(group) > 1 for node in group}
+    return {*group for group in groups if len(group) > 1}
 
 
 def _reporting_node(snapshot: Snapshot) -> str | None:

@@ -210,9 +210,7 @@ def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tu
     }
     writers = {event.writer for departure in group for event in departure.reports}
     # Nodes with a log come first: only they show who is on which side.
-    names = sorted(
-        {name for pair in lost_pairs for name in pair}, key=lambda name: (name not in writers, natural_sort_key(name))
-    )
+    names = sorted({*pair for pair in lost_pairs}, key=lambda name: (name not in writers, natural_sort_key(name)))
     sides: list[list[str]] = []
     for name in names:
         side = next((side for side in sides if all(frozenset((name, other)) not in lost_pairs for other in side)), None)

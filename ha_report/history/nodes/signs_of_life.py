@@ -133,7 +133,7 @@ def _lost_links(data: ClusterData, departure: Departure) -> list[TimedEvent]:
 def _missing_tokens(data: ClusterData, departure: Departure) -> list[TimedEvent]:
     """Return the lines before `departure` about waits for the token that ended in a timeout."""
     timed_out = (events for events in _token_waits(data, departure) if "processor failed" in events[-1].text)
-    return [event for events in timed_out for event in _without_stale_warning(events)]
+    return [*_without_stale_warning(events) for events in timed_out]
 
 
 def _token_waits(data: ClusterData, departure: Departure) -> list[list[TimedEvent]]:

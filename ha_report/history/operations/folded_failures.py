@@ -400,7 +400,7 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
     """
     if failure.agent_type is not None:
         return []
-    paths = {path for event in run_lines if event.kind == "agent-output" for path in _PATH.findall(event.value_text)}
+    paths = {*_PATH.findall(event.value_text) for event in run_lines if event.kind == "agent-output"}
     return [
         event
         for event in near

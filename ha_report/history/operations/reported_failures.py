@@ -156,9 +156,8 @@ def errors_without_resource(data: ClusterData) -> list[list[Event]]:
         return []
     errors = filter(_is_error_without_resource, events_of(data, "agent-error", "output-by-hand"))
     return [
-        run
+        *in_runs(of_agent, lambda run, event: follows_within(run[-1], event, USUAL_TIMEOUT))
         for of_agent in grouped(errors, lambda event: (event.writer, event.program)).values()
-        for run in in_runs(of_agent, lambda run, event: follows_within(run[-1], event, USUAL_TIMEOUT))
     ]
 
 

@@ -130,7 +130,7 @@ def _shown(placed: PlacedStatus, key: SettingKey, *, value: bool) -> SettingReco
 
 def _running_names(data: ClusterData, snapshot: Snapshot) -> set[str]:
     """Return the resources that run in `snapshot`, with the groups and clones around them."""
-    return {name for row in snapshot.resources if row.runs for name in lineage_of(data).levels(base_name(row.id))}
+    return {*lineage_of(data).levels(base_name(row.id)) for row in snapshot.resources if row.runs}
 
 
 def _is_plain_ban(ban: ListedBan, running: set[str]) -> bool:

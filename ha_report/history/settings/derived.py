@@ -120,12 +120,12 @@ def lasting_constraints(data: ClusterData) -> list[Constraint]:
         keys = keys_of_constraint(row)
         if not keys or any(map(settings.is_on, keys)):
             rows[row] = keys
-    configured = {key for keys in rows.values() for key in keys}
+    configured = {*keys for keys in rows.values()}
     others = []
     for key in (key for kind in CONSTRAINT_KINDS for key in settings.keys_on(kind) if key not in configured):
         setting = settings.setting(key)
         others += [record.constraint for record in (setting.last, setting.record) if record and record.constraint][:1]
-    placed = {name for row in (*rows, *others) if row.id and row.id.startswith("cli-") for name in row.resources}
+    placed = {*row.resources for row in (*rows, *others) if row.id and row.id.startswith("cli-")}
     # A row without a score stands for pcs's warning of a move, and is dropped if that move's constraint is known.
     return [*rows, *(row for row in others if row.score or placed.isdisjoint(row.resources))]
 

@@ -33,12 +33,12 @@ _ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may c
 def failure_fold(data: ClusterData) -> Fold:
     """Return the failures that the cluster in `data` has had on record."""
     operations = [*data.failed_operations, *proven_inferred_operations(data)]
-    failed = [record for operation in operations for record in records_of_failure(data, operation)]
+    failed = [*records_of_failure(data, operation) for operation in operations]
     failed += _fail_count_records(data)
     if not failed:
         return Fold([])
     nodes = dict.fromkeys(record.key.node for record in failed if record.key.node)
-    restarts = [record for node in nodes for record in restart_records(data, node)]
+    restarts = [*restart_records(data, node) for node in nodes]
     erasures = [*_logged_erasures(data), *restarts, *_gone_with_nodes(data, failed), *_no_longer_listed(data)]
     return Fold([*failed, *erasures, *requests_of(data, Kind.FAILURE)])
 

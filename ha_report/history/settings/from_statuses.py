@@ -178,7 +178,7 @@ def _with_unmanaging_holders(data: ClusterData, record: SettingRecord, snapshot:
         attributes = ["maintenance"]
     elif _version_of(snapshot) >= _FLAGS_MAINTENANCE and snapshot.format != "cib":
         attributes = ["is-managed"]
-    suspects = [holder for attribute in attributes for holder in _holders([*flagged, *levels], attribute)]
+    suspects = [*_holders([*flagged, *levels], attribute) for attribute in attributes]
     return _with_configured(data, record, configured_holders(data, Kind.UNMANAGED, name), tuple(suspects))
 
 

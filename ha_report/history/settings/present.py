@@ -70,7 +70,7 @@ class Settings:
     @property
     def requests(self) -> list[Action]:
         """The actions that were typed after the last status."""
-        return [action for command in open_commands(self._data) for action in command.actions]
+        return [*command.actions for command in open_commands(self._data)]
 
     def tried(self, action: Action) -> Trial:
         """Return what `action` would do, and the resulting settings.

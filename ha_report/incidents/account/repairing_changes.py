@@ -72,7 +72,7 @@ def edits_after_recovery(data: ClusterData, findings: Sequence[Finding], recover
     People often move the service first, and then correct the file.  An edit that a failure follows is no correction.
     """
     triggers = (fact_with_id(data, each) for finding in findings for each in finding.claim.reasoning.triggers)
-    files = {file for trigger in triggers for file in _edited_files(data, trigger)}
+    files = {*_edited_files(data, trigger) for trigger in triggers}
     if not files:
         return []
     end_us = recovered_us + CAUSE_TO_EFFECT

@@ -25,7 +25,7 @@ def actions_of(arguments: Sequence[str]) -> Actions | None:
             return requests.node_attribute(nodes, verb.removeprefix("un"), None if verb.startswith("un") else "on")
         case ["node", "attribute", node, *pairs] if pairs:
             settings = requests.pairs_in(pairs).items()
-            return [action for name, value in settings for action in requests.node_attribute([node], name, value)]
+            return [*requests.node_attribute([node], name, value) for name, value in settings]
         case ["resource" | "stonith", "update", resource, *rest]:
             return _update_actions(resource, rest) or None
         case ["resource" | "stonith", subcommand, *rest]:
@@ -95,7 +95,7 @@ def _is_pair(word: str) -> bool:
 
 def _meta_actions(resource: str, words: Iterable[str]) -> Actions:
     pairs = requests.pairs_in(words).items()
-    return [action for name, value in pairs for action in requests.meta_attribute([resource], name, value)]
+    return [*requests.meta_attribute([resource], name, value) for name, value in pairs]
 
 
 def _constraint_actions(words: list[str]) -> Actions | None:

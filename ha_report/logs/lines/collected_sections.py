@@ -24,4 +24,4 @@ def collected_lines(data: ClusterData, node: str, name: str) -> list[Evidence]:
     """Return the first lines of a node's files with that name."""
     named = (entry for entry in data.current_inputs if entry.path.endswith(f"/{name}"))
     files = (entry.path for entry in named if entry.node == node or f"/{entry.path}".endswith(f"/{node}/{name}"))
-    return [line for file in files for line in data.quotes.line_range(file, 1, _MAX_LINES)]
+    return [*data.quotes.line_range(file, 1, _MAX_LINES) for file in files]

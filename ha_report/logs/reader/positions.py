@@ -5,7 +5,7 @@ The lines of logins and cron are left out and do not count, so a busy machine do
 
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import chain, dropwhile, islice
+from itertools import dropwhile, islice
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence, Source
@@ -22,7 +22,7 @@ def lines_upwards(data: ClusterData, source: Source, count: int) -> Iterator[Evi
     """Yield up to `count` lines before `source`, the nearest first.  They are read as they are asked for."""
     file = text_of(data, source.file)
     batches = _batches_of(file, source.line - count - _MAX_SKIPPED_LINES, source.line - 1)
-    lines = chain.from_iterable(reversed(_batch(file, index)) for index in reversed(batches))
+    lines = (*reversed(_batch(file, index)) for index in reversed(batches))
     return islice(dropwhile(lambda line: line.line >= source.line, lines), count)
 
 
@@ -45,7 +45,7 @@ def last_lines(data: ClusterData, name: str, count: int) -> list[Evidence]:
 
 def _lines_until(file: TextFile, first: int, last: int) -> Iterator[Evidence]:
     """Yield the lines from `first` to the end of the batch that has `last`."""
-    lines = chain.from_iterable(_batch(file, index) for index in _batches_of(file, first, last))
+    lines = (*_batch(file, index) for index in _batches_of(file, first, last))
     return dropwhile(lambda line: line.line < first, lines)
 
 

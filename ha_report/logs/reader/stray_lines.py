@@ -28,7 +28,7 @@ class WholeSpans:
         else:
             pages = log.file.pages
             begin, end = (bisect_right(pages, each, key=attrgetter("first")) for each in (numbers[0], numbers[-1]))
-            times = [time_us for page in pages[begin - 1 : end] for time_us in self._bounds_of_page(log, page)]
+            times = [*self._bounds_of_page(log, page) for page in pages[begin - 1 : end]]
             times += log.span_of(numbers, MINUTE) or ()  # a vendor's trace may write its times in another form
         return (min(times), max(times)) if times else None
 

@@ -59,7 +59,7 @@ def recorded_digests(cluster: ClusterModel) -> Iterator[RecordedDigest]:
 def _below(element: Element, *path: str) -> list[Element]:
     elements = [element]
     for tag in path:
-        elements = [inner for outer in elements for inner in children(outer, tag)]
+        elements = [*children(outer, tag) for outer in elements]
     return elements
 
 

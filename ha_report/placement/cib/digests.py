@@ -5,6 +5,7 @@ Source: Pacemaker's lib/pengine/pe_digest.c and lib/common/digest.c.
 """
 
 from collections.abc import Mapping
+lazy import hashlib
 
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.common.safe_regex import lazy_compile
@@ -96,7 +97,5 @@ def _timeout_ms(cluster: ClusterModel, operation: Element | None, rule_input: Ru
 
 def digest_of(parameters: Mapping[str, str], escapes: Mapping[int, str] = ATTRIBUTE_ESCAPES) -> str:
     """Return Pacemaker's sum of some parameters."""
-    import hashlib  # noqa: PLC0415 - it loads OpenSSL
-
     pairs = "".join(f' {name}="{parameters[name].translate(escapes)}"' for name in sorted(parameters))
     return hashlib.md5(f" <parameters{pairs}/>\n".encode(), usedforsecurity=False).hexdigest()

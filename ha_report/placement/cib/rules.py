@@ -9,6 +9,8 @@ from datetime import datetime
 from operator import eq, ge, gt, le, lt, ne
 from typing import NamedTuple
 
+lazy from dateutil.relativedelta import relativedelta
+
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.values import milliseconds, parse_date, three_way_compare, whole_number
@@ -155,8 +157,6 @@ def _date_matches(element: Element, rule_input: RuleInput) -> bool:
 
 
 def _add_duration(start: datetime, duration: Element) -> datetime:
-    from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - few configurations have dates
-
     parts = {name: whole_number(duration.attrib.get(name)) or 0 for name in _DURATIONS}
     return start + relativedelta(**parts)  # type: ignore[arg-type]
 

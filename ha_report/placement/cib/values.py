@@ -8,6 +8,8 @@ from datetime import UTC, datetime, timedelta
 from functools import lru_cache, reduce
 from typing import TYPE_CHECKING, Any, Self
 
+lazy from dateutil import parser as date_parser
+
 from ha_report.cluster.config.durations import UNITS_MS, parse_duration_ms
 from ha_report.common.safe_regex import lazy_compile
 
@@ -132,8 +134,6 @@ def parse_date(text: str | None) -> datetime | None:
     """Parse an ISO 8601 time, including ordinal dates; it is in UTC if it has no zone."""
     if not text:
         return None
-    from dateutil import parser as date_parser  # noqa: PLC0415 - few configurations have dates
-
     try:
         ordinal = _ORDINAL.fullmatch(text.strip())
         if ordinal:

@@ -38,7 +38,7 @@ def units_of(resources: Iterable[Resource], name: str) -> list[list[Resource]]:
     bundles = {part.outermost for part in matching if part.is_bundled and part.outermost.child in with_ancestors(part)}
     matching = [part for part in matching if part.outermost not in bundles] + list(bundles)
     outer = [part for part in matching if not any(ancestor in matching for ancestor in with_ancestors(part)[1:])]
-    return [unit for resource in outer for unit in _units(resource)]
+    return [*_units(resource) for resource in outer]
 
 
 def _is_named(resource: Resource, name: str) -> bool:
@@ -52,7 +52,7 @@ def _units(resource: Resource) -> list[list[Resource]]:
         return [resource.children] if resource.children else []
     if resource.kind == ResourceKind.BUNDLE:
         return [[replica.container] for replica in resource.replicas]
-    return [unit for inner in resource.children for unit in _units(inner)]
+    return [*_units(inner) for inner in resource.children]
 
 
 class Explainer:
@@ -191,13 +191,9 @@ class Explainer:
         key = unit[0], node.id
         if key not in self._cached_reasons:
             cluster = self._placement.cluster
-            reasons = [reason for member in unit for reason in setting_reasons(cluster, member)]
+            reasons = [*setting_reasons(cluster, member) for member in unit]
             reasons += node_reasons(cluster, node)
-            reasons += [
-                reason
-                for member in self._with_group_members(unit)
-                for reason in node_ban_reasons(self._placement, member, node)
-            ]
+            reasons += [*node_ban_reasons(self._placement, member, node) for member in self._with_group_members(unit)]
             self._cached_reasons[key] = tuple(reasons)
         return self._cached_reasons[key]
 

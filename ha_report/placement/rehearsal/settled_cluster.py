@@ -20,6 +20,7 @@ from ha_report.placement.reasons.reason import SchedulerResult, configured_id
 from ha_report.placement.rehearsal.edits import affects_placement, edited, needs_whole_cluster, recorded_failures
 from ha_report.placement.settings import resource_named
 from ha_report.placement.what_if import map_node_state, with_results, without_idle_probes
+lazy from ha_report.placement.rehearsal.parts import parts_of
 
 if TYPE_CHECKING:
     from ha_report.placement.rehearsal.parts import Parts
@@ -89,8 +90,6 @@ class SettledCluster:
     def _parts(self) -> Parts | None:
         if self.known_parts or not self.is_certain or len(self.last_run.cluster.resources) < _MANY_RESOURCES:
             return self.known_parts
-        from ha_report.placement.rehearsal.parts import parts_of  # noqa: PLC0415 - a report without a CIB needs no scheduler
-
         return parts_of(self.last_run)
 
     @cached_property

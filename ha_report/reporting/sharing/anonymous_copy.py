@@ -59,7 +59,7 @@ def _words_of_agents(data: ClusterData) -> set[str]:
     agents = [resource.agent for resource in data.resources]
     agents += [resource.agent for configuration in configurations(data) for resource in configuration.resources]
     stock = (agent.lower() for agent in agents if agent and re.fullmatch(_STOCK_AGENT, agent))
-    return {word for agent in stock for word in re.split(r"[\W_]+", agent)} | _FENCED_PLATFORMS
+    return {*re.split(r"[\W_]+", agent) for agent in stock} | _FENCED_PLATFORMS
 
 
 def learn_from_originals(cleaner: BundleCleaner, files: Iterable[SharedFile]) -> None:

@@ -93,7 +93,7 @@ def _fence_devices(configuration: Element) -> set[str]:
 
 def _excerpt(configuration: Element, names: set[str], whole_sections: tuple[str, ...]) -> Element:
     """Return the resources with their groups and constraints, and all that these refer to."""
-    objects = [each for tag in ("resources", "constraints", "tags") for each in configuration.iterfind(f"{tag}/*")]
+    objects = [*configuration.iterfind(f"{tag}/*") for tag in ("resources", "constraints", "tags")]
     holders = {part.get("id"): each for each in objects for part in each.iter() if part.tag not in _REFERRING_TAGS}
     failed = {holders[name] for name in names if name in holders}
     constraints = configuration.iterfind("constraints/*")

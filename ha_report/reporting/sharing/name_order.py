@@ -39,7 +39,7 @@ def resource_prefixes(data: ClusterData, rename: Rename) -> PrefixedNames:
     """Return the prefixes that the resources in `data` need after `rename`; mostly none."""
     prefixed, peer_groups = PrefixedNames(), _colocation_peers(data)
     if not all(_keeps_order(_published(rename, peers), str) for peers in peer_groups):
-        names = _published(rename, {name for peers in peer_groups for name in peers})
+        names = _published(rename, {*peers for peers in peer_groups})
         for name, prefix in _prefixes(names, {name for name in names if names[name] != name}).items():
             if prefix:
                 prefixed.add(encoded(name), encoded(names[name]), encoded(prefix))

@@ -151,7 +151,7 @@ def _other_failures(incident: Incident, account: IncidentAccount, setback: Findi
     failed = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.resource not in subjects]
     if not failed:
         return ()
-    titled = {fact for finding in findings for fact in finding.claim.facts}
+    titled = {*finding.claim.facts for finding in findings}
     if fault is None:
         titled.update(account.fault.link.statement.facts)
     named = {fact.resource for fact in failed if fact.id in titled}

@@ -174,7 +174,7 @@ def _quotation(review: Review, finding: Finding) -> Iterator[tuple[str, str, Evi
     quote = quote_of(headline_on(finding), review.report)
     if quote is None or quote.speaker == "sudo":
         return
-    changes = {line for part in finding.wording.parts if part.aspect is Aspect.CHANGED for line in part.proof}
+    changes = {*part.proof for part in finding.wording.parts if part.aspect is Aspect.CHANGED}
     if quote.part:
         yield speaker_label(quote.part), quote.words, quote.line
     elif finding.basis is not Basis.NONE and not quote.is_told and quote.line not in changes:

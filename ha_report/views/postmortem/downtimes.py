@@ -53,7 +53,7 @@ def downtimes_of(incident: Incident, entry: IncidentEntry) -> Iterator[Downtime]
     by_service = grouped(incident.outages, lambda outage: outage.service)
     for service, length in entry.downtimes:
         outages = by_service.get(service, [])
-        facts = [fact for outage in outages for fact in outage.facts]
+        facts = [*outage.facts for outage in outages]
         ends = [outage.end for outage in outages if outage.end]
         lasts = len(ends) < len(outages)
         yield Downtime(

@@ -111,12 +111,12 @@ def _just_before(review: Review) -> FormRow:
     else:  # planned work, and what the cluster made of it
         work = review.links(LinkRole.TRIGGER, LinkRole.RESPONSE)
         links = [link for link in work if (link.time.time_us or 0) <= (review.onset_us or 0)]
-    facts = {fact for link in links for fact in link.statement.facts}
+    facts = {*link.statement.facts for link in links}
     origins = [each for each in review.circumstances.origins if facts.isdisjoint(each.statement.facts)]
     links = [*(AccountLink(LinkRole.TRIGGER, each.time, each.statement) for each in origins), *links]
     texts = [_dated(review, link) for link in sorted(links, key=position_of)]
     if fault := review.fault:
-        told = {source for link in (*review.account, *links) for source in link.statement.sources}
+        told = {*link.statement.sources for link in (*review.account, *links)}
         changes = (part for part in fault.wording.parts if part.aspect is Aspect.CHANGED and part.proof)
         related = (part for part in changes if part.is_trigger or fault.is_explained)
         untold = [part.sentence for part in related if (part.proof[0].file, part.proof[0].line) not in told]
@@ -217,7 +217,7 @@ def _is_clean_up(review: Review, link: AccountLink) -> bool:
 
 def _recommendation(review: Review) -> str:
     """Return the steps of the answer's first block.  Once the outage is over, a question replaces the search for its cause."""
-    steps = [step for block in review.report.answer.blocks[:1] for step in block.steps]
+    steps = [*block.steps for block in review.report.answer.blocks[:1]]
     if _ending(review):
         steps = [step for step in steps if step.kind is not StepKind.SEARCH]
     sentences = list(dict.fromkeys(recommendations_in(steps)))
@@ -234,7 +234,7 @@ def _still_open(review: Review) -> FormRow:
         _open_trouble(each) for each in review.lasting_troubles if not (each.claim.outages or each.number in over)
     )
     news = review.report.answer.news if review.is_about_present else ()
-    told = {fact for line in news for fact in line.facts}
+    told = {*line.facts for line in news}
     for link in review.links(LinkRole.AFTERMATH):
         is_left_over = link.holds and link.claim is None and link.kind is not FactKind.STANDBY
         has_rejoined = link.kind is FactKind.FENCING_NOTIFIED and link.node in rejoined

@@ -20,13 +20,13 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
     shown = main_links(links, MAX_LINKS)
     remark = Phrase("The timeline has the main {count} of {all} events.", count=len(shown), all=f"{len(links):,}")
     origins = list(_earlier_links(review))
-    told = {fact for link in origins for fact in link.statement.facts}
+    told = {*link.statement.facts for link in origins}
     for hindrance in review.circumstances.hindrances:
         if hindrance.origin and hindrance.is_of_spare:  # the link of any other tells more than its origin
             told.update(hindrance.facts)
     untold = (link for link in shown if link.role is not LinkRole.OBSTACLE or link.statement.facts[0] not in told)
     events = [_with_untold_cause(review, link) for link in untold]
-    told = {fact for link in events for fact in link.statement.facts}
+    told = {*link.statement.facts for link in events}
     origins = [link for link in origins if told.isdisjoint(link.statement.facts)]
     for link in (*origins, *_origins_of_obstacles(review), *_ends_of_outage(review, shown)):
         events.insert(_place_of(link, events), link)

@@ -1,7 +1,7 @@
 """Separates the timeline's affected lanes from the uneventful ones, which are folded."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, dropwhile
+from itertools import dropwhile
 
 from reports.content.report_data import Lane
 from reports.timeline.lane_members import with_members
@@ -31,7 +31,7 @@ def split_off_quiet_lanes(
 
 
 def _nodes_of_failures(resources: Iterable[Lane]) -> Iterator[str]:
-    marks = chain.from_iterable(lane.marks for lane in with_members(resources))
+    marks = (*lane.marks for lane in with_members(resources))
     return (dict(mark.words).get("node", "") for mark in marks if mark.kind == "failed")
 
 

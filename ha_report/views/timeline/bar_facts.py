@@ -58,7 +58,7 @@ def _facts_of_lane(data: ClusterData, lane: Lane, kinds: tuple[FactKind, ...]) -
     if lane.kind == "node":
         return facts_of_node(data, lane.name, *kinds)
     names = dict.fromkeys(member.instance_of or member.name for member in lane.members or [lane])
-    return [fact for name in names for fact in facts_of_resource(data, name, *kinds)]
+    return [*facts_of_resource(data, name, *kinds) for name in names]
 
 
 def _drawn_span(data: ClusterData, fact: Fact) -> tuple[int, int]:

@@ -116,7 +116,7 @@ def _window(data: ClusterData) -> tuple[datetime | None, datetime | None]:
 
 def _resource_marks(data: ClusterData) -> dict[str, list[Mark]]:
     """Return the marks of each resource in order of time."""
-    rows = events_at(data, {source for failed in data.failed_operations for source in failed.sources})
+    rows = events_at(data, {*failed.sources for failed in data.failed_operations})
     marks: dict[str, list[Mark]] = defaultdict(list)
     failures = failure_marks(data, rows)
     for by_resource in (failures, decision_marks(data, failures), cleanup_marks(data)):
@@ -138,7 +138,7 @@ def _node_lanes(data: ClusterData, spans: Mapping[str, Sequence[Span]], lines: L
 def _evidence_by_source(data: ClusterData, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
     sources: set[Source | None] = {stay.source for stays in stays_of(data).values() for stay in stays}
-    sources |= {source for failed in data.failed_operations for source in failed.sources}
+    sources |= {*failed.sources for failed in data.failed_operations}
     sources |= {period.source for periods in history_of(data).nodes.values() for period in periods}
     sources |= {span.source for of_node in spans.values() for span in of_node}
     events = events_at(data, sources)

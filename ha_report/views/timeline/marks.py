@@ -139,7 +139,7 @@ def _facts_with_evidence(data: ClusterData, *kinds: FactKind) -> Iterator[tuple[
     facts = with_times(facts_of(data, *kinds))
     events = {}
     if facts:
-        events = events_at(data, {source for _, fact in facts for source in fact.sources})
+        events = events_at(data, {*fact.sources for _, fact in facts})
     for time_us, fact in facts:
         yield time_us, fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 

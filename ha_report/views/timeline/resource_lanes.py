@@ -93,18 +93,14 @@ def _container_lane(
 ) -> Lane:
     if container.kind == "resource" and container.name not in cloned:
         return _single_lane(data, container.name, runs.get(container.name, []), lane_data)
-    all_runs = [run for name in names for run in runs.get(name, [])]
+    all_runs = [*runs.get(name, []) for name in names]
     marks = sorted((mark for name in names for mark in lane_data.marks.get(name, [])), key=lambda mark: mark.time)
     if container.kind == "group" and not set(names) & cloned:
         members = [_single_lane(data, name, runs.get(name, []), lane_data) for name in names]
         all_runs += _runs_before_logs(data, names, all_runs)
         bars = _group_lane_bars(_group_bars(data, names, all_runs, lane_data.end_us), members)
         return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
-    members = [
-        lane
-        for name in names
-        for lane in _instance_lanes(data, name, runs.get(name, []), lane_data, alone=len(names) == 1)
-    ]
+    members = [*_instance_lanes(data, name, runs.get(name, []), lane_data, alone=len(names) == 1) for name in names]
     agent = agent_of(data, names[0]) if len(names) == 1 else None
     return Lane(
         name=container.name,

@@ -28,8 +28,8 @@ def with_segments(data: ClusterData, lane: Lane, names: Sequence[str], end_us: i
     if lane.kind == "instance":
         return lane
     members = tuple(with_segments(data, member, [member.name], end_us) for member in lane.members)
-    candidates = [segment for name in names for segment in resource_segments(data, name)]
-    candidates += [segment for name in names for segment in waits_for_move(data).get(name, ())]
+    candidates = [*resource_segments(data, name) for name in names]
+    candidates += [*waits_for_move(data).get(name, ()) for name in names]
     failing = [segment for segment in candidates if _is_trouble(data, segment)]
     segments = clipped(overlay(sorted(failing, key=lambda each: each.served is not Served.NO)), (START_OF_TIME, end_us))
     down = [_outage_bar(segment) for segment in segments if segment.served is Served.NO]

@@ -147,7 +147,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
             tables.append(_iptables_table(iptables, text[1:]))
         else:
             tables[-1].read(text, line, Source(file, number))
-    return with_summaries([packet_filter for table in tables for packet_filter in table.filters()])
+    return with_summaries([*table.filters() for table in tables])
 
 
 def _iptables_table(program: str, name: str) -> _TableReader:

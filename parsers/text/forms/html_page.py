@@ -2,10 +2,12 @@
 
 import re
 from collections.abc import Iterator
+lazy from html import escape
 
 from ha_report.common.safe_regex import lazy_compile
 from parsers.recognise import xml_format
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
+lazy from parsers.text.forms.page_text import shown_lines
 
 _PAGE = lazy_compile(
     r"\s*(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|body|div|p|pre|span|table|br|meta|code|font)\b",
@@ -18,8 +20,6 @@ _TAG = lazy_compile(r"<(?:p|br|div|pre|code)\b[^<>]{0,200}>", re.IGNORECASE)
 
 def _visible_lines(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
     """Return the visible lines of a page, with their original line numbers from `lines`."""
-    from parsers.text.forms.page_text import shown_lines  # noqa: PLC0415 - few inputs are pages
-
     return [(lines[min(line_number, len(lines)) - 1][0], text) for line_number, text in shown_lines(page)]
 
 
@@ -36,8 +36,6 @@ def _is_xml_page(head: str) -> bool:
 
 def _extract_xml_text(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the text in an XML document of a ticket system; the description in it may be a page itself."""
-    from html import escape  # noqa: PLC0415 - few inputs are pages
-
     raw = list(lines)
     texts = _visible_lines(raw, _CDATA.sub(lambda match: escape(match[1]), joined(raw)))
     if any(_TAG.search(text) for _, text in texts):

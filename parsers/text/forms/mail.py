@@ -7,16 +7,14 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from io import BytesIO
 from itertools import chain, takewhile
-from typing import TYPE_CHECKING
+lazy from email.message import Message
+lazy from email.parser import Parser
 
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
 from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 from parsers.text.encodings import ISO_2022_JP, encoding_of, is_iso_2022_jp
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
-
-if TYPE_CHECKING:
-    from email.message import Message
 
 _HEADERS = lazy_compile(r"\s*(?:From .*\n)?(?:[A-Za-z][\w-]*:.*\n(?:[ \t]+\S.*\n)*){2,}")
 _ENCODED = lazy_compile(
@@ -37,8 +35,6 @@ def _is_mail(head: str) -> bool:
 
 def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of all texts in a mail."""
-    from email.parser import Parser  # noqa: PLC0415 - few inputs are mails
-
     raw = list(lines)
     mail_text = joined(raw).replace("\r\n", "\n")
     begin = 0

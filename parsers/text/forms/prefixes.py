@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from itertools import chain, islice, takewhile
+lazy from textwrap import dedent
 
 from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.known_text import has_known_format
@@ -115,8 +116,6 @@ def _is_indented(head: str) -> bool:
 
 
 def _without_indent(lines: Lines) -> Iterator[NumberedLine]:
-    from textwrap import dedent  # noqa: PLC0415 - few texts are indented
-
     kept = [(number, part) for number, text in lines for part in text.split("\n")]
     return zip((number for number, _ in kept), dedent(joined(kept)).split("\n"), strict=False)
 

@@ -5,6 +5,8 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 
+lazy import yaml
+
 from ha_report.common.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.json_text import entries_of_document
@@ -21,8 +23,6 @@ _UNPRINTABLE = lazy_compile("[^\t\n\r -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U0
 
 def _as_json(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the same document as JSON, a piece for each value.  Aliases, which can multiply a text, are left out."""
-    import yaml  # noqa: PLC0415 - few reports need it
-
     raw = list(lines)
     open_collections: list[list[int]] = []  # of each open collection: whether it is a mapping, and its items so far
     line_number = raw[0][0] if raw else 0

@@ -16,6 +16,7 @@ from tests.lab.truth.lab import LabBroke
 from tests.lab.truth.record import record
 from tests.lab.truth.seeds import seeds_in
 from tests.lab.truth.store import store
+lazy from tests.lab.truth.trial import all_verdicts, verdicts_on_status
 
 RUNS = click.argument("runs", nargs=-1, required=True, type=click.Path(exists=True, file_okay=False, path_type=Path))
 ATTEMPTS = 2
@@ -56,8 +57,6 @@ def record_command(out: Path, seeds: tuple[str, ...], jobs: int, *, judges: bool
 
 def report_on(runs: list[Path], forms: list[Form], *, verbose: bool = False, status_only: bool = False) -> bool:
     """Print what is wrong with the facts of some runs, and a count.  Return whether none is false or missing."""
-    from tests.lab.truth.trial import all_verdicts, verdicts_on_status  # noqa: PLC0415 - the recorders need not load ha-report
-
     counts, failed = Counter[Grade](), set()
     for run in runs:
         for form, verdict in verdicts_on_status(run) if status_only else all_verdicts(run, forms):

@@ -1,13 +1,14 @@
 """The beginning of a file shows its encoding, or why it cannot be read."""
 
 import gzip
-import sys
 
 import pytest
 
+from parsers.text import encodings
 from parsers.text.encodings import encoding_of
 from parsers.text.file_head import read_beginning, read_head
 from tests.parsers.text.saved_texts import LOG
+from tests.support.missing_package import hide_package
 
 
 @pytest.mark.parametrize(
@@ -30,7 +31,7 @@ def test_the_encoding_is_the_one_that_a_mark_or_the_letters_prove(head, encoding
 
 
 def test_a_few_nuls_in_the_output_of_a_command_do_not_load_chardet(monkeypatch):
-    monkeypatch.setitem(sys.modules, "chardet", None)
+    hide_package(monkeypatch, "chardet", encodings)
     assert encoding_of(b"Local node ID 1, transport knet\nLINK ID 0 udp\n\taddr\t= 192.0.2.1\0\0\n") is None
     with pytest.raises(ImportError):
         encoding_of(LOG.encode("utf-16-le"))

@@ -25,10 +25,8 @@ def with_trigger_ids(data: ClusterData, finding: Finding) -> Finding:
 def _connected_lines(finding: Finding) -> list[Evidence]:
     """Return the proof of a finding without the changes that it only mentions."""
     faulty = finding.claim.reasoning.faulty_object
-    lines = [
-        line for part in finding.wording.parts if part.is_trigger or part.aspect is Aspect.CAUSE for line in part.proof
-    ]
-    changed = [line for part in finding.wording.parts if part.aspect is Aspect.CHANGED for line in part.proof]
+    lines = [*part.proof for part in finding.wording.parts if part.is_trigger or part.aspect is Aspect.CAUSE]
+    changed = [*part.proof for part in finding.wording.parts if part.aspect is Aspect.CHANGED]
     if not changed:
         return [*lines, *finding.evidence]
     return [*lines, *(line for line in changed if faulty and faulty in line.text)]

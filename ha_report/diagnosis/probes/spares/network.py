@@ -45,7 +45,7 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield from _address_faults(inquiry, spares)
         return
-    judged = {port for spare in spares for port in spare.ports}
+    judged = {*spare.ports for spare in spares}
     for port in ports_of(inquiry.data, inquiry.peers[0], inquiry.resource):
         yield _port_in_use_fault(inquiry, port)
         receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None

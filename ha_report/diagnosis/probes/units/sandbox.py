@@ -141,9 +141,7 @@ def _covering_setting(
             folders = by_value.get(value, ()) if by_value else paths_in(setting, also_optional=True)
             is_exempt = folders == ("/",) and is_below(path, *_KERNEL_DIRECTORIES)
             candidates += [(len(folder), setting) for folder in folders if is_below(path, folder) and not is_exempt]
-    exempt_folders = [
-        folder for setting in service.unit.all(*exempting_names) for folder in paths_in(setting, also_optional=True)
-    ]
+    exempt_folders = [*paths_in(setting, also_optional=True) for setting in service.unit.all(*exempting_names)]
     depth, deepest = max(candidates, key=lambda pair: pair[0], default=(0, None))
     if any(is_below(path, folder) and len(folder) > depth for folder in exempt_folders):
         return None

@@ -62,7 +62,7 @@ def no_static_address(data: ClusterData) -> Iterator[Finding]:
     connected routes are missing before the start, and several cluster addresses depend on the first one.
     """
     configured = address_resources(data)
-    networks = [network for last in last_networks(data) for network in networks_of(data, last.node)]
+    networks = [*networks_of(data, last.node) for last in last_networks(data)]
     cluster_addresses = {ip_of(other) for _, other in configured}
     for resource, address in configured:
         locations = []

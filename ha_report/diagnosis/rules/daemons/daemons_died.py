@@ -90,9 +90,7 @@ def daemon_died(data: ClusterData) -> Iterator[Finding]:
 
 def _exited_with_known_error(data: ClusterData, daemon: str, exits: list[Event]) -> bool:
     """Say whether a daemon only exited by itself, each time with an error that daemon-error explains."""
-    reports = [
-        event for problem in daemon_problems(data) if problem.symptom.down == DAEMON_DOWN for event in problem.events
-    ]
+    reports = [*problem.events for problem in daemon_problems(data) if problem.symptom.down == DAEMON_DOWN]
     reported_at = {
         (event.writer, event.time_us // SECOND) for event in reports if event.program == daemon and event.time_us
     }

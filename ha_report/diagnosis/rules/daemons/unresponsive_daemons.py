@@ -52,7 +52,7 @@ def daemon_unanswering(data: ClusterData) -> Iterator[Finding]:
             for daemon, prefixes in _ITEMS_BY_DAEMON.items()
         }
         if daemons := [daemon for daemon, items in hung.items() if items]:
-            yield _unresponsive_finding(data, node, daemons, [name for items in hung.values() for name in items])
+            yield _unresponsive_finding(data, node, daemons, [*items for items in hung.values()])
 
 
 def _frozen_daemon_findings(data: ClusterData) -> Iterator[Finding]:

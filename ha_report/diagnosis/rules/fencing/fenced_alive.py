@@ -41,6 +41,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Purpose, Step
+lazy from ha_report.diagnosis.checks.cluster import corosync_number, token_ms
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))
@@ -90,8 +91,6 @@ def _steps_to_end_standby(data: ClusterData, node: str) -> Iterator[Step]:
 
 def _steps_to_delay_corosync(data: ClusterData) -> Iterator[Step]:
     """Yield the steps for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
-    from ha_report.diagnosis.checks.cluster import corosync_number, token_ms  # noqa: PLC0415 - logs alone need no checks
-
     token = token_ms(data)
     if token is None:
         yield Step.run(

@@ -171,7 +171,7 @@ def _device_failures(data: ClusterData, attempts: list[DeviceAttempt]) -> list[F
 
     If the node was not fenced, include the failures of all other fence devices, unless they worked again at once.
     """
-    tried_failures = [failure for attempt in attempts for failure in attempt.failures]
+    tried_failures = [*attempt.failures for attempt in attempts]
     others = (failure for failure in failures(data) if failure.is_fence_device and not attempts[0].fencing.succeeded)
     broken = (failure for failure in others if not is_lapse_of_fence_device(data, failed_facts(data)[failure]))
     return list(dict.fromkeys((*tried_failures, *broken)))
@@ -333,7 +333,7 @@ def _earlier_failure_parts(data: ClusterData, attempt: DeviceAttempt) -> Iterato
 
 def _circumstance_parts(data: ClusterData, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
     """Yield the other failed devices, who requested the fencing, and what is blocked until it succeeds."""
-    fencing, tried = attempts[0].fencing, {failure for attempt in attempts for failure in attempt.failures}
+    fencing, tried = attempts[0].fencing, {*attempt.failures for attempt in attempts}
     if others := listed(failure.resource for failure in _device_failures(data, attempts) if failure not in tried):
         yield Part(Aspect.CAUSE, Phrase("These fence devices also failed: {devices}.", devices=others))
     if fencing.client:

@@ -174,7 +174,7 @@ def _cannot_fence_finding(
     tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = data.snapshots[-1].time_us if is_unclean and data.snapshots else None
     unusable = unusable_devices(data, node)[:_MAX_DEVICES]
-    corrections = [step for device in unusable for step in device.remedy]
+    corrections = [*device.remedy for device in unusable]
     time_us: int | None
     if refused:
         time_us = refused.begin_us

@@ -201,7 +201,7 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
 
 def unplaced_constraint_findings(data: ClusterData, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a notice for each constraint of a move whose node no file shows, except on the `explained` resources."""
-    skipped = {alias for name in explained if name for alias in name_and_parent_names(data, name)}
+    skipped = {*name_and_parent_names(data, name) for name in explained if name}
     for constraint in constraints(data, "location"):
         if constraint.id or constraint.node or not constraint.is_score_assumed or constraint.resources[0] in skipped:
             continue

@@ -216,7 +216,7 @@ def _needs_both_nodes(data: ClusterData) -> bool:
 
 def _quorum_device_reasons(data: ClusterData) -> list[Reason]:
     """Return the chain from the quorum device's missing vote to what its daemon reports."""
-    return [link for reason in missing_vote_reasons(data) if reason.node is None for link in links_of(reason)]
+    return [*links_of(reason) for reason in missing_vote_reasons(data) if reason.node is None]
 
 
 def _inquorate_status(data: ClusterData) -> StackFacts | None:

@@ -55,7 +55,7 @@ def _steps(data: ClusterData, stop: UnwatchedStop, holds: Sequence[Hold]) -> Ite
         " and interrupts whatever depends on it:",
         resource=stop.resource,
     )
-    commands = [command for hold in holds for command in hold.commands]
+    commands = [*hold.commands for hold in holds]
     configured = resource_of(data, stop.resource)
     if configured and not any(each.name == "monitor" and each.interval_ms for each in configured.operations):
         commands.append(reprobe_command(data, stop.resource, stop.node))

@@ -26,6 +26,7 @@ from ha_report.results.claim import Claim, StateAtEnd
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import FindingWording
 from ha_report.results.step import Step
+lazy from ha_report.placement.reasons.banned_from_node import bad_health_reason
 
 
 def unhealthy_node_findings(data: ClusterData) -> Iterator[Finding]:
@@ -35,8 +36,6 @@ def unhealthy_node_findings(data: ClusterData) -> Iterator[Finding]:
     state = latest_evaluation(data)
     if state is None:
         return
-    from ha_report.placement.reasons.banned_from_node import bad_health_reason  # noqa: PLC0415 - few clusters use node health
-
     reported = {link.node for links in outage_chains(data).values() for link in links if link.kind == "health"}
     bans = (location for location in state.placement.cluster.locations if location.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}

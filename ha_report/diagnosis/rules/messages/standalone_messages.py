@@ -202,7 +202,7 @@ def _finding(
 
 def _leftover_constraints(data: ClusterData, resource: str) -> dict[str, Evidence]:
     """Return the pasted lines with constraints that a move or ban of the resource left behind, by id."""
-    lines = [line for text in pasted_text(data).values() for line in text]
+    lines = [*text for text in pasted_text(data).values()]
     lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
     return {name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, resource)}
 

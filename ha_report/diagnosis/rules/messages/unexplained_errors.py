@@ -283,7 +283,7 @@ def _explained_messages(data: ClusterData, findings: Sequence[Finding]) -> set[s
     proved.
     """
     quoted = _quoted_lines(findings)
-    quoted |= {source for failure in failures(data) for source in failure.sources}
+    quoted |= {*failure.sources for failure in failures(data)}
     symptoms: dict[str | None, set[str | None]] = defaultdict(set)
     for finding in findings:
         symptoms[finding.node].add(finding.symptom)

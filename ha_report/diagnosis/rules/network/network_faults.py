@@ -75,7 +75,7 @@ def network_link_lost(data: ClusterData) -> Iterator[Finding]:
         yield separate_clusters_finding(data, separated)
     connectivity_findings = [*_lost_ping_findings(data), *ethmonitor_findings(data)]
     yield from connectivity_findings
-    yield from link_findings(data, {fact for finding in connectivity_findings for fact in finding.claim.facts})
+    yield from link_findings(data, {*finding.claim.facts for finding in connectivity_findings})
     yield from _pause_findings(data)
 
 

@@ -183,7 +183,7 @@ def _not_executable_cause(data: ClusterData, failures: list[Failure]) -> Cause:
 def _not_installed_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     first = failures[0]
     nodes = listed(failure.node or Phrase("the node") for failure in failures)
-    lines = [event for failure in failures for event in lines_of_agent(data, failure)]
+    lines = [*lines_of_agent(data, failure) for failure in failures]
     parts = []
     if is_harmless_probe_failure(data, first):
         only_probe = Phrase(

@@ -215,7 +215,7 @@ def unexplained(data: ClusterData, findings: Sequence[Finding]) -> Iterator[Find
     failure-still-listed.
     """
     past_failures = {stale.failure for stale in stale_failures(data) if stale.is_only_in_status}
-    covered = {failure for finding in findings for failure in explained_failures(data, finding)}
+    covered = {*explained_failures(data, finding) for finding in findings}
     for group in related_failures(data, lambda failure: failure not in past_failures):
         if not covered.issuperset(group):
             yield from _findings(data, group, is_last_resort=True)

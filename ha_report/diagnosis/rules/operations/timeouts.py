@@ -50,6 +50,7 @@ from ha_report.results.claim import Basis, Claim, Depth
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Step, Steps
+lazy from ha_report.diagnosis.checks.measurements import is_usually_near_limit
 
 _LOAD = lazy_compile(r"throttle_\w+: .*(?:High|Extreme)|blocked for more than \d+ seconds|soft lockup|rcu.*stall|OP_STAYED_TOO_LONG", re.IGNORECASE)  # fmt: skip
 _CPU_LOAD = lazy_compile(r"CPU load detected: (?P<load>\d{1,5}\.\d{1,6})")
@@ -183,8 +184,6 @@ def _search_steps(data: ClusterData, trouble: Trouble) -> Iterator[Step]:
 
 def _was_merely_slow(data: ClusterData, failure: Failure, limit_ms: int | None) -> bool:
     """Say whether an operation usually comes near its limit, or the recorder saw it at work."""
-    from ha_report.diagnosis.checks.measurements import is_usually_near_limit  # noqa: PLC0415 - loads the checks
-
     wait = evidence_on_failure(data, failure).wait
     if wait and wait.kind == "busy":
         return True
@@ -204,7 +203,7 @@ def _load_parts(lines: Sequence[Evidence]) -> Iterator[Part]:
 
 
 def _overload_lines(data: ClusterData, failures: list[Failure]) -> list[Evidence]:
-    return [line for failure in failures for line in evidence_on_failure(data, failure).lines_near(_LOAD)][:2]
+    return [*evidence_on_failure(data, failure).lines_near(_LOAD) for failure in failures][:2]
 
 
 def _last_messages_sentence(agent_lines: Sequence[Evidence]) -> Phrase:

@@ -163,7 +163,7 @@ def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Ste
 
 def _has_vital_holder(data: ClusterData, node: str, holders: Sequence[Holder]) -> bool:
     """Say whether one belongs to a resource, to the cluster's own software, or to the system."""
-    pids = {pid for needs in needs_by_resource(data, node).values() for pid in needs.pids}
+    pids = {*needs.pids for needs in needs_by_resource(data, node).values()}
     pids |= {1, *(process.pid for process in with_descendants(data, node, pids))}
     return any(each.pid in pids or _VITAL.match(each.program) or _VITAL.match(each.unit or "") for each in holders)
 

@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.service_names import has_hana
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.results.finding import Finding
+lazy from ha_report.diagnosis.findings.hana_states import hana_findings
 
 
 @rule("hana-replication", about_replicas=True)
@@ -15,6 +16,4 @@ def hana_replication(data: ClusterData) -> Iterator[Finding]:
     The agent starts or promotes a database only if the replication shows which one has the latest data.
     """
     if has_hana(data):
-        from ha_report.diagnosis.findings.hana_states import hana_findings  # noqa: PLC0415 - only for HANA
-
         yield from hana_findings(data)
