@@ -7,8 +7,8 @@ from ha_report.cluster.model.core import NodeState, ResourceState, base_name
 from ha_report.cluster.time_order import latest_rows
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.numerals import natural_sort_key
-from ha_report.history.last_state import current_away_periods, is_node_up
 from ha_report.history.operations.folded_failures import all_failed_operations
+from ha_report.incidents.node_records import node_record
 from reports.content.node_cards import NodeCard
 from reports.summary.summary_data import FailureGroup
 
@@ -49,7 +49,8 @@ def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tup
 
 def _with_doubt(data: ClusterData, node: NodeState) -> NodeState:
     """Return `node` without a state if the last status shows it as a member, and the others have lost it since."""
-    is_lost = node.is_active and not is_node_up(data, node.name) and current_away_periods(data, node.name)
+    record = node_record(data, node.name)
+    is_lost = node.is_active and record.is_away and not record.is_up
     return node._replace(state=None) if is_lost else node
 
 
