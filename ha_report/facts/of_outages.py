@@ -19,7 +19,7 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.facts.unseen_before_loss import split_at_loss, trouble_after_doubt, unplanned_absences
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.disabled_periods import DISABLED
+from ha_report.history.disabled_periods import DISABLED, REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes
@@ -46,6 +46,8 @@ from ha_report.history.unlogged_operations import (
     unlogged_spans,
 )
 from ha_report.history.unobserved_runs import is_observed, may_have_run_until
+
+_INTENDED = (DISABLED, REMOVED)
 
 
 def outages(data: ClusterData, kind: FactKind) -> list[Fact]:
@@ -76,9 +78,9 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
         fact = _fact_of_gap(data, gap, runs, continues=continues)
         if not continues:
             stopped = fact.begin
-        if continues and gap.kind == DISABLED:  # disabling what is down neither begins an outage nor ends one
+        if continues and gap.kind in _INTENDED:  # disabling what is down neither begins an outage nor ends one
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
-        elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
+        elif after and after.kind in _INTENDED and runs.has_none_between(gap, after):
             wanted_us = last_of(meant_to_run_until(data, gap), fact.begin.latest_us)
             fact = fact._replace(end=Bounds(first_of(wanted_us, gap.end_us), after.end_us))
         for part in _split_at_unobserved(data, name, fact, stopped.latest_us):

@@ -83,7 +83,8 @@ def _split_doubt(data: ClusterData, doubt: Fact, loss: Fact) -> Iterator[Fact]:
 
 def _was_on_lost_node(data: ClusterData, doubt: Fact, loss: Fact) -> bool:
     """Say whether the scheduler planned to take a resource off a lost node, although no log shows its start there."""
-    plans = between(events_about(data, [str(doubt.resource)], "action-planned"), order_of(loss), doubt.span[1])
+    until_us = min(doubt.span[1], loss.span[1])
+    plans = between(events_about(data, [str(doubt.resource)], "action-planned"), order_of(loss), until_us)
     return any(origin_of(plan) == loss.node for plan in plans)
 
 
@@ -92,8 +93,9 @@ def _split_open_doubt(data: ClusterData, fact: Fact) -> Iterator[Fact]:
     absence = lost and absence_at(data, lost.node, lost.begin_us)
     lost_us = first_of(*absence.begin) if absence else None
     if lost is None or lost_us is None or fact.time_us is None or not is_later(lost_us, fact.time_us):
-        loss = next((loss for loss in _losses_after_gap(data, fact) if loss.id == fact.follows), None)
-        yield from _split_doubt(data, fact._replace(follows=None), loss) if loss else [fact]
+        losses = _losses_after_gap(data, fact)
+        own = [loss for loss in losses if loss.id == fact.follows or _was_on_lost_node(data, fact, loss)]
+        yield from _split_doubt(data, _apart_from_later_losses(data, fact), own[-1]) if own else [fact]
         return
     absence_id = id_of_absence(data, lost.node, lost.begin_us)
     yield fact._replace(end=at(lost_us), follows=None if fact.follows == absence_id else fact.follows)

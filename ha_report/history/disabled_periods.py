@@ -6,13 +6,14 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import primitives_in
+from ha_report.cluster.config.lookups import multi_node_resources, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Revision, Source
-from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING
-from ha_report.history.model import Observation, Span, State
+from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING, STATUS_AGE
+from ha_report.history.model import RUNNING_STATES, Observation, Span, State
 from ha_report.history.settings.spans import disabled_spans
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
+from ha_report.history.time_bounds import last_of
 
 DISABLED, REMOVED = "disabled", "removed"
 _ORPHAN_REASONS = ("it is orphaned", "it is removed")  # for which the scheduler clears a deleted resource's failures
@@ -56,6 +57,7 @@ def _removed_spans(data: ClusterData, results: Sequence[Observation]) -> dict[st
     ]
     names = {result.resource for result in results if result.state != State.UNKNOWN}
     signs = [*_presence_in_logs(data), *_orphans_in_logs(data, results), *_presence_in_statuses(data, names), *starts]
+    signs += _missing_from_last_output(data, results)
     spans: dict[str, list[Span]] = defaultdict(list)
     for sign in sorted(signs, key=lambda sign: sign.time_us):
         _apply_presence(spans[sign.resource], sign)
@@ -146,6 +148,43 @@ def _presence_in_statuses(data: ClusterData, names: set[str]) -> Iterator[_Prese
         if _lists_all_resources(status):
             missing = sorted(known_names - shown.keys() - lost.keys())
             yield from (change._replace(resource=name, is_removed=True) for name in missing)
+
+
+def _missing_from_last_output(data: ClusterData, results: Sequence[Observation]) -> Iterator[_Presence]:
+    """Yield the resources of earlier `results` and statuses that the last whole output of crm_mon lacks.
+
+    They were deleted after they were last seen, and no later than the last change that the output dates.
+    """
+    whole = [status for status in statuses(data) if status.snapshot.lists_all_resources and status.time_us]
+    if not whole or whole[-1].snapshot.cluster.dc is None or whole[-1].snapshot.limited_to:
+        return
+    status = whole[-1]
+    last_seen = {name: each.order_us for each in statuses(data) for name in shown_resources(each)}
+    for result in results:
+        last_seen[result.resource] = last_of(last_seen.get(result.resource), result.time_us or END_OF_TIME)
+    exempt = {*status.node_states, *resources_lost_by_rollback(data), *_unnamed_members(data, status, results)}
+    changed_us = _last_change_us(status) or status.order_us
+    for name, seen_us in last_seen.items():
+        is_stop_after_change = seen_us < changed_us + LONG_TRANSITION  # the cluster stops what was deleted
+        if name not in exempt and seen_us < status.order_us - STATUS_AGE and is_stop_after_change:
+            yield _Presence(max(changed_us, seen_us), name, is_removed=True, source=status.source, is_exact=False)
+
+
+def _unnamed_members(data: ClusterData, status: ClusterStatus, results: Sequence[Observation]) -> set[str]:
+    """Return the resources that may be in a clone whose members `status` does not name: all that may be running."""
+    if all(row.agent for row in status.snapshot.resources):
+        return set()
+    in_order = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
+    last_states = {(result.resource, result.node): result.state for result in in_order}
+    running = {name for (name, _), state in last_states.items() if state in RUNNING_STATES}
+    return running | multi_node_resources(data)
+
+
+def _last_change_us(status: ClusterStatus) -> int | None:
+    """Return the end of the second that `status` gives as "Last change"."""
+    if edit := status.snapshot.last_edit:
+        return status.order_us - edit.age_us
+    return status.snapshot.own_change_us and status.snapshot.own_change_us + ROUNDING
 
 
 @per_cluster

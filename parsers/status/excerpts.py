@@ -13,7 +13,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from ha_report.cluster.canonical_names import short_host_name
-from ha_report.cluster.model.core import Snapshot, StatusMarks
+from ha_report.cluster.model.core import Snapshot, StatusMarks, base_name
 from ha_report.cluster.time_order import is_after
 from parsers.status.header import StatusHeader
 from parsers.status.nodes import unlisted_count
@@ -75,10 +75,29 @@ class Excerpt:
         snapshot.unlisted_nodes = unlisted_count(snapshot.nodes, header.node_count)
         snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
         snapshot.resources = without_duplicates(snapshot.resources)
+        snapshot.lists_all_resources = self._lists_all_resources()
         host = self.host and short_host_name(self.host)
         own_names = [node.name for node in snapshot.nodes if short_host_name(node.name) == host]
         snapshot.host = own_names[0] if own_names else None
         return snapshot
+
+    def _lists_all_resources(self) -> bool:
+        """Say whether the header's count shows that no resource is left out, by crm_mon or by whoever pasted it.
+
+        Without --inactive, crm_mon omits what is stopped. A full list falls short of the count only if a clone is one
+        of a group, whose members it does not name.
+        """
+        snapshot, count = self.snapshot, self.header.instances
+        if not count or self.is_filtered or self.listing == "part" or snapshot.is_cut_off or snapshot.unread_resources:
+            return False
+        rows = [row for row in snapshot.resources if not row.orphaned]
+        if len({base_name(row.parent or row.id) for row in rows}) == count and not self.header.counts_members:
+            return True
+        instances = {(row.id, None if row.agent else row.node) for row in rows}  # one may be active on two nodes
+        if self.listing != "all":
+            return self.header.counts_members and len(instances) == count
+        clones = [row for row in rows if not row.agent]
+        return len(rows) >= count or (bool(clones) and all(row.runs for row in clones))
 
 
 def _add_marks(own: StatusMarks, other: StatusMarks) -> None:

@@ -5,6 +5,7 @@ from datetime import tzinfo
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import ClusterFacts, LastEdit
+from ha_report.cluster.software_versions import parse_version
 from ha_report.common.safe_regex import lazy_compile
 from parsers.status.printed_times import read_time
 
@@ -55,6 +56,7 @@ class StatusHeader:
     own_change_us: int | None = None  # the last change of the configuration, if the cluster itself made it
     edit: _Edit | None = None  # the last change, if somebody else made it
     instances: int | None = None  # the number of configured resource instances
+    has_old_count: bool | None = None  # it has the wording of Pacemaker 1.0 and early 1.1
     disabled_instances: int | None = None
     node_count: int | None = None
 
@@ -62,6 +64,11 @@ class StatusHeader:
         """Return the facts about the cluster as a whole."""
         versions = {"pacemaker": self.version} if self.version else {}
         return ClusterFacts(self.name, self.stack, self.dc, self.quorum, versions)
+
+    @property
+    def counts_members(self) -> bool:
+        """Whether `instances` is known to count each member of a group or clone.  Early versions count these as one."""
+        return not self.has_old_count or parse_version(self.version or "") >= (1, 1, 10)
 
     def complete_from(self, other: StatusHeader) -> None:
         """Take over the fields that only another header has."""
@@ -113,6 +120,7 @@ class StatusHeader:
         if "onfigured" in bare:  # cheaper than the regexes, as is the test below
             if counted := _RESOURCE_COUNT.search(bare):
                 self.instances = int(counted[1])
+                self.has_old_count = "Resources configured" in bare
             if counted := _NODE_COUNT.match(bare):
                 self.node_count = int(counted[1])
         if "DISABLED" in bare:

@@ -41,6 +41,7 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     snapshot.is_cut_off = (root.find("resources") or root).is_cut_off
     snapshot.nodes = [_node(node) for node in _section_children(root, "nodes", "node") if node.get("name")]
     snapshot.resources = without_duplicates(_resources(root))
+    snapshot.lists_all_resources = not snapshot.is_cut_off and _lists_each_instance(root, summary)
     snapshot.agents = {state.id: state.agent for state in snapshot.resources if state.agent}
     for node in _section_children(root, "node_attributes", "node"):
         if name := node.get("name"):
@@ -68,6 +69,13 @@ def _flag(element: XmlElement, name: str) -> bool | None:
     """Return the boolean attribute `name` of `element`; None if this version does not print one."""
     value = element.get(name)
     return None if value is None else value.lower() in ("true", "1", "yes")
+
+
+def _lists_each_instance(root: XmlElement, summary: XmlElement) -> bool:
+    """Say whether `root` has as many resource instances as its `summary` counts."""
+    counted = summary.find("resources_configured")
+    listed = {(row.id, row.parent and row.node) for row in _resources(root) if not row.orphaned}
+    return counted is not None and counted.get("number") == str(len(listed))
 
 
 def _update_time(summary: XmlElement, zone: tzinfo) -> int | None:

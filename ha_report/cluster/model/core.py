@@ -361,6 +361,7 @@ class Snapshot:
     unread_resources: list[Source] = field(default_factory=list)  # those of them that may list a resource
     unread_failures: list[Source] = field(default_factory=list)  # those of them that may list a failed action
     is_cut_off: bool = False  # it ends early, so there may be more nodes and resources
+    lists_all_resources: bool = False  # an output of crm_mon that is known to have the stopped resources, too
     may_be_cut_off: bool = False  # it lists only active resources, and nothing follows that list
     unlisted_nodes: int = 0  # how many more nodes its summary counts than it lists
     limited_to: str | None = None  # "node" or "resource", if crm_mon was told to show only one

@@ -170,13 +170,16 @@ def _no_longer_listed(data: ClusterData) -> Iterator[SettingRecord]:
 def _statuses_with_all_failures(data: ClusterData) -> Iterable[PlacedStatus]:
     """Return the last dated status that would list every failure, as a list of at most one.
 
-    Text output may be an excerpt, unless it has the heading of the failed actions or what pcs prints below them.
+    Text output may be an excerpt, unless it has the heading of the failed actions or what pcs prints below them, or
+    lists all resources in a file that holds nothing else.
     """
     whole = []
     for placed in placed_statuses(data):
         status, snapshot = placed.status, placed.status.snapshot
         is_cib_of_series = status.is_cib and snapshot.input_name is None and bool(data.series.earlier)
-        is_whole = snapshot.format == "crm_mon-xml" or is_cib_of_series or snapshot.marks.lists_failures
+        is_saved_output = snapshot.lists_all_resources and snapshot.own_lines is None and not snapshot.undecoded
+        lists_failures = snapshot.marks.lists_failures or is_saved_output
+        is_whole = snapshot.format == "crm_mon-xml" or is_cib_of_series or lists_failures
         if is_whole and status.time_us and not (snapshot.is_cut_off or snapshot.limited_to or snapshot.unread_failures):
             whole.append(placed)
     return whole[-1:]
