@@ -44,7 +44,7 @@ class Store:
 
     @property
     def is_removed(self) -> bool:
-        """Whether the directory is gone, as after `watch off`."""
+        """Whether the directory is gone, as after `watch off --delete-saved`."""
         return not self._writer.is_alive()
 
     def close(self, within_s: float = 2) -> None:

@@ -7,6 +7,7 @@ all nodes for as long as the CIB refers to it.
 import shlex
 from collections.abc import Iterable, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from collectors.collect import this_node
 from collectors.node import login_errors, ssh
@@ -19,12 +20,25 @@ SUDOERS = Path("/etc/sudoers.d/ha-report")  # as in node.sh
 HERE = Path(__file__).parent
 NODE_LIMIT_S = 60
 REFUSED = 69  # the exit status of node.sh when its last line says what the node lacks
+KEPT = "saved files stay"  # its last line when it has removed all but bundles and records
 PRESSURE_FILE = "/proc/pressure/cpu"  # missing or unreadable unless the kernel keeps these figures
 ADD_ALERT = f"""cibadmin --modify --allow-create -o configuration \
 -X '<alerts><alert id="ha-report" path="{HOME}/alert" description="ha-report watch"/></alerts>'"""
 REMOVE_ALERT = (
     """cibadmin --delete --xpath '//alerts/alert[@id="ha-report"]' && cibadmin --delete --xpath '//alerts[not(*)]'"""
 )
+
+
+class Removal(NamedTuple):
+    """What `switch_off` has left."""
+
+    with_saved_files: list[str]  # the nodes that still have bundles or records
+    problems: Mapping[str, str]  # by node
+
+
+def is_on() -> bool:
+    """Return whether automatic collection is installed on this node."""
+    return (HOME / "gather").exists()
 
 
 def switch_on(
@@ -65,10 +79,16 @@ def nodes_without_pressure(access: ssh.Access, nodes: Iterable[str]) -> list[str
     return [node for node, problem in _run_on_nodes(access, nodes, program).items() if problem == answer]
 
 
-def switch_off(access: ssh.Access, nodes: Iterable[str], *, asked: str | None = None) -> Mapping[str, str]:
-    """Remove the alert from the CIB, then the agent and the recorder from all nodes; return the errors by node."""
+def switch_off(
+    access: ssh.Access, nodes: Iterable[str], *, delete_saved: bool = False, asked: str | None = None
+) -> Removal:
+    """Remove the alert from the CIB, then the agent and the recorder from all nodes."""
     _change_cib(access, asked, REMOVE_ALERT)
-    return _run_on_nodes(access, nodes, _program("remove_watch", {}))
+    answers = _run_on_nodes(access, nodes, _program("remove_watch", {"delete_saved": "yes" if delete_saved else ""}))
+    return Removal(
+        with_saved_files=[node for node, answer in answers.items() if answer == KEPT],
+        problems={node: answer for node, answer in answers.items() if answer != KEPT},
+    )
 
 
 def _program(function: str, settings: Mapping[str, str]) -> str:

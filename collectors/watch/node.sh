@@ -1,9 +1,10 @@
 #!/bin/sh
 # Installs and removes automatic collection on a node.  installation.py calls `install_watch` or `remove_watch`, after
 # setting program (the path of ha-report), keep (the number of bundles), options (further ones for `gather`, quoted) and
-# alert (the text of alert.sh).  For `install_recorder` it sets program and unit_text.
+# alert (the text of alert.sh).  For `install_recorder` it sets program and unit_text, and for `remove_watch` delete_saved
+# (yes, or nothing).
 
-: "${program=}" "${keep=}" "${options=}" "${alert=}" "${unit_text=}"
+: "${program=}" "${keep=}" "${options=}" "${alert=}" "${unit_text=}" "${delete_saved=}"
 
 PATH=$PATH:/usr/sbin:/sbin
 home=/var/lib/ha-report
@@ -104,8 +105,18 @@ remove_recorder() {
         rm -f "$unit_file"
         systemctl daemon-reload
     fi </dev/null
+    stop_other_recorder
 }
 
+# Stops a recorder that another init system has started.  The command is that of recorder_service.py.
+stop_other_recorder() {
+    grep -l collectors.recorder.service /proc/[0-9]*/cmdline | while read -r command; do
+        command=${command%/cmdline}
+        case $(tr '\0' ' ' <"$command/cmdline") in *' collectors.recorder.service '*" $home/records ") kill "${command#/proc/}" ;; esac
+    done
+} 2>/dev/null
+
+# Ends with KEPT of installation.py if bundles or records stay.
 remove_watch() {
     [ "$(id -u)" = 0 ] || fail 'only root may remove it'
     rm -f "$sudoers"
@@ -114,5 +125,8 @@ remove_watch() {
         # The number may be another process's by now.
         case $(tr '\0' ' ' <"/proc/$collection/cmdline") in *' watch gather '*) kill "$collection"; sleep 2 ;; esac
     fi 2>/dev/null
-    rm -rf "$home"
+    [ -z "$delete_saved" ] || { rm -rf "$home"; return; }
+    rm -f "$home/alert" "$home/gather" "$home/gathering" "$home/incidents.json" || return
+    rmdir "$home/bundles" "$home/records" "$home" 2>/dev/null
+    [ ! -e "$home" ] || fail 'saved files stay'
 }

@@ -101,7 +101,7 @@ def _not_enabled_error(installed_on: list[str], options: list[str], login: Login
     if installed_on:
         lines += [
             f"{installation.HOME} and {installation.SUDOERS} remain on {', '.join(installed_on)}.",
-            f"To remove them, along with any bundles, run: ha-report watch {shlex.join(['off', *ssh_words])}",
+            f"To remove them, run: {_off_command(login, delete_saved=False)}",
         ]
     return UserError("\n".join(lines))
 
@@ -135,22 +135,35 @@ def run_recorder() -> None:
 
 
 @watch.command(cls=GroupedCommand)
+@click.option("--delete-saved", is_flag=True, help="Also delete the bundles and the recorder's records on all nodes.")
 @with_login
-def off(login: Login) -> None:
-    """Disable automatic collection, and delete all that it saved.
+def off(login: Login, *, delete_saved: bool) -> None:
+    """Disable automatic collection and the recorder on all nodes.
 
-    This removes its files, the bundles, the recorder and its records.
+    The bundles and records stay in /var/lib/ha-report, unless you add --delete-saved.
     """
     with login.with_password() as ready:
         members = _members(ready)
-        problems = installation.switch_off(ready.access, members, asked=login.from_node)
-    for node, problem in problems.items():
+        removal = installation.switch_off(ready.access, members, delete_saved=delete_saved, asked=login.from_node)
+    if done := [node for node in members if node not in removal.problems]:
+        removed = "all its files were" if delete_saved else "its scripts were"
+        click.echo(f"Automatic collection is off, and {removed} removed from {', '.join(done)}.")
+    if removal.with_saved_files:
+        click.echo(
+            f"Saved bundles and records stay in {installation.HOME} on {', '.join(removal.with_saved_files)}.\n"
+            f"To delete them, run: {_off_command(login, delete_saved=True)}"
+        )
+    for node, problem in removal.problems.items():
         click.echo(f"ha-report: {node}: {installation.HOME} is still there: {problem}", err=True)
-    if problems:
-        command = shlex.join(["ha-report", "watch", "off", *login.arguments()])
+    if removal.problems:
+        command = _off_command(login, delete_saved=delete_saved)
         click.echo(f"Automatic collection is off. Once these nodes can be reached, run this again: {command}", err=True)
         sys.exit(PARTIAL)
-    click.echo(f"Automatic collection is off, and its files were removed from {', '.join(members)}.")
+
+
+def _off_command(login: Login, *, delete_saved: bool) -> str:
+    options = ["--delete-saved"] if delete_saved else []
+    return shlex.join(["ha-report", "watch", "off", *options, *login.arguments()])
 
 
 @watch.command("list")
@@ -159,16 +172,14 @@ def list_bundles() -> None:
 
     The oldest comes first. Whether the recorder runs is printed to standard error.
     """
-    records, folder = installation.HOME / RECORDS_FOLDER, installation.HOME / BUNDLES_FOLDER
-    only_records = os.access(records, os.F_OK) and not folder.exists()  # as after `watch record`
-    if only_records or not installation.HOME.is_dir():
-        click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
-    else:
-        bundles = one_bundle_per_incident.bundles_in(folder)
-        click.echo(
-            "\n".join(map(str, bundles)) or "This node has no bundles yet. Other nodes may: run this on each of them."
-        )
-    click.echo(recorder_service.recorder_state(records), err=True)
+    bundles = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES_FOLDER)
+    for bundle in bundles:
+        click.echo(bundle)
+    if not installation.is_on():
+        click.echo("Automatic collection is off. To enable it, run: ha-report watch on", err=bool(bundles))
+    elif not bundles:
+        click.echo("This node has no bundles yet. Other nodes may: run this on each of them.")
+    click.echo(recorder_service.recorder_state(installation.HOME / RECORDS_FOLDER), err=True)
 
 
 @watch.command(hidden=True)
@@ -190,7 +201,7 @@ def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
         raise UserError(reason)
     if (
         not failure
-        or not home.is_dir()
+        or not installation.is_on()
         or not one_bundle_per_incident.begins_incident(home / STATE_FILE, failure, time.time())
     ):
         return

@@ -33,4 +33,4 @@ def test_it_collects_from_all_nodes_and_sets_up_automatic_collection(unpacked):
         unpacked("exec", "node01", "timeout", "--preserve-status", 20, PROGRAM, "watch", "record")
         assert "Z sample " in unpacked("exec", "node01", "cat", "/var/lib/ha-report/records/0000000001.txt")
     finally:
-        unpacked("exec", "node01", PROGRAM, "watch", "off")
+        unpacked("exec", "node01", PROGRAM, "watch", "off", "--delete-saved")

@@ -31,7 +31,7 @@ def watching(pair):
     done = pair.run_on("node01", "watch", "on")
     assert done.returncode == 0, done.stderr
     yield pair, before
-    pair.run_on("node01", "watch", "off")
+    pair.run_on("node01", "watch", "off", "--delete-saved")
     pair("reset")
 
 
@@ -82,7 +82,9 @@ def test_a_failure_gives_one_bundle_and_off_leaves_nothing(watching):
     assert not is_collecting(lab, "node01")
     assert bundles(lab, "node01") == [bundle]
 
-    done = lab.run_on("node02", "watch", "off")
+    assert f"stay in {HOME} on node01." in lab.run_on("node02", "watch", "off").stdout
+    assert bundles(lab, "node01") == [bundle]
+    done = lab.run_on("node02", "watch", "off", "--delete-saved")
     assert done.returncode == 0, done.stderr
     assert "alert" not in lab("exec", "node01", "cibadmin", "--query", "--scope", "configuration")
     assert {node: names_of(lab, node) ^ before[node] for node in NODES} == {"node01": set(), "node02": set()}

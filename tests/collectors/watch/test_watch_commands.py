@@ -27,6 +27,7 @@ def test_an_empty_list_says_whether_it_is_switched_on(home):
         == "Automatic collection is off. To enable it, run: ha-report watch on\n"
     )
     home.mkdir()
+    (home / "gather").touch()
     assert (
         CliRunner().invoke(watch, ["list"]).stdout
         == "This node has no bundles yet. Other nodes may: run this on each of them.\n"
@@ -42,8 +43,9 @@ def test_the_latest_bundle_is_listed_last(home):
 
 
 def test_a_failure_after_it_was_switched_off_collects_nothing(home):
+    (home / "bundles").mkdir(parents=True)
     done = CliRunner().invoke(watch, ["gather"], input="start of r_ip failed on node01\n")
-    assert (done.exit_code, done.output, home.exists()) == (0, "", False)
+    assert (done.exit_code, done.output, list(home.rglob("*"))) == (0, "", [home / "bundles"])
 
 
 def test_a_recorder_alone_is_no_sign_that_nothing_has_failed(home):
