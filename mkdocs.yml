@@ -55,6 +55,7 @@ nav:
           - Options and exit statuses: reference/commands.md
           - reference/status.md
           - reference/bundle.md
+          - reference/destinations.md
           - reference/logins.md
           - reference/lines.md
           - reference/sharing.md

@@ -2,6 +2,7 @@
 
 import getpass
 import os
+import re
 
 from collectors.node.machine_items import SERVICE_CONFIG
 from ha_report.files.bundle_format import Manifest
@@ -46,6 +47,13 @@ def description(manifest: Manifest) -> str:
         traces=_traces_note(manifest),
         missing="".join(f"  missing: {line}\n" for line in missing),
     )
+
+
+def is_filled_in(text: str) -> bool:
+    """Return whether description.txt is more than the blank form and the indented list of what was collected."""
+    form = TEMPLATE.partition("  window:")[0]
+    blank = ".*".join(map(re.escape, re.split(r"\{\w+\}", form)))
+    return not re.fullmatch(rf"{blank}(?:  .*\n)*", text)
 
 
 def _service_config_note(manifest: Manifest) -> str:

@@ -13,6 +13,7 @@ from pathlib import Path
 from stat import S_ISREG
 from typing import NamedTuple
 
+from ha_report.files.reservation import is_lock_file
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
 
 _MAX_DEPTH = 8  # directory levels of an archive that are searched for a bundle
@@ -117,7 +118,7 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         closed = {path.name for path in paths if is_closed_folder(path) and not path.is_symlink()}
         folders[:] = sorted(set(folders) - closed)
         enclosing.update((f"{folder}{name}/", bundles) for name in folders)
-        yield from ((folder + name, bundles) for name in sorted(files))
+        yield from ((folder + name, bundles) for name in sorted(files) if not is_lock_file(name))
         yield from ((f"{folder}{name}/", bundles) for name in sorted(closed))
 
 

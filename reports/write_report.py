@@ -7,7 +7,7 @@ from tempfile import TemporaryFile
 from typing import IO, Any, NamedTuple
 
 from ha_report.files.destination import write_private
-from ha_report.files.postmortem_draft import marked_as_draft
+from ha_report.files.edited_texts import marked_as_draft, with_ticket_checksum
 from reports.content.report_data import Report
 from reports.exports import events_csv, report_json
 from reports.html import page
@@ -42,7 +42,8 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     report = contents.report
     json_fields = report_json.encoded_fields(report)
     write_private(folder / "events.csv", events_csv.render(contents.events))
-    write_private(folder / "report.md", ticket.render(report, language))
+    markdown = ticket.render(report, language)
+    write_private(folder / "report.md", markdown)
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
     # The page holds the events of both files again.  Reading them back is faster than encoding them, and needs no memory.
     with (
@@ -54,7 +55,7 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
         text = page.render(
             report, language, _parts_of(as_csv), json_fields, contents.logs, json_timeline=_parts_of(timeline)
         )
-    write_private(folder / "index.html", text)
+    write_private(folder / "index.html", with_ticket_checksum(text, markdown))
 
 
 def _parts_of(file: IO[str]) -> Iterator[str]:

@@ -2,10 +2,12 @@
 
 import os
 from collections.abc import Callable, Iterator
+from itertools import filterfalse
 from pathlib import Path
 from stat import S_ISLNK, S_ISREG
 
 from collectors.redaction.mask_file import BLOCK
+from ha_report.files.reservation import is_lock_file
 
 HEAD_BYTES = 16  # bytes needed to detect compression and archives
 UNREADABLE = "it could not be read"
@@ -47,7 +49,7 @@ def files_of(
     for directory, folders, names in os.walk(source, onerror=report_folder):
         folders.sort()
         links = [name for name in folders if Path(directory, name).is_symlink()]
-        for name in sorted([*names, *links]):
+        for name in sorted([*filterfalse(is_lock_file, names), *links]):
             path = Path(directory, name)
             try:
                 mode = path.lstat().st_mode

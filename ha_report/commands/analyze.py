@@ -10,13 +10,14 @@ from collectors.archives.limits import UnpackLimits
 from ha_report.answer.subject import Question
 from ha_report.cluster.cluster_data import ALL_TIMES, Window
 from ha_report.cluster.requested_window import AskedWindow
-from ha_report.commands import edited_postmortem, options
+from ha_report.commands import kept_edits, options
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.page_contents import page_contents_text
 from ha_report.commands.progress import progress_bar
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import REPORT_FILES, refuse_links, refuse_sources, write_atomically
+from ha_report.files.reservation import reserved
 from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.incidents.choice import chosen_incident
 from ha_report.masking.mask import Mask
@@ -110,6 +111,7 @@ def write_report(
     logs: str = "incidents",
 ) -> None:
     """Read `sources`, write the report into `dest`, and print the state, the headline, and where it is."""
+    click.get_current_context().with_resource(reserved(dest, _pseudonym_map_path(dest) if anonymize else None))
     check_destination(dest, force=force)
     refuse_sources([dest / name for name in REPORT_FILES], sources)
     pseudonyms = _pseudonyms_for(dest, force=force) if anonymize else None
@@ -124,7 +126,7 @@ def write_report(
         contents = report_on(data, mask, Question(chosen), logs=logs)
         progress.writing()
         if force:
-            edited_postmortem.save_beside(dest)
+            kept_edits.save_beside(dest)
         page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))

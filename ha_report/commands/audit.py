@@ -21,6 +21,7 @@ from ha_report.common.phrases import shortened
 from ha_report.common.translation import Phrase
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, refuse_sources, temporary_folder, write_page
+from ha_report.files.reservation import reserved
 from ha_report.masking.mask import Mask
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.audit import Audit, FenceTrial, FenceTrialResult
@@ -178,6 +179,7 @@ def _query_fence_devices(data: ClusterData, login: Login) -> list[FenceTrial]:
 def _writable_page_path(dest: Path, sources: Sequence[str | Path], *, force: bool) -> Path:
     page = dest / "audit.html" if dest.is_dir() else dest
     refuse_links(dest, page)
+    click.get_current_context().with_resource(reserved(page))
     refuse_sources([page], sources)
     if page.exists() and not force:
         raise DestinationExists(f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force.")

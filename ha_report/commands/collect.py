@@ -11,7 +11,6 @@ import click
 
 from collectors import retry_merge
 from collectors.archives import destination
-from collectors.archives.reservation import reserved
 from collectors.collect import CollectionRun
 from collectors.description import description
 from collectors.node.program import program
@@ -35,6 +34,7 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import Manifest
 from ha_report.files.destination import REPORT_FILES, write_private
 from ha_report.files.interrupts import on_interrupt
+from ha_report.files.reservation import reserved
 lazy from ha_report.commands.collect_result import finish
 lazy from ha_report.commands.load_ahead import load_diagnosis
 lazy from ha_report.commands.try_addresses import tries_on_cluster
@@ -131,7 +131,7 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login, 
         limits=limits,
         earlier_files=_address_tries(job, login) if options.try_addresses else {},
     )
-    with reserved(job.dest), destination.staging(job.dest) as scratch, on_interrupt(collection.stop):
+    with reserved(*_results_of(job)), destination.staging(job.dest) as scratch, on_interrupt(collection.stop):
         if not options.retry:  # another run may have finished while the nodes were looked up
             check_destination(options, job.dest)
         folder = scratch / "bundle"
@@ -146,6 +146,11 @@ def _collect_from_nodes(options: CollectOptions, job: CollectJob, login: Login, 
             folder = _write_anonymized_copy(redactor, scratch, folder, job)
         _load_finish()(options, folder, job.dest, job.manifest)
     return job.manifest
+
+
+def _results_of(job: CollectJob) -> tuple[Path | None, ...]:
+    archive = destination.archive_of(job.dest, job.options.archive) if job.options.archive else None
+    return job.dest, archive, pseudonym_map_path(job.dest) if job.options.anonymize else None
 
 
 def _address_tries(job: CollectJob, login: Login) -> Mapping[str, Mapping[str, bytes]]:

@@ -9,7 +9,7 @@ import click
 
 from collectors.archives import destination
 from collectors.archives.pack import BackgroundPacker
-from ha_report.commands import edited_postmortem
+from ha_report.commands import kept_edits
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.options import terminal
 from ha_report.commands.page_contents import page_contents_text
@@ -66,11 +66,12 @@ def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest
 
 
 def _move_into_place(options: CollectOptions, folder: Path, dest: Path) -> None:
-    # Only now, as somebody may have edited the postmortem during the collection.
+    # Only now, as somebody may have edited a text during the collection.
     if options.retry and not options.anonymize:
-        edited_postmortem.carry_over(dest, folder)
+        kept_edits.carry_over(dest, folder)
     else:
-        edited_postmortem.save_beside(dest)
+        kept_edits.save_beside(dest)
+        kept_edits.save_description(dest)
     destination.move_into_place(folder, dest)
 
 

@@ -16,6 +16,7 @@ from ha_report.commands.screen import wants_colour
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, refuse_sources, write_page
+from ha_report.files.reservation import reserved
 from ha_report.masking.mask import Mask
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.compare import compare
@@ -49,6 +50,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     """  # noqa: D301 - click needs a literal backspace
     names = _page_paths(dest) if dest else []
     refuse_links(dest, *names)
+    click.get_current_context().with_resource(reserved(*names))
     refuse_sources(names, (before, after))
     pages = names if force else _unused_paths(names)
     difference, problems = _compare_sources(before, after, zone, redact=redact)

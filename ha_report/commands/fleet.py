@@ -20,6 +20,7 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.common.times import instant
 from ha_report.errors import UserError
+from ha_report.files.reservation import reserved
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require_packages
@@ -300,6 +301,7 @@ def report(
     ha-report fleet report index -o fleet
     """  # noqa: D301 - click needs a literal backspace
     say = (lambda _line: None) if quiet else (lambda line: click.echo(line, err=True))
+    click.get_current_context().with_resource(reserved(dest))
     page = write_fleet_report(
         folder,
         dest,

@@ -24,6 +24,7 @@ from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.source_path import SourcePath
 from ha_report.errors import PARTIAL, DestinationExists, NothingToRead, UserError
 from ha_report.files.destination import REPORT_FILES, refuse_links, temporary_folder, write_atomically
+from ha_report.files.reservation import reserved
 from reports.text.control_characters import one_line
 lazy from ha_report.masking.file_forms import read_form
 
@@ -66,6 +67,7 @@ def redact(
     ha-report redact /var/log/pacemaker/pacemaker.log clean.log
     """  # noqa: D301 - click needs a literal backspace
     pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words)) if anonymize or hidden_words else None
+    click.get_current_context().with_resource(reserved(out, pseudonym_map_path(out) if pseudonyms else None))
     _refuse_existing_output(out, pseudonyms)
     _refuse_unreadable(source)
     try:
@@ -178,7 +180,7 @@ def _refuse_existing_output(out: Path, pseudonyms: Pseudonyms | None) -> None:
 
 def pseudonym_map_path(out: Path) -> Path:
     """Return the path of the pseudonym map, which is outside the bundle so that it is not shared with it."""
-    return out.with_name(out.name.removesuffix(_archive_suffix(out)) + MAP_SUFFIX)
+    return out.parent / (out.name.removesuffix(_archive_suffix(out)) + MAP_SUFFIX)
 
 
 def _archive_suffix(out: Path) -> str:

@@ -26,6 +26,7 @@ from ha_report.common.processes import cores
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import temporary_folder, write_private
+from ha_report.files.reservation import reserved
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.choice import chosen_incident
 from ha_report.logs.reader.line_times import overlaps
@@ -101,7 +102,7 @@ class _Analysed(NamedTuple):
 @click.option("--keep", "kept_words", multiple=True, metavar="WORD",
               help="Do not replace WORD, in any case; can be repeated. Secrets are masked all the same.")  # fmt: skip
 @options.logs
-@click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist.")
+@click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist; an edited text is saved.")
 @options.quiet
 @with_knowledge
 def share(
@@ -138,6 +139,7 @@ def share(
     if both := {word.lower() for word in kept_words} & {word.lower() for word in hidden_words}:
         raise click.UsageError(f"{min(both)!r} is given to both --keep and --hide.")
     files = result_paths(output)
+    click.get_current_context().with_resource(reserved(*files))
     check_destination(files, sources, force=force)
     _check_writable(files.archive)
     roots: list[tuple[Path, str]] = []

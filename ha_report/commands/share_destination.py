@@ -1,5 +1,6 @@
 """Names the three files of `share`, and writes either all of them or none."""
 
+import json
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -10,9 +11,11 @@ import click
 from collectors.archives import pack
 from collectors.archives.destination import staging
 from ha_report.commands.analyze import ARCHIVE_SUFFIXES
+from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.redact import MAP_SUFFIX
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_private
+from ha_report.files.edited_texts import checksum, copy_beside, differs_from_record
 from ha_report.files.interrupts import uninterrupted
 
 DEFAULT_NAME = "bug-report"  # says nothing of the site
@@ -64,11 +67,14 @@ def check_destination(files: ResultPaths, sources: Sequence[str], *, force: bool
 
 
 def write_shared_files(files: ResultPaths, bundle: Path, text: str, pseudonym_map: str) -> None:
-    """Pack `bundle` and write the two texts, all readable only by their owner."""
+    """Pack `bundle` and write the two texts, all readable only by their owner.  An edited text is saved first."""
+    recorded = json.loads(pseudonym_map) | {"text_checksum": checksum(text.encode())}
     with staging(files.archive) as folder:
         pack.pack(bundle, folder / files.archive.name)
         write_private(folder / files.text.name, text)
-        write_private(folder / files.pseudonym_map.name, pseudonym_map)
+        write_private(folder / files.pseudonym_map.name, json.dumps(recorded, indent=1) + "\n")
+        if differs_from_record(files.text, files.pseudonym_map):
+            print_problems([copy_beside(files.text, files.text.with_name(files.name), "edited")])
         with uninterrupted():
             _move_all(files, folder)
 

@@ -36,6 +36,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import CHECK_FAILED, UserError
 from ha_report.files.bundle_format import ADDRESS_TRIES_FILE, DATABASES_FILE
 from ha_report.files.destination import temporary_folder
+from ha_report.files.reservation import reserved
 from ha_report.incidents.choice import chosen_incident
 from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask
@@ -101,7 +102,8 @@ def status(
         raise click.UsageError("Give --try-addresses or --no-check-addresses, not both.")
     options.window_of(begin, None, None)
     if archive:
-        status_saving.check_destination(archive)
+        status_saving.check_destination(archive)  # first, as no directory is made; the file is never replaced
+        click.get_current_context().with_resource(reserved(archive))
     asked = Scope(begin, ask_databases=ask_databases and form == "text")
     look = Look(try_addresses or (check_addresses and form == "text"), try_addresses, asked.ask_databases)
     with ExitStack() as stack:

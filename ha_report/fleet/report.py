@@ -8,7 +8,7 @@ from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import REPORT_FILES, NoTemporaryDirectory, exchange, refuse_links, write_private
-from ha_report.files.postmortem_draft import POSTMORTEM, copy_beside, is_edited
+from ha_report.files.edited_texts import copy_beside, edited_texts_in
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.report_page import MAX_ROWS, SCHEMA, FleetPage, WorstCluster, as_json, page_of, render
 from ha_report.fleet.run_query import Filters
@@ -49,8 +49,8 @@ def write_fleet_report(
             page = Mask()(page)  # an earlier version may have written the index
             write_private(folder / "index.html", render(page, version))
             write_private(folder / MARKER, as_json(page, version))
-            for postmortem in filter(is_edited, sorted(dest.glob(f"clusters/*/{POSTMORTEM}"))):
-                warn(copy_beside(postmortem, dest))
+            for text in [*edited_texts_in(report) for report in sorted(dest.glob("clusters/*"))]:
+                warn(copy_beside(text, dest))
             exchange(folder, dest) if dest.exists() else folder.rename(dest)
     except OSError as error:
         raise write_error(dest, error) from error

@@ -16,7 +16,7 @@ import jsonschema
 import pytest
 from selenium.webdriver.common.by import By
 
-from ha_report.files.postmortem_draft import marked_as_draft
+from ha_report.files.edited_texts import marked_as_draft
 from ha_report.results.command import Command
 from ha_report.results.step import Step
 from tests.browser.copies import CATCH, file_next_to

@@ -1,14 +1,17 @@
 """`collect` destroys neither what a person has written nor another run's bundle, and old scripts still run."""
 
 import tarfile
+from datetime import UTC, datetime
 
 import pytest
 
-from collectors.archives.reservation import reserved
+from collectors.description import description
 from ha_report.commands import collect as command
-from ha_report.commands import edited_postmortem
+from ha_report.commands import kept_edits
 from ha_report.errors import DestinationExists
-from ha_report.files.postmortem_draft import marked_as_draft
+from ha_report.files.bundle_format import Manifest, NodeRecord
+from ha_report.files.edited_texts import marked_as_draft
+from ha_report.files.reservation import reserved
 from tests.collectors.collecting import nodes_of
 
 NOTE = "Customers could not order.\n"
@@ -24,7 +27,7 @@ def bundles(tmp_path):
 
 
 def test_an_untouched_draft_gives_way_to_the_new_one(bundles, capsys):
-    edited_postmortem.carry_over(*bundles)
+    kept_edits.carry_over(*bundles)
     assert (bundles[1] / "postmortem.md").read_text().startswith("# Draft of new\n")
     assert not capsys.readouterr().err
 
@@ -37,7 +40,7 @@ def test_an_untouched_draft_gives_way_to_the_new_one(bundles, capsys):
 def test_any_edit_is_kept(bundles, edit, capsys):
     old, new = (folder / "postmortem.md" for folder in bundles)
     old.write_text(edit(old.read_text()))
-    edited_postmortem.carry_over(*bundles)
+    kept_edits.carry_over(*bundles)
     assert new.read_text() == old.read_text()
     assert "so it was kept" in capsys.readouterr().err
 
@@ -45,7 +48,7 @@ def test_any_edit_is_kept(bundles, edit, capsys):
 def test_an_edit_is_kept_outside_an_anonymized_bundle(bundles, tmp_path):
     (bundles[0] / "postmortem.md").write_text(NOTE)
     (tmp_path / "incident.postmortem-1.md").write_text("earlier")
-    edited_postmortem.save_beside(bundles[0])
+    kept_edits.save_beside(bundles[0])
     assert NOTE not in (bundles[1] / "postmortem.md").read_text()
     assert [path.read_text() for path in sorted(tmp_path.glob("*.md"))] == ["earlier", NOTE]
 
@@ -64,6 +67,23 @@ def test_a_retry_keeps_the_edited_postmortem_in_the_bundle_and_its_archive(colle
     assert postmortem.read_text() == edited
     with tarfile.open(collect.here / "x.tar.xz") as archive:
         assert archive.extractfile("x/postmortem.md").read().decode() == edited
+
+
+@pytest.mark.parametrize("old", ["[...]\n", "[short problem description]", "Please", "  cluster:"])
+def test_a_description_is_saved_only_if_it_was_filled_in(tmp_path, old):
+    now = datetime.now(UTC)
+    blank = description(Manifest("1", None, now, now, now, nodes=[NodeRecord("node01")]))
+    (tmp_path / "x").mkdir()
+    for text in (blank, blank.replace(old, NOTE + old)):
+        (tmp_path / "x/description.txt").write_text(text)
+        kept_edits.save_description(tmp_path / "x")
+    assert [path.read_text() for path in tmp_path.glob("x.description-*.txt")] == [text]
+
+
+def test_a_retry_saves_an_edited_ticket_beside_the_bundle(bundles, tmp_path):
+    (bundles[0] / "report.md").write_text(NOTE)
+    kept_edits.carry_over(*bundles)
+    assert (tmp_path / "incident.report-1.md").read_text() == NOTE
 
 
 def test_a_destination_is_reserved_only_while_a_run_writes_it(tmp_path):

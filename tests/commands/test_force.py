@@ -10,7 +10,8 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.errors import DestinationExists
-from ha_report.files.postmortem_draft import is_edited, marked_as_draft
+from ha_report.files.edited_texts import is_edited, marked_as_draft
+from ha_report.files.reservation import reserved
 from ha_report.fleet.report import check_destination as check_fleet_destination
 from ha_report.fleet.report_page import SCHEMA
 from tests.fleet.indexing import index
@@ -40,6 +41,65 @@ def test_an_edited_postmortem_is_saved_and_a_mere_draft_is_not():
     assert "saved as out.postmortem-1.md" in run("analyze", "bundle", "-o", "out", "-Z").stderr
     assert Path("out.postmortem-1.md").read_text() == edited
     assert NOTE not in Path("out/postmortem.md").read_text()
+
+
+@pytest.mark.parametrize(
+    ("command", "text", "copy"),
+    [("analyze", "out/report.md", "out.report-1.md"), ("share", "out.txt", "out.edited-1.txt")],
+)
+def test_a_text_for_pasting_is_saved_only_if_it_was_edited(command, text, copy):
+    words = command, "bundle/pacemaker.log", "-o", "out", "-Z", "-q"
+    run(*words)
+    assert "edited" not in run(*words).stderr
+    assert not Path(copy).exists()
+    edited = NOTE + Path(text).read_text()
+    Path(text).write_text(edited)
+    assert f"saved as {copy}" in run(*words).stderr
+    assert Path(copy).read_text() == edited
+    assert NOTE not in Path(text).read_text()
+
+
+def test_a_text_whose_checksum_is_gone_is_saved():
+    run("analyze", "bundle", "-o", "out")
+    Path("out/index.html").unlink()
+    assert "saved as out.report-1.md" in run("analyze", "bundle", "-o", "out", "-Z").stderr
+
+
+@pytest.mark.parametrize(
+    ("words", "taken"),
+    [
+        ("analyze bundle -o out -Z", "out"),
+        ("analyze bundle -o out --anonymize", "out.map.json"),
+        ("demo out", "out"),
+        ("share bundle -o out -Z", "out.tar.gz"),
+        ("share bundle -o out", "out.map.json"),
+        ("redact bundle out.tar.gz", "out.tar.gz"),
+        ("redact bundle out.tar.xz --anonymize", "out.map.json"),
+        ("audit bundle -o out.html", "out.html"),
+        ("diff bundle bundle -o out", "out.html"),
+        ("fleet report index -o out", "out"),
+    ],
+)
+def test_no_command_writes_what_another_run_is_writing(words, taken):
+    with reserved(Path(taken)):
+        done = run(*words.split())
+    assert (done.exit_code, f"Another run of ha-report is writing {taken}." in done.stderr) == (1, True)
+    assert list(Path().iterdir()) == [Path("bundle")]
+
+
+def test_a_directory_is_reserved_even_if_nothing_can_be_put_beside_it(monkeypatch):
+    monkeypatch.setattr(os, "access", lambda *_: False)  # root may write anywhere
+    with reserved(Path("bundle")):
+        assert list(Path().iterdir()) == [Path("bundle")]
+        with pytest.raises(DestinationExists, match="Another run"), reserved(Path("bundle")):
+            pass
+
+
+def test_a_reservation_inside_the_source_is_no_input():
+    run("analyze", "bundle", "-o", "bundle/out")
+    assert ".lock" not in Path("bundle/out/report.json").read_text()
+    run("redact", "bundle", "bundle/clean")
+    assert not list(Path().rglob("*.lock"))
 
 
 def test_the_draft_of_an_earlier_release_is_recognised():

@@ -247,7 +247,8 @@ def test_a_file_is_replaced_only_with_force(existing):
     refused = run("share", written("messages", FAILURE))
     assert (refused.exit_code, Path(existing).read_text()) == (1, "mine")
     assert sorted(path.name for path in Path().iterdir()) == [existing, "messages"]
-    assert run("share", "messages", "--force", "--quiet").output == ""
+    said = run("share", "messages", "--force", "--quiet").output
+    assert "saved as bug-report.edited-1.txt" in said if existing.endswith(".txt") else said == ""
     assert Path(existing).read_bytes() != b"mine"
 
 
@@ -264,7 +265,8 @@ def test_a_failure_at_the_last_step_leaves_the_earlier_files(monkeypatch):
     monkeypatch.setattr(Path, "rename", fail_for_the_new_map)
     assert run("share", written("messages", FAILURE), "-Z").exit_code == 1
     assert {path.name: path.read_text() for path in Path().iterdir()} == dict.fromkeys(RESULTS, "mine") | {
-        "messages": FAILURE
+        "messages": FAILURE,
+        "bug-report.edited-1.txt": "mine",
     }
 
 

@@ -62,6 +62,7 @@ def test_without_a_failure_the_program_is_only_checked(program):
 
 def test_the_program_gets_the_verdict_on_the_new_bundle(program, tmp_path, monkeypatch):
     monkeypatch.setattr(installation, "HOME", tmp_path)
+    (tmp_path / "gather").touch()
     monkeypatch.setattr(watch, "SETTLE_S", 0)
     monkeypatch.setattr(watch, "_collect_bundle", lambda dest, **_: shutil.copytree(demo.path("nic"), dest))
     monkeypatch.setattr(os, "nice", int)
@@ -76,6 +77,7 @@ def test_the_program_gets_the_verdict_on_the_new_bundle(program, tmp_path, monke
 def test_an_automatic_collection_can_leave_out_the_traces(options, tmp_path, monkeypatch):
     passed = []
     monkeypatch.setattr(installation, "HOME", tmp_path)
+    (tmp_path / "gather").touch()
     monkeypatch.setattr(watch, "SETTLE_S", 0)
     monkeypatch.setattr(watch.collect, "main", lambda arguments, _name, **_: passed.extend(arguments))
     monkeypatch.setattr(os, "nice", int)
