@@ -5,6 +5,7 @@ from importlib import import_module
 from itertools import pairwise
 from typing import Any
 lazy from difflib import get_close_matches
+lazy from pathlib import Path
 
 import click
 lazy from click.shell_completion import CompletionItem
@@ -12,7 +13,6 @@ lazy from click.shell_completion import CompletionItem
 from ha_report import __version__, demo
 from ha_report.commands.screen import has_piped_input
 lazy from ha_report.commands.help_groups import write_groups
-lazy from ha_report.commands.show import show
 lazy from reports.exports.nagios_and_prometheus import PluginStatus, plugin_line, unknown_status_metrics
 
 # The summaries are repeated here because importing all commands would make --help ten times slower.
@@ -58,7 +58,7 @@ With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 
 
 _GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
-# `ha-report list` showed a path of that name before there was such a command, and still does.
+# A bare `ha-report list` showed a path of that name before there was such a command, and still does.
 _YIELD_TO_PATHS = frozenset({"lines", "list", "share", "status"})
 _HINTS = {
     "help": " For help, run 'ha-report --help' or 'ha-report COMMAND --help'.",
@@ -74,7 +74,7 @@ def _means_show(arguments: list[str]) -> bool:
     if first in _GLOBAL_OPTIONS or not (COMMANDS.keys() - _YIELD_TO_PATHS).isdisjoint(arguments):
         return False
     if first in _YIELD_TO_PATHS:
-        return os.path.lexists(first) and _is_valid_for_show(arguments)
+        return len(arguments) == 1 and _has_content(Path(first)) and not has_piped_input()
     if first.startswith("-"):
         return "-" in arguments or any(map(_is_source, arguments)) or has_piped_input()
     return _is_source(first)
@@ -84,13 +84,9 @@ def _is_source(argument: str) -> bool:
     return argument.startswith(demo.PREFIX) or os.path.lexists(argument)
 
 
-def _is_valid_for_show(arguments: list[str]) -> bool:
-    """Return whether `show` has all options of a command line; asking for help means the command."""
-    try:
-        show.make_context("show", [*arguments], help_option_names=[]).close()
-    except click.UsageError:
-        return False
-    return True
+def _has_content(path: Path) -> bool:
+    """Return whether a path is more than the empty file that `ha-report status >status` begins with."""
+    return path.is_dir() or (path.is_file() and path.stat().st_size > 0)
 
 
 class _Commands(click.Group):

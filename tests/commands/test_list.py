@@ -102,10 +102,17 @@ def test_a_wrong_choice_is_refused_in_one_line(choice):
 def test_a_path_named_like_a_newer_command_is_still_shown(name, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / name).write_text(result(0, "start", "error"))
-    text = run(name, "--brief").output
+    text = run(name).output
     assert "Showing the path" in text
     assert "web could not start" in text
     assert f" {name} [OPTIONS]" in run(name, "--help").output
+
+
+def test_a_path_named_list_does_not_replace_the_command_that_has_input(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "list").write_text("buy milk\n")
+    assert "Downtime" in run("list", MORNING).stdout
+    assert "Showing the path" not in run("list", "--format", "csv", MORNING).output
 
 
 def test_a_quiet_log_has_no_incident(incidents, tmp_path):
