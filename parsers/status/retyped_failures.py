@@ -12,6 +12,11 @@ SUBJECT = lazy_compile(
     r"(?:_(?P<interval>\d{1,15}))?(?![\w-])"
 )
 _NODE = lazy_compile(r"(?:\bnode ?= ?|^(?: failed| timed out)? on (?:node )?)([\w.-]*\w)")
+# Prose has these before an operation: "the start failed on node02".
+_NO_NAMES = frozenset(
+    {"a", "the", "this", "that", "its", "my", "our", "each", "every", "no", "one", "another", "first", "second", "last", "next",
+     "and", "but", "then", "also", "to", "not", "cannot", "failed", "resource", "service", "cluster"}
+)  # fmt: skip
 _RC = lazy_compile(r"\brc ?[=:]? ?(\d{1,3})\b|\((\d{1,3})\)")
 _RESULT = lazy_compile(
     r"(?i)\b(?:not (?:running|installed|configured)|invalid parameter|insufficient privileges|unknown error)\b"
@@ -24,15 +29,18 @@ _REASON = lazy_compile(r"exit-?reason='([^']*)'?")
 def read_retyped(text: str, resources: set[str]) -> FailedAction | None:
     """Return the failure in the line `text`, such as "web start failed on node01, rc=1"; None for other text.
 
-    The line must begin with a whole operation key, or with one of the known `resources` and an operation. It must also
-    give a result other than success, or say "timed out".
+    The line must begin with a resource and an operation, and give a result other than success, or say "timed out".
+    Unless it has a whole operation key, or one of the known `resources`, it must also name the node.
     """
     subject = SUBJECT.match(text)
-    if subject is None or not (subject["interval"] or subject["resource"] in resources):
+    if subject is None:
         return None
     reason = _REASON.search(text, 0, _MAX_LENGTH)
     rest = _REASON.sub("", text[subject.end() : _MAX_LENGTH])
     node, number, result, timeout = (each.search(rest) for each in (_NODE, _RC, _RESULT, _TIMEOUT))
+    is_known = subject["interval"] or subject["resource"] in resources
+    if not is_known and (node is None or subject["resource"].lower() in _NO_NAMES):
+        return None
     rc_text = result[0] if result else None
     rc = int(number[1] or number[2]) if number else rc_of(rc_text)
     if not (rc or timeout):

@@ -48,6 +48,7 @@ def test_a_resource_an_operation_and_a_result_are_enough(line, expected, tmp_pat
         "* data_fs monitor on elm: no error",
         "* data_fs start failed on elm, error log is empty",
         "none of the starts worked",
+        "The start failed on elm: not installed",
     ],
 )
 def test_other_text_is_quoted_and_is_no_all_clear(line, tmp_path):
@@ -69,3 +70,11 @@ def test_the_quotation_is_masked(tmp_path):
 @pytest.mark.parametrize("line", ["", "  none", "No failed actions", "[root@oak ~]# exit"])
 def test_an_empty_list_has_no_failure(line, tmp_path):
     assert "No failure is listed" in shown(tmp_path, line)
+
+
+@pytest.mark.parametrize("above", ["Failed Actions:\n", STATUS], ids=["alone", "below a status that omits it"])
+def test_the_resource_need_not_be_listed(above, tmp_path):
+    (tmp_path / "paste.txt").write_text(f"{above}web start failed on elm: not installed\n")
+    screen = unwrapped(printed("show", tmp_path))
+    assert "web could not start on elm" in screen
+    assert "not understood" not in screen
