@@ -25,6 +25,7 @@ from ha_report.incidents.claim_subjects import (
 )
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
+from ha_report.knowledge.model import Symptom
 from ha_report.results.claim import Tested, Topic
 from ha_report.results.finding import Finding
 
@@ -93,8 +94,11 @@ def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
 
 
 def covered_message_edges(claims: Claims) -> Iterator[Edge]:
-    """Yield an edge to each claim about a daemon's message that an error quotes or is known to cause."""
-    follows = {symptom.id: symptom.follows for symptom in daemon_symptoms()}
+    """Yield an edge to each claim about a daemon's message that an error quotes or is known to cause.
+
+    A quotation does not replace a site's symptom, which has its own cause and remedy.
+    """
+    symptoms = {symptom.id: symptom for symptom in daemon_symptoms()}
     errors = {
         number: finding
         for number, finding in claims.items()
@@ -102,16 +106,17 @@ def covered_message_edges(claims: Claims) -> Iterator[Edge]:
     }
     for target, message in claims.items():
         if message.claim.topic == Topic.MESSAGE and message.symptom:
-            causes = follows[message.symptom]
-            source = next((number for number, error in errors.items() if _covers(error, message, causes)), None)
+            symptom = symptoms[message.symptom]
+            source = next((number for number, error in errors.items() if _covers(error, message, symptom)), None)
             if source is not None:
                 yield Edge(source, Relation.COVERS, target)
 
 
-def _covers(error: Finding, message: Finding, causes: tuple[str, ...]) -> bool:
-    if message.evidence and any(_is_same_message(message.evidence[0], line) for line in error.evidence):
+def _covers(error: Finding, message: Finding, symptom: Symptom) -> bool:
+    is_quoted = message.evidence and any(_is_same_message(message.evidence[0], line) for line in error.evidence)
+    if is_quoted and (error.symptom == symptom.id or not symptom.is_site_specific):
         return True
-    if not any(fnmatchcase(error.rule, pattern) for pattern in causes):
+    if not any(fnmatchcase(error.rule, pattern) for pattern in symptom.follows):
         return False
     if not (error.time and message.time):
         return not are_of_different_incidents(error, message)

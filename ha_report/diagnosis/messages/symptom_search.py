@@ -24,9 +24,11 @@ from ha_report.diagnosis.messages.service_endings import signal_cause, was_ended
 from ha_report.diagnosis.symptom_match import (
     FoundSymptom,
     classify_message,
+    has_usable_values,
     names_other_unit,
     searchable_text,
     symptom_in_messages,
+    values_in,
 )
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.evidence.statements import is_clients_complaint
@@ -35,6 +37,7 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.nodes.fence_agent_messages import fence_agent_text
 from ha_report.history.operations.failure_wording import reported_reason
 from ha_report.history.operations.model import Failure
+from ha_report.knowledge.base import active_site
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_ONE_AGENT, CLUSTER_DAEMONS, Symptom
 from ha_report.logs.lines.message_form import LogLevel, without_varying_numbers
@@ -65,6 +68,8 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
     if trouble.agent is None and trouble.failure is None:
         return None
     symptom_match = _first_with_cause(_agent_symptoms(data, trouble))
+    if own := _site_program_symptom(data, trouble, symptom_match):
+        return own
     if stated := _stated_by_replicas(data, trouble, symptom_match) or _wait_symptom(data, trouble):
         return stated
     if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
@@ -84,6 +89,18 @@ def symptom_for(data: ClusterData, trouble: Trouble) -> FoundSymptom | None:
         symptom_match = _pasted_symptom(data, trouble) or symptom_match
     if symptom_match is None or symptom_match.symptom.waits or symptom_match.is_from_service or not trouble.timed_out:
         return symptom_match
+    return None
+
+
+def _site_program_symptom(data: ClusterData, trouble: Trouble, of_agent: FoundSymptom | None) -> FoundSymptom | None:
+    """Return the site's symptom for the program that wrote the deciding line, unless the agent already names a cause."""
+    rows = [row for row in active_site().symptoms if row.programs]
+    if not rows or (of_agent and not of_agent.symptom.restates) or (line := deciding_line(data, trouble)) is None:
+        return None
+    message = searchable_text(data.fields_of(line.text).message)
+    for row in rows:
+        if line.speaker in row.programs and (match := row.search(message)) and has_usable_values(row, match):
+            return FoundSymptom(row, values_in(match), agent_known=True, message=message, is_from_service=True)
     return None
 
 
