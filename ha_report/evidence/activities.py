@@ -23,6 +23,7 @@ from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
+    failed_starts,
     finished_unit_in,
     may_report_job,
     unit_job_in,
@@ -142,11 +143,13 @@ def activity_of_change(change: Change) -> Activity:
 def _logged_activities(data: ClusterData, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
-    for message in _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - LONGEST_JOB), end_us)):
+    messages = _messages_of_jobs(data, node, TimeRange(max(since_us, end_us - LONGEST_JOB), end_us))
+    failed = failed_starts(messages)
+    for message in messages:
         finished = finished_unit_in(message)
         if finished and (job := latest_by_name.get(program_stem(finished))) and job.end_us is None:
             job.end_us = message.second_us
-        elif activity := _activity_started_by(message):
+        elif activity := _activity_started_by(message, has_failed=message.source in failed):
             if activity.name not in configured_units(data) and not _ROUTINE_PROGRAM.match(activity.name):
                 latest_by_name[program_stem(activity.name)] = activity
                 yield activity
@@ -201,12 +204,12 @@ def program_stem(name: str) -> str:
     return name.partition("@")[0].partition(".")[0]
 
 
-def _activity_started_by(message: LogMessage) -> Activity | None:
+def _activity_started_by(message: LogMessage, *, has_failed: bool = False) -> Activity | None:
     """Return the activity that begins with a message."""
     program, (_, words), time_us = message.program or "", message.line_texts[0], message.second_us
     texts = [ActivityText(words, message.source)]
     if (job := unit_job_in(message)) and job.verb != "Reloading" and job.is_service:
-        clause = unit_job_clause(job)
+        clause = unit_job_clause(job, has_failed=has_failed)
         return Activity(job.unit, clause, time_us, texts, is_stop=job.verb == "Stopping", is_job=job.verb == "Starting")
     if cron_job := cron_job_in(message):
         return Activity(cron_job.name, cron_job_clause(cron_job, is_brief=True), time_us, texts)

@@ -37,6 +37,7 @@ from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
+    failed_starts,
     unit_job_in,
 )
 from ha_report.logs.reader.message import UNIT, LogMessage
@@ -164,7 +165,7 @@ def _managed_units(data: ClusterData) -> set[str | None]:
 def _jobs(
     data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, messages: Sequence[LogMessage]
 ) -> Iterator[Clue]:
-    managed = _managed_units(data)
+    managed, failed = _managed_units(data), failed_starts(messages)
     by_unit = grouped(messages, lambda message: f"{message.program}.service")
 
     @cache
@@ -172,7 +173,7 @@ def _jobs(
         return next((line for line in by_unit.get(unit, ()) if used.is_named_in(line.text)), None)
 
     for message in messages:
-        sentence = _sentence_of(message)
+        sentence = _sentence_of(message, has_failed=message.source in failed)
         if sentence is None or (message.program == "systemd" and managed.intersection(UNIT.findall(message.text))):
             continue
         job = unit_job_in(message)
@@ -197,7 +198,7 @@ def _is_tied_by_kind(data: ClusterData, trouble: Trouble, message: LogMessage) -
     return may_matter and not baseline(data).has_seen(message)
 
 
-def _sentence_of(message: LogMessage) -> Phrase | None:
+def _sentence_of(message: LogMessage, *, has_failed: bool = False) -> Phrase | None:
     text = message.text[:MAX_QUOTE_LENGTH]
     if cron_job := cron_job_in(message):
         return cron_job_clause(cron_job)
@@ -206,4 +207,4 @@ def _sentence_of(message: LogMessage) -> Phrase | None:
     job = unit_job_in(message)
     if job is None or job.unit.startswith(_OWN_UNITS):
         return None
-    return unit_job_clause(job)
+    return unit_job_clause(job, has_failed=has_failed)

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import agent_of, is_user_service, multi_node_resources
+from ha_report.cluster.config.lookups import agent_of, is_user_service, multi_node_resources, states_of
 from ha_report.cluster.config.promotion_support import cannot_be_promoted
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
@@ -203,9 +203,20 @@ class FinalResources:
         return [name for name in names if name not in healthy and name not in self.down]
 
     @cached_property
+    def promoted_in_doubt(self) -> list[str]:
+        """The resources that run, but whose promoted instances have all failed, or are on lost nodes that are not fenced."""
+        on_lost_nodes = [
+            name
+            for name, by_node in history_of(self._data).periods.items()
+            if any(_is_lost_primary(self._data, periods) for periods in by_node.values())
+            and not (self.promoted_nodes(name) or name in self.down or name in self.unpromoted)
+        ]
+        return list(dict.fromkeys((*self.promoted_but_failed, *on_lost_nodes)))
+
+    @cached_property
     def impaired(self) -> frozenset[str]:
         """The resources that are down, or that run without a healthy promoted instance."""
-        return self.down | {*self.unpromoted, *self.promoted_but_failed}
+        return self.down | {*self.unpromoted, *self.promoted_in_doubt}
 
     @cached_property
     def maintenance_nodes(self) -> tuple[str, ...]:
@@ -238,6 +249,15 @@ class FinalResources:
             for periods in periods_by_node
             for period in periods
         )
+
+
+def _is_lost_primary(data: ClusterData, periods: Sequence[ResourcePeriod]) -> bool:
+    """Say whether the `periods` of a resource on one node end with the loss of that node, while it was promoted."""
+    if not periods or (periods[-1].state, periods[-1].cause) != (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE):
+        return False
+    last = periods[-1]
+    is_shown_promoted = any(row.node == last.node and row.role in PROMOTED for row in states_of(data, last.resource))
+    return is_shown_promoted or any(period.state is State.PROMOTED for period in periods[-2:])
 
 
 def _may_be_active(period: ResourcePeriod) -> bool:

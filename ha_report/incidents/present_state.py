@@ -97,7 +97,7 @@ class PresentState(FinalResources):
         """The outages, the most severe first, without times, which would need all facts to be built."""
         out_of_reach = set(with_whole_groups(self._data, self.unreachable))
         down = list(out_of_reach)
-        unsure = list(self.promoted_but_failed)
+        unsure = list(self.promoted_in_doubt)
         for name in self.down:
             is_down = self.is_down(name)
             if is_down:

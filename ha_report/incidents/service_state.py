@@ -59,7 +59,7 @@ def undated_service_state(data: ClusterData) -> ServiceState:
         has_status=bool(statuses(data)) or any(snapshot.format != "cib" for snapshot in data.snapshots),
         members=members_of(data),
         resources=len(stopped) + len(running) + len(unknown),
-        resources_running=len(running - {*present.promoted_but_failed, *present.unpromoted}),
+        resources_running=len(running - {*present.promoted_in_doubt, *present.unpromoted}),
         outages=present.undated_outages,
         stopped_as_configured=tuple(collapse_groups(data, as_configured)),
         is_fencing_down=_is_fencing_down(data),

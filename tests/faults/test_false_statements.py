@@ -8,6 +8,7 @@ import pytest
 
 from tests.commands.sharing import written
 from tests.faults.inputs import output_of, result_of
+from tests.support.outputs import printed
 
 pytestmark = pytest.mark.bulk
 
@@ -130,3 +131,36 @@ def test_a_failed_script_is_a_failed_operation_in_a_log_without_host_names(given
     result_of("analyze", "-q", "in", "-o", "out")
     [failure] = json.loads(Path("out/report.json").read_text())["failed_operations"]
     assert (failure["resource"], failure["operation"], failure["node"]) == ("IPaddr2_10.0.0.50", "start", None)
+
+
+LOST_PRIMARY = """Current DC: elm (version 2.1.5) - partition with quorum
+  * Node oak: UNCLEAN (offline)
+  * Online: [ elm ash ]
+
+Full List of Resources:
+  * Clone Set: pg-clone [pg] (promotable):
+    * pg\t(ocf:heartbeat:pgsql):\t {on_oak} oak (UNCLEAN)
+    * {on_elm}: [ elm ]
+    * Unpromoted: [ ash ]
+"""
+
+
+@pytest.mark.parametrize(("on_oak", "on_elm"), [("Promoted", "Unpromoted"), ("Unpromoted", "Promoted")])
+def test_a_primary_on_a_lost_node_may_be_down_and_a_lost_standby_is_no_outage(tmp_path, on_oak, on_elm):
+    (tmp_path / "status.txt").write_text(LOST_PRIMARY.format(on_oak=on_oak, on_elm=on_elm))
+    first_line = printed("show", "--format", "nagios", tmp_path).splitlines()[0]
+    assert ("May be down: pg" in first_line) is (on_oak == "Promoted")
+    assert ("resources_running=0" in first_line) is (on_oak == "Promoted")
+
+
+@pytest.mark.parametrize(
+    ("ending", "row"),
+    [("Failed to start", "systemd tried to start billing.service"), ("Started", "billing.service started")],
+)
+def test_a_unit_is_said_to_have_started_only_if_its_start_did_not_fail(tmp_path, ending, row):
+    (tmp_path / "messages").write_text(
+        "Jan  7 02:01:35 oak systemd[1]: Starting billing.service - Billing API...\n"
+        f"Jan  7 02:01:35 oak systemd[1]: {ending} billing.service - Billing API.\n"
+        "Jan  7 02:01:37 oak pacemaker-controld[96]:  notice: Result of start operation for billing on oak: error\n"
+    )
+    assert re.findall(r"02:01:35  (.*)", printed("show", tmp_path)) == [row]

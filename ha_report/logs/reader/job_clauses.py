@@ -11,8 +11,10 @@ def cron_job_clause(job: CronJob, *, is_brief: bool = False) -> Phrase:
     return Phrase("{user} ran {command} as {account}", user="cron", command=job.command, account=job.user)
 
 
-def unit_job_clause(job: UnitJob) -> Phrase:
+def unit_job_clause(job: UnitJob, *, has_failed: bool) -> Phrase:
     """Say what systemd did with a unit."""
+    if has_failed:
+        return Phrase("systemd tried to start {name}", name=job.unit)
     if job.verb == "Stopping":
         return Phrase("{name} was stopped", name=job.unit)
     if job.verb == "Reloading":

@@ -1,9 +1,10 @@
 """Parses what cron and systemd log when they run a job."""
 
 import posixpath
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from ha_report.cluster.model.core import Source
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.safe_regex import lazy_compile
@@ -31,6 +32,7 @@ _UNIT_JOB = lazy_compile(r"(?P<verb>Starting|Started|Stopping|Reloading) (?P<uni
 _UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
 )
+_FAILED_START = lazy_compile(r"Failed to start (?P<unit>[\w@.:-]+\.(?:service|mount)\b)?")
 _STARTING = lazy_compile(r"Starting (?P<name>.+?)(?: - .*|\.\.\.)$")  # an older systemd gives only the description
 
 
@@ -113,6 +115,21 @@ def finished_unit_in(message: LogMessage) -> str | None:
         return message.unit if message.text.startswith(_ENDING_VERBS) else None
     end = _UNIT_END.match(message.text, 0, MAX_QUOTE_LENGTH) if message.program == "systemd" else None
     return end["unit"] if end else None
+
+
+def failed_starts(messages: Iterable[LogMessage]) -> set[Source]:
+    """Return the lines "Starting ..." of the units whose start then failed."""
+    starting: dict[str | None, list[Source]] = {}  # several logs may have the line
+    failed: set[Source] = set()
+    for message in messages:
+        job = unit_job_in(message)
+        if job and job.verb == "Starting":
+            starting.setdefault(job.unit, []).append(message.source)
+        elif message.program == "systemd" and (failure := _FAILED_START.match(message.text, 0, MAX_QUOTE_LENGTH)):
+            failed.update(starting.pop(message.unit or failure["unit"], ()))
+        elif message.text.startswith(_ENDING_VERBS):
+            starting.pop(finished_unit_in(message), None)
+    return failed
 
 
 def starting_name_in(message: LogMessage) -> str | None:
