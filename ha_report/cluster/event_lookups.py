@@ -17,7 +17,9 @@ from ha_report.common.times import SECOND
 from ha_report.files.rotation import file_order
 
 MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
-SYSTEM_PROGRAMS = ("kernel", "systemd", "chronyd")
+SYSTEM_PROGRAMS = (
+    "kernel", "systemd", "chronyd", "ntpd", "ntpdate", "systemd-timesyncd", "systemd-resolved", "systemd-journald",
+)  # fmt: skip
 # The open bounds of a period.  They are for searching and sorting, never for printing or measuring.
 START_OF_TIME = 0
 END_OF_TIME = 1 << 62

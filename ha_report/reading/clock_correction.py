@@ -125,10 +125,16 @@ def _skew_caveat(skew: ClockSkew) -> str:
 
 
 def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
-    for time_us, node, size_us in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
+    for step in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
+        length, time = offset_text(step.size_us / SECOND), TimeWord(step.time_us, dated=True)
+        if not step.is_measured:
+            is_forwards = step.size_us > 0
+            length = (
+                Phrase("up to {length}", length=length) if is_forwards else Phrase("{length} or more", length=length)
+            )
         yield Phrase(
             "the clock on {node} was stepped by {length} at {time}; downtimes allow for this, other durations do not",
-            node=node,
-            length=offset_text(size_us / SECOND),
-            time=TimeWord(time_us, dated=True),
+            node=step.node,
+            length=length,
+            time=time,
         )

@@ -14,7 +14,7 @@ from ha_report.common.times import DAY, SECOND
 
 _FIRST_PLAUSIBLE_TIME = (2004 - 1970) * 365 * DAY  # a clock without its battery starts in 1970, 1980 or 2000
 _SHARED_KINDS = frozenset({"membership", "cib-diff", "fail-count", "fencing-result"})
-_CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped")
+_CLOCK_MAY_CHANGE = ("booted", "stack-started", "clock-stepped", "clock-set")
 _AT_WORK = ("operation-result", "controller-state", "dc-set")
 _MIN_AGREEMENT = 0.75  # a node that stalls or joins logs some messages late
 _MAX_CANDIDATES = 5  # for the reference

@@ -144,6 +144,66 @@ def test_a_step_of_the_clock_is_named_unless_it_follows_a_boot(tmp_path, before,
     assert ("stepped by +90 s" in run("list", tmp_path)) is is_named
 
 
+def outage_across(folder, seconds, *messages):
+    """Return the bounds of the downtime, in seconds, and the caveats, if the clock is stepped in an outage of 10 s.
+
+    Each message is a line's text, and whether it has the time after the step.
+    """
+    begin = datetime.fromisoformat("2026-05-04T10:00:00Z")
+    lines = [
+        (-7200, STARTED),
+        (-1, FAILED.replace("not running", "ok")),
+        (0, FAILED),
+        *((4 + seconds * is_after, text) for text, is_after in messages),
+        (10 + seconds, STARTED),
+    ]
+    text = "".join(f"{(begin + timedelta(seconds=second)).isoformat()} red {line}\n" for second, line in lines)
+    (folder / "messages").write_text(text)
+    with data_of(folder) as data:
+        least_us, most_us = incidents_of(data)[-1].main_outage.length
+        return least_us / SECOND, most_us / SECOND, data.caveats
+
+
+CHRONY = "chronyd[7]: System clock was stepped by 3600.000000 seconds", True
+NTP_EVENT = "ntpd[7]: 0.0.0.0 c61c 0c clock_step +3600.000000 s", False
+TIMESYNCD = "systemd-timesyncd[7]: Initial clock synchronization to Mon 2026-05-04 11:00:04.000000 UTC.", True
+RESOLVED = "systemd-resolved[6]: Clock change detected. Flushing caches.", True
+
+
+@pytest.mark.parametrize(
+    "messages",
+    [
+        [("ntpd[7]: time reset +3600.000000 s", True)],
+        [NTP_EVENT],
+        [NTP_EVENT, ("ntpd[7]: CLOCK: time stepped by 3600.000000", True)],
+        [NTP_EVENT, ("systemd[1]: Time has been changed", True)],
+        [("ntpdate[7]: step time server 192.0.2.1 offset 3600.000000 sec", True)],
+        [RESOLVED, CHRONY],
+    ],
+)
+def test_a_step_counts_once_whichever_programs_log_it(tmp_path, messages):
+    least, most, caveats = outage_across(tmp_path, 3600, *messages)
+    assert (least, most, caveats) == outage_across(tmp_path, 3600, CHRONY)
+    assert least <= 10 <= most < 15
+
+
+@pytest.mark.parametrize("messages", [[TIMESYNCD], [RESOLVED, TIMESYNCD]])
+def test_a_step_of_unknown_size_makes_the_downtime_a_range(tmp_path, messages):
+    least, most, [caveat] = outage_across(tmp_path, 3600, *messages)
+    assert 0 < least <= 10
+    assert most >= 3610
+    assert "stepped by up to" in caveat
+
+
+def test_a_clock_that_is_set_without_a_jump_changes_nothing(tmp_path):
+    assert outage_across(tmp_path, 0, RESOLVED, TIMESYNCD) == outage_across(tmp_path, 0)
+
+
+def test_a_step_back_of_unknown_size_is_named(tmp_path):
+    (tmp_path / "messages").write_text(f"2026-05-04T10:00:00Z red {STARTED}\n2026-05-04T09:58:30Z red {RESOLVED[0]}\n")
+    assert "90 s or more" in run("list", tmp_path)
+
+
 def step_clock(folder, seconds):
     """Step a node's clock in the middle of the second outage."""
     journal = folder / "journal.log"

@@ -39,7 +39,7 @@ def test_its_remedy_comes_before_the_clean_up(show):
 
 def test_it_stays_beside_the_cause_that_the_agent_names(show):
     messages = [f"billingd[41]: {OLD_SCHEMA}", "anything(billing)[40]: ERROR: /run/billing: No space left on device"]
-    assert "billingctl migrate --to 43" in show(messages, "--all")
+    assert "The package was updated without the migration." in show(messages, "--all")
 
 
 def test_the_same_words_of_another_program_are_not_its_symptom(show):

@@ -1,16 +1,22 @@
 """Finds the steps of the nodes' clocks, and measures durations across them."""
 
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
-from ha_report.cluster.time_order import untimed_first
-from ha_report.cluster.time_tolerances import NOTABLE_CLOCK_SKEW, ROUNDING
-from ha_report.common.times import SECOND
+from ha_report.cluster.time_order import known_times, untimed_first
+from ha_report.cluster.time_tolerances import NOTABLE_CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.common.times import MINUTE, SECOND
 
+_STEP_KINDS = ("clock-stepped", "clock-set")  # with the size of the step, and without
+_LOGGED_BEFORE_STEP = "clock_step"
+_SHORTEST_SILENCE = MINUTE  # that may hide a step; some hypervisors set the clock every few seconds
 _CLUSTER_DOWN = frozenset({"booted", "stack-stopped"})
 _CLUSTER_UP = frozenset({"operation-result", "controller-state", "membership"})
 
@@ -21,6 +27,7 @@ class ClockStep(NamedTuple):
     time_us: int  # what the clock showed afterwards
     node: str
     size_us: int  # negative: it went back
+    is_measured: bool = True  # False: its size is the jump between two lines, in which some real time passed, too
 
     @property
     def span(self) -> tuple[int, int]:
@@ -33,6 +40,8 @@ class ClockStep(NamedTuple):
         first_us, last_us = self.span
         if end_us < first_us or last_us < begin_us:
             return 0, 0
+        if self.size_us > 0 and not self.is_measured:
+            return max(begin_us, first_us) - min(end_us, last_us), 0
         if self.size_us > 0:
             skipped_us = min(end_us, last_us) - first_us if begin_us <= first_us + ROUNDING else 0
             return -skipped_us, -skipped_us
@@ -92,7 +101,7 @@ def joint_stopwatch(watches: Iterable[Stopwatch]) -> Stopwatch:
 @per_cluster
 def clock_steps(data: ClusterData) -> list[ClockStep]:
     """Return the steps that distort durations."""
-    return list(steps_in_running_cluster(data.event_rows)) if events_of(data, "clock-stepped") else []
+    return list(steps_in_running_cluster(data.event_rows)) if events_of(data, *_STEP_KINDS) else []
 
 
 @per_cluster
@@ -107,16 +116,67 @@ def _writers(data: ClusterData) -> dict[Source, str]:
 
 def steps_in_running_cluster(events: Sequence[Event]) -> Iterator[ClockStep]:
     """Yield each large step, except the usual one between a boot and the cluster's start."""
-    steps = [event for event in events if event.kind == "clock-stepped"]
-    if not steps:
+    nodes = {event.writer for event in events if event.kind in _STEP_KINDS}
+    if not nodes:
         return
-    states = [event for event in events if event.kind in _CLUSTER_UP or event.kind in _CLUSTER_DOWN]
-    for node, node_events in grouped(sorted([*states, *steps], key=untimed_first), lambda event: event.writer).items():
-        is_running, previous = False, None
-        for event in node_events:
-            if event.kind != "clock-stepped":
-                is_running = event.kind in _CLUSTER_UP
-            elif is_running and node and event.time_us is not None and event.value != previous:
-                previous, step_s = event.value, float(event.value_text)
-                if abs(step_s) >= NOTABLE_CLOCK_SKEW // SECOND:
-                    yield ClockStep(event.time_us, node, round(step_s * SECOND))
+    timed = sorted((event for event in events if event.writer in nodes and event.time_us), key=untimed_first)
+    for node, own in grouped(timed, lambda event: event.writer).items():
+        if node:
+            yield from _measured_steps(node, own)
+            yield from _unmeasured_steps(node, own)
+
+
+def _while_running(events: Iterable[Event], kind: str) -> Iterator[tuple[int, Event]]:
+    """Yield the events of a `kind` that a node logged while it ran the cluster, with their times."""
+    is_running = False
+    for event in events:
+        if event.kind in _CLUSTER_UP or event.kind in _CLUSTER_DOWN:
+            is_running = event.kind in _CLUSTER_UP
+        elif event.kind == kind and is_running and event.time_us is not None:
+            yield event.time_us, event
+
+
+def _measured_steps(node: str, events: Sequence[Event]) -> Iterator[ClockStep]:
+    """Yield the steps whose size a node logged.  Several lines or logs may report the same one."""
+    previous_us = None
+    for logged_us, event in _while_running(events, "clock-stepped"):
+        time_us, size_us = _step_in(event, logged_us)
+        if size_us != previous_us and abs(size_us) >= NOTABLE_CLOCK_SKEW:
+            yield ClockStep(time_us, node, size_us)
+        previous_us = size_us
+
+
+def _unmeasured_steps(node: str, events: Sequence[Event]) -> Iterator[ClockStep]:
+    """Yield the jumps in a node's times before the lines which say only that its clock was set."""
+    in_files = sorted(events, key=lambda event: (event.file, event.line))
+    # After a step back, only the order of the lines shows that the cluster was running.
+    notices = sorted({*_while_running(events, "clock-set"), *_while_running(in_files, "clock-set")}, key=itemgetter(0))
+    times_us = list(known_times(events))
+    explained_us = sorted(_times_after_steps(events))
+    above_us = {
+        (event.file, event.line): above.time_us for above, event in pairwise(in_files) if above.file == event.file
+    }
+    last_us = None
+    for time_us, notice in notices:
+        nearest = bisect_left(explained_us, time_us - ONE_MOMENT)
+        is_explained = nearest < len(explained_us) and explained_us[nearest] <= time_us + ONE_MOMENT
+        if is_explained or (last_us is not None and time_us - last_us <= ONE_MOMENT):
+            continue
+        back_us = time_us - (above_us.get((notice.file, notice.line)) or time_us)
+        silence_us = time_us - times_us[max(bisect_left(times_us, time_us - ROUNDING) - 1, 0)]
+        if back_us <= -NOTABLE_CLOCK_SKEW or silence_us >= _SHORTEST_SILENCE:
+            last_us = time_us
+            yield ClockStep(time_us, node, back_us if back_us <= -NOTABLE_CLOCK_SKEW else silence_us, is_measured=False)
+
+
+def _times_after_steps(events: Iterable[Event]) -> Iterator[int]:
+    """Yield what the clock showed after each step of a known size, however small."""
+    for event in events:
+        if event.kind == "clock-stepped" and event.time_us is not None:
+            yield _step_in(event, event.time_us)[0]
+
+
+def _step_in(event: Event, logged_us: int) -> tuple[int, int]:
+    """Return what the clock showed after the step that a line reports, and the size of the step."""
+    size_us = round(float(event.value_text) * SECOND)
+    return logged_us + size_us if event.reason == _LOGGED_BEFORE_STEP else logged_us, size_us
