@@ -76,6 +76,11 @@ class Loaded:
     incident_rows: tuple[IncidentEntry, ...] = ()  # without secrets
     finding_steps: tuple[FindingSteps, ...] = ()  # one for each of the conclusions
 
+    @property
+    def zone_guessed(self) -> bool:
+        """Whether the times rest on a guess, as neither `timezone` nor a file gives the zone of the logs."""
+        return not self.incident.has_zone
+
     @cached_property
     def incidents(self) -> pd.DataFrame:
         """One row for each incident, in order of time, with the downtime of the service that was hit hardest."""

@@ -41,7 +41,7 @@ def write_files(contents: ReportContents, folder: Path, language: str) -> None:
     """Write the files into `folder`, where none of them exists; report.json and events.csv are always in English."""
     report = contents.report
     json_fields = report_json.encoded_fields(report)
-    write_private(folder / "events.csv", events_csv.render(contents.events))
+    write_private(folder / "events.csv", events_csv.render(contents.events, contents.report.zone))
     markdown = ticket.render(report, language)
     write_private(folder / "report.md", markdown)
     write_private(folder / "postmortem.md", marked_as_draft(postmortem.render(report, language)))
@@ -67,5 +67,5 @@ def _parts_of(file: IO[str]) -> Iterator[str]:
 
 def page_alone(contents: ReportContents, language: str) -> str:
     """Return the page on `contents` in `language`, to be passed on without the other files."""
-    as_csv = events_csv.render(contents.events)
+    as_csv = events_csv.render(contents.events, contents.report.zone)
     return page.render(contents.report, language, as_csv, logs=contents.logs, links_files=False)

@@ -11,7 +11,14 @@ from ha_report.fleet.index_layout import column_types
 from ha_report.fleet.tables import TABLES, SourceRow
 
 ROOT = Path(__file__).resolve().parents[1]
-TYPES = {str: "text", int: "integer", float: "number", datetime: "time", tuple[str, ...]: "list of texts"}
+TYPES = {
+    str: "text",
+    bool: "boolean",
+    int: "integer",
+    float: "number",
+    datetime: "time",
+    tuple[str, ...]: "list of texts",
+}
 
 
 def fleet_tables() -> Iterator[str]:

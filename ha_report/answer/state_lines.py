@@ -17,7 +17,7 @@ from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.requested_window import misses_files
 from ha_report.cluster.time_order import known_times
 from ha_report.common.phrases import duration_text
-from ha_report.common.times import SECOND, TimeWord, microseconds
+from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
@@ -29,7 +29,7 @@ from ha_report.history.unlogged_operations import long_gaps, nodes_with_controll
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.model import Incident
 from reports.summary.answer_data import StateLine
-from reports.text.formatting import ZoneWord
+from reports.text.formatting import zone_word
 
 NOTHING_FAILED = Phrase("the cluster recorded no failure in this period")
 NO_FAILURE_LISTED = Phrase("no failure is listed, but the files have no cluster messages from this period")
@@ -119,7 +119,7 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         return
     time_us = state.confirmed_us or _latest_known_time_us(data, state, state.time_us)
     # The date is included, as the report may be read days later.
-    time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data)])
+    time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data, time_us)])
     if ends_without_time(data):
         yield StateLine("source", None, Phrase("as of the end of the paste, after {time}", time=time))
     elif state.has_status:
@@ -140,5 +140,5 @@ def _latest_known_time_us(data: ClusterData, state: ServiceState, state_us: int)
     return max(times_us)
 
 
-def _zone_name(data: ClusterData) -> str:
-    return ZoneWord(data.zone.tzname(None) or "") if data.has_zone else ""
+def _zone_name(data: ClusterData, time_us: int) -> str:
+    return zone_word(instant(time_us).astimezone(data.zone)) if data.has_zone else ""

@@ -78,6 +78,7 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
         version=__version__,
         cluster=data.cluster.name,
         time=utc(data.window_us[1]),
+        zone=data.zone,
         sources=tuple(data.sources),
         nodes=tuple(known_nodes(data)),
         services=rehearsal.services,

@@ -36,6 +36,7 @@ from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import Summary
 from reports.summary.told_state import without_told_state
 from reports.text.control_characters import visible
+from reports.text.local_times import in_zone
 lazy from ha_report.commands.script_files import write_scripts
 lazy from ha_report.diagnosis.trace import grouping_trace_of, trace_of
 lazy from ha_report.reporting.masked_report import report_on
@@ -272,7 +273,8 @@ def _full_report(
 
 def _trace_text(data: ClusterData, diagnosis: Diagnosis, question: Question, mask: Mask) -> str:
     encoding = sys.stdout.encoding or "ascii"
-    lines = list(trace_of(data, diagnosis, mask(diagnosis.claims))) or ["No rule made a claim."]
+    claims = in_zone(tuple(mask(diagnosis.claims)), data.zone)
+    lines = list(trace_of(data, diagnosis, claims)) or ["No rule made a claim."]
     lines += mask(list(grouping_trace_of(data)))
     lines += plan_trace_of(data, diagnosis.findings, question, mask)
     return "\n".join(visible(line.replace("\n", " ")) for line in lines).encode(encoding, "replace").decode(encoding)

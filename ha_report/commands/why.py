@@ -23,7 +23,7 @@ from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import WhyText
 from ha_report.common.phrases import listed
-from ha_report.common.times import SECOND, instant
+from ha_report.common.times import SECOND, guess_mark, instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
@@ -50,6 +50,7 @@ from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.reason import PlacementAnswer
 from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
+from reports.text.formatting import time_with_zone
 lazy from ha_report.commands.why_live import running_cluster
 lazy from ha_report.diagnosis.engine import findings_of
 lazy from ha_report.diagnosis.why.failure_causes import with_failure_causes
@@ -194,8 +195,8 @@ def why_answer(
     if form == "json" and (moves or state or not resource):
         documents = [question.as_json(name, is_named=bool(resource)) for name in names]
         if resource:
-            return as_json(documents[0])
-        return as_json({"resources": documents})
+            return as_json(documents[0] | guess_mark(data.zone))
+        return as_json({"resources": documents, **guess_mark(data.zone)})
     text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
     return text or question.formatter.sentence(Phrase("In these files, ha-report found no resource that is down."))
 
@@ -300,7 +301,7 @@ def _asked_time(data: ClusterData, at: str, zone: tzinfo | None) -> int:
             "Give a bundle with its pengine or scheduler directory (pe-input-*.bz2), or leave out --at."
         )
     last_us = last_of(inputs[-1][0], data.window_us[1])
-    return options.parse_time_option("--at", at, zone, instant(last_us))
+    return options.parse_time_option("--at", at, zone or data.zone, instant(last_us))
 
 
 def _evaluated_cib_at(data: ClusterData, at_us: int | None) -> EvaluatedCib | None:
@@ -309,7 +310,7 @@ def _evaluated_cib_at(data: ClusterData, at_us: int | None) -> EvaluatedCib | No
         return latest_evaluation(data)
     state = state_at(data, at_us)
     if state is None:
-        first = f"{instant(scheduler_inputs(data)[0][0]):%Y-%m-%d %H:%M:%S} UTC"
+        first = time_with_zone(scheduler_inputs(data)[0][0], data.zone)
         raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")
     return evaluate_cib(data, state)
 

@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import tzinfo
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.phrases import listed
-from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.masking.mask import Mask
 from ha_report.placement.cib_at_time import EvaluatedCib
@@ -19,6 +19,8 @@ from reports.terminal.finding import explanation_lines
 from reports.terminal.step_lines import compact_step_lines, script_note_lines, step_lines
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
+from reports.text.formatting import time_with_zone
+from reports.text.local_times import in_zone
 
 _VERDICTS = {
     NodeVerdict.RUNS: Phrase("runs"),
@@ -48,6 +50,7 @@ class WhyText:
 
     def answers(self, state: EvaluatedCib, answers: Sequence[PlacementAnswer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
+        answers = self._local(tuple(answers))
         name, file = answers[0].resource, self._mask(state.file)
         lines = [
             *self._wrap(self._headline(name, answers, node)),
@@ -86,8 +89,7 @@ class WhyText:
     def _source_sentence(self, state: EvaluatedCib, file: str) -> str:
         if state.time_us is None:
             return Phrase("State when the files were collected ({file})", file=file)
-        time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
-        return Phrase("State at {time} ({file})", time=time, file=file)
+        return Phrase("State at {time} ({file})", time=time_with_zone(state.time_us, self._data.zone), file=file)
 
     def _common_reasons(self, answers: Sequence[PlacementAnswer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
@@ -130,7 +132,7 @@ class WhyText:
             yield self._terminal.paint(later + one_line(", ".join(references)), "soft")
 
     def _remedy_lines(self, reason: Reason, indent: str) -> Iterator[str]:
-        steps = self._mask(labelled_remedies(self._data, reason))
+        steps = self._local(self._mask(labelled_remedies(self._data, reason)))
         if steps in self._printed_remedies:
             return
         self._printed_remedies.add(steps)
@@ -146,9 +148,9 @@ class WhyText:
                 Phrase("ha-report found no start, stop or move of {resource} in these files.", resource=name)
             )
         lines: list[str] = []
-        for move in moves:
+        for move in self._local(tuple(moves)):
             lines += [
-                *self._wrap(_move_sentence(move)),
+                *self._wrap(_move_sentence(move, self._data.zone)),
                 *self._reason_list_lines(move.reasons, move.source.file, "  ", with_remedy=False),
             ]
             if not any(reason.line for reason in move.reasons):
@@ -158,6 +160,7 @@ class WhyText:
 
     def findings(self, name: str, findings: Sequence[Finding], plan: Steps) -> str:
         """Return the `findings` on the resource `name`, and the `plan` for them, where no CIB shows the state."""
+        findings, plan = self._local((tuple(findings), plan))
         lines = [
             *self._wrap(
                 Phrase(
@@ -180,12 +183,15 @@ class WhyText:
         lines += script_note_lines(steps, self._terminal)
         return "\n".join(lines).rstrip()
 
+    def _local[T](self, rows: T) -> T:
+        return in_zone(rows, self._data.zone)
+
     def _wrap(self, text: str, indent: str = "") -> Iterable[str]:
         return self._terminal.wrapped(text, indent)
 
 
-def _move_sentence(move: Move) -> str:
-    time = f"{instant(move.time_us):%Y-%m-%d %H:%M:%S} UTC"
+def _move_sentence(move: Move, zone: tzinfo) -> str:
+    time = time_with_zone(move.time_us, zone)
     if move.before is None:
         return Phrase("{time}: started on {after}", time=time, after=move.after or "?")
     if move.after is None:

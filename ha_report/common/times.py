@@ -190,6 +190,11 @@ def local(time_us: int | None, zone: tzinfo) -> datetime | None:
     return None if time_us is None else instant(time_us).astimezone(zone)
 
 
+def offset_at(zone: tzinfo, time_us: int) -> timedelta:
+    """Return the offset that `zone` had at a time."""
+    return instant(time_us).astimezone(zone).utcoffset() or timedelta(0)
+
+
 def microseconds(time: datetime) -> int:
     """Return an aware datetime as microseconds since 1970."""
     return (time - EPOCH) // _MICROSECOND
@@ -257,6 +262,19 @@ def unknown_zone(offset: timedelta) -> timezone:
 def is_known(zone: tzinfo) -> bool:
     """Say whether times in a zone may be shown with their offset, or converted."""
     return zone.tzname(None) != _UNKNOWN_ZONE_NAME
+
+
+def guess_mark(zone: tzinfo) -> dict[str, bool]:
+    """Return the field by which JSON says that the offsets of its times are a guess; nothing if `zone` is known."""
+    return {} if is_known(zone) else {"zone_guessed": True}
+
+
+def guess_notes(zone: tzinfo) -> tuple[str, ...]:
+    """Return the same as a note, for the exports that have a list of notes."""
+    if is_known(zone):
+        return ()
+    assumed = timezone(zone.utcoffset(None) or timedelta(0))
+    return (f"The time zone is a guess: times without one are taken to be in {assumed}. Specify it with --timezone.",)
 
 
 def end_of_moment(time_us: int) -> int:

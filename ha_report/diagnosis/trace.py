@@ -2,12 +2,14 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from datetime import tzinfo
 from enum import Enum
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
-from ha_report.common.times import utc
+from ha_report.common.times import TimeWord, instant
+from ha_report.common.translation import with_words
 from ha_report.diagnosis.claims.list_order import Rank
 from ha_report.diagnosis.engine import Diagnosis
 from ha_report.diagnosis.rule_definition import with_shown_confidence
@@ -29,7 +31,7 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
         if (cause := claims[effect].links.caused_by) is not None:
             for number in (cause, effect):
                 edges[number].append(f"#{cause + 1} causes #{effect + 1}")
-    explanations = dict(_rank_explanations(diagnosis.ranks))
+    explanations = dict(_rank_explanations(diagnosis.ranks, data.zone))
     dropped = [number for number in range(len(claims)) if number not in explanations]
     for number in (*explanations, *dropped):
         finding = with_shown_confidence(claims[number])
@@ -45,7 +47,7 @@ def trace_of(data: ClusterData, diagnosis: Diagnosis, claims: Sequence[Finding])
         yield from (f"  edge: {edge}" for edge in edges[number])
         if number in explanations:
             rank = diagnosis.ranks[number]
-            yield f"  rank: {'; '.join(_format_rank_field(rank, name) for name in Rank._fields)}"
+            yield f"  rank: {'; '.join(_format_rank_field(rank, name, data.zone) for name in Rank._fields)}"
         reason = "dropped" if edges[number] else "dropped: it does not explain the outage, or is outside the window"
         yield f"  result: {explanations.get(number, reason)}"
 
@@ -55,16 +57,23 @@ def grouping_trace_of(data: ClusterData) -> Iterator[str]:
     for decision in grouping_decisions(data.whole or data):
         verb = "joined" if decision.has_joined else "split"
         yield f"{verb}, as {decision.rule}:"
-        yield f"  {_fact_line(decision.first)}"
-        yield f"  {_fact_line(decision.second)}"
+        yield f"  {_fact_line(decision.first, data.zone)}"
+        yield f"  {_fact_line(decision.second, data.zone)}"
 
 
-def _fact_line(fact: Fact) -> str:
-    time = "no time" if fact.time_us is None else f"{utc(fact.time_us):%Y-%m-%d %H:%M:%S} UTC"
-    return f"{fact.id}, {time}: {describe_start([fact], None).text}"
+def _time_text(time_us: int, zone: tzinfo) -> str:
+    return f"{instant(time_us).astimezone(zone):%Y-%m-%d %H:%M:%S %Z}"
 
 
-def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
+def _fact_line(fact: Fact, zone: tzinfo) -> str:
+    time = "no time" if fact.time_us is None else _time_text(fact.time_us, zone)
+    text = with_words(
+        describe_start([fact], None).text, lambda word: word.in_zone(zone) if isinstance(word, TimeWord) else word
+    )
+    return f"{fact.id}, {time}: {text}"
+
+
+def _rank_explanations(ranks: dict[int, Rank], zone: tzinfo) -> Iterator[tuple[int, str]]:
     """Yield each kept claim's number, and the first rank field on which it loses to the previous claim."""
     if ranks:
         yield next(iter(ranks)), "leads"
@@ -72,19 +81,19 @@ def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
         keys = (name for name in Rank._fields if getattr(ranks[before], name) != getattr(ranks[number], name))
         key = next(keys, None)
         if key:
-            yield number, f"follows #{before + 1} by {_format_rank_field(ranks[number], key)}"
+            yield number, f"follows #{before + 1} by {_format_rank_field(ranks[number], key, zone)}"
         else:
             yield number, f"ties with #{before + 1}"
 
 
-def _format_rank_field(rank: Rank, name: str) -> str:
+def _format_rank_field(rank: Rank, name: str, zone: tzinfo) -> str:
     words = {
         "urgency": _format_enum(rank.urgency),
         "severity": SEVERITIES[rank.severity],
         "later_incidents": str(rank.later_incidents),
         "bearing": _format_enum(rank.bearing),
         "confidence": CONFIDENCES[rank.confidence],
-        "time_us": "unknown" if rank.time_us == END_OF_TIME else f"{utc(rank.time_us):%Y-%m-%d %H:%M:%S} UTC",
+        "time_us": "unknown" if rank.time_us == END_OF_TIME else _time_text(rank.time_us, zone),
     }
     return f"{name.removesuffix('_us').replace('_', ' ')}: {words[name]}"
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from datetime import timedelta
 from pathlib import PurePosixPath
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -12,7 +11,7 @@ from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import RELAYED_LOG_LAG, SERVICE_STARTUP, USUAL_TIMEOUT
 from ha_report.common.message_clarity import without_harmless_errors
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND
+from ha_report.common.times import SECOND, offset_at
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.validity.attempts import of_attempt, since_known_well
@@ -206,8 +205,8 @@ def _undated_ends(data: ClusterData, voice: Voice, placed_us: int) -> Iterator[L
 
 def in_own_logs(data: ClusterData, trouble: Trouble, node: str | None, period: TimeRange) -> list[LogMessage]:
     """Return the valid messages of a period in a service's own logs.  Some services write UTC there without saying so."""
-    voice = voice_of(data, trouble)
-    for shift_us in dict.fromkeys((0, int((data.zone.utcoffset(None) or timedelta(0)).total_seconds()) * SECOND)):
+    voice, at_us = voice_of(data, trouble), trouble.time_us or data.window_us[1] or 0
+    for shift_us in dict.fromkeys((0, int(offset_at(data.zone, at_us).total_seconds()) * SECOND)):
         shifted = TimeRange(period.begin_us - shift_us, period.end_us - shift_us)
         messages = service_messages(data, node, shifted, voice.has_log)
         if own := [message for message in messages if voice.has_log(message.origin or message.source.file)]:

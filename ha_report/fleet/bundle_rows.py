@@ -127,6 +127,7 @@ def bundle_row(data: ClusterData, findings: Sequence[Finding], headline: Headlin
         features=features_of(data, findings),
         events=len(data.event_rows),
         problems=(),
+        zone_guessed=not data.has_zone,
         error=None,
         program=__version__,
         headline=headline.sentence,

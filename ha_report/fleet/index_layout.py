@@ -66,6 +66,7 @@ def arrow_schema(row_type: type[NamedTuple]) -> Any:
     pa = import_optional("pyarrow")
     arrow_types = {
         str: pa.string(),
+        bool: pa.bool_(),
         int: pa.int64(),
         float: pa.float64(),
         datetime: pa.timestamp("us", tz="UTC"),

@@ -35,6 +35,7 @@ class BundleRow(NamedTuple):
     program: Annotated[str, "version of ha-report that analysed it"]
     headline: Annotated[Text, "the headline that `show` prints; null if an older version analysed it"] = None
     headline_rule: Annotated[Text, "rule of the finding behind the headline"] = None
+    zone_guessed: Annotated[bool | None, "no file gives its time zone, so its times may be hours off"] = None
 
 
 class FailedOperationRow(NamedTuple):

@@ -14,6 +14,7 @@ from ha_report.plan.planner import plan_stages
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps
 from ha_report.views.build_summary import state_of
+from reports.text.local_times import in_zone
 
 
 def plan_trace_of(data: ClusterData, findings: Sequence[Finding], question: Question, mask: Mask) -> Iterator[str]:
@@ -21,7 +22,7 @@ def plan_trace_of(data: ClusterData, findings: Sequence[Finding], question: Ques
     state = state_of(data, findings)
     choice = choose_subject(data, findings, state, question)
     stages = mask(plan_stages(plan_request(data, choice, causes_of(data, choice, findings, state), findings)))
-    for (_, before), (name, after) in pairwise([("", ()), *stages]):
+    for (_, before), (name, after) in pairwise([("", ()), *in_zone(tuple(stages), data.zone)]):
         changes = [line for line in ndiff(_lines_of(before), _lines_of(after)) if line[0] in "+-"]
         yield f"plan, {name}:{'' if changes else ' no change'}"
         yield from (f"  {line}" for line in changes)

@@ -1,7 +1,7 @@
 """The result of an audit: the simulated failures, their effect on each service, and the problems found."""
 
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import UTC, datetime, tzinfo
 from enum import Enum
 from typing import NamedTuple
 
@@ -168,6 +168,7 @@ class Audit(NamedTuple):
     untested: tuple[str, ...] = ()  # resources whose requirements were not tested on every failover node
     cut_files: tuple[str, ...] = ()  # files whose collection timed out
     is_incomplete: bool = False  # the collector tried to test the requirements, but some results are missing
+    zone: tzinfo = UTC  # of the cluster's logs
 
     def of_level(self, level: CheckLevel) -> list[Problem]:
         """Return the problems of a level that are not accepted."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import values_differ
 from ha_report.cluster.model.core import RUNNING, ResourceState, base_name
-from ha_report.common.times import utc
+from ha_report.common.times import local
 from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.results.finding import Finding
 from ha_report.views.configuration_table import settings_of, versions_of
@@ -58,7 +58,9 @@ def compare(
 def describe_side(data: ClusterData) -> Side:
     """Return source, cluster and time of a bundle."""
     begin, end = data.window_us
-    return Side(", ".join(data.sources), data.cluster.name, window_text((utc(begin), utc(end))))
+    return Side(
+        ", ".join(data.sources), data.cluster.name, window_text((local(begin, data.zone), local(end, data.zone)))
+    )
 
 
 def changed_values(before: Values, after: Values) -> tuple[ChangedValue, ...]:

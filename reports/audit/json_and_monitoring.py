@@ -6,11 +6,19 @@ from collections.abc import Sequence
 from enum import Enum
 from typing import Any
 
+from ha_report.common.times import guess_mark
 from ha_report.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
 from ha_report.results.check_result import CheckLevel
 from ha_report.results.step import lines_of
 from reports.audit import sentences
-from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, format_gauges, plugin_line
+from reports.exports.nagios_and_prometheus import (
+    AUDIT_STATUS_HELP,
+    Gauge,
+    PluginStatus,
+    format_gauges,
+    plugin_line,
+    zone_gauges,
+)
 
 SCHEMA = "ha-report-audit/1"
 _MARGIN_FIELDS = ("subject", "operation", "times", "longest_s", "limit_s")
@@ -41,6 +49,7 @@ def as_json(audit: Audit) -> str:
         "notes": audit.notes,
         "differences": audit.differences,
         "needs_not_tested": audit.untested,
+        **guess_mark(audit.zone),
     }
     return json.dumps(document, indent=1) + "\n"
 
@@ -131,4 +140,5 @@ def prometheus(audit: Audit, unread: Sequence[str] = ()) -> str:
     ]
     if audit.time:
         gauges.append(Gauge("audit_timestamp_seconds", "When the files end.", [({}, int(audit.time.timestamp()))]))
+    gauges += zone_gauges(audit.zone)
     return format_gauges(gauges, audit.cluster)

@@ -9,11 +9,13 @@ Tabs, at which they may do the same, become spaces.
 import csv
 import io
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import islice
+from datetime import UTC, tzinfo
+from itertools import islice, repeat
 from typing import Any
 
 from ha_report.cluster.model.core import Event
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import guess_mark
 from reports.text.control_characters import one_line
 from reports.text.formatting import LINES_AT_ONCE, iso_times
 
@@ -23,14 +25,17 @@ FORMULA_IN_CELL = lazy_compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
 COLUMNS = ("time", *Event._fields[1:])
 
 
-def render(events: Sequence[Sequence[Any]]) -> Iterator[str]:
+def render(events: Sequence[Sequence[Any]], zone: tzinfo = UTC) -> Iterator[str]:
     """Yield the text of events.csv in parts, with a header; `events` are the columns of an Event.
 
+    If the `zone` of the logs is a guess, a last column says so.
     This avoids pandas, which takes longer to load than writing tens of thousands of events.
     """
     times_us, *columns_after_time = events
-    rows = zip(iso_times(times_us), *map(_safe_column, columns_after_time), strict=True)
-    yield csv_text([COLUMNS])
+    mark = guess_mark(zone)
+    marks = (repeat("yes", len(times_us)) for _ in mark)
+    rows = zip(iso_times(times_us), *map(_safe_column, columns_after_time), *marks, strict=True)
+    yield csv_text([(*COLUMNS, *mark)])
     while text := csv_text(islice(rows, LINES_AT_ONCE)):
         yield text
 

@@ -5,10 +5,11 @@ Both report the state when the files end.  A failure that is over raises no alar
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import tzinfo
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.common.times import SECOND
+from ha_report.common.times import SECOND, is_known
 from ha_report.history.service_state_model import ServiceState
 from reports.findings.labelled_parts import short_title
 from reports.summary.answer_data import Answer
@@ -129,11 +130,17 @@ def unknown_status_metrics(command: str | None) -> str:
     return format_gauges([Gauge(name, description, [({}, PluginStatus.UNKNOWN.value)])], None)
 
 
+def zone_gauges(zone: tzinfo) -> list[Gauge]:
+    """Return the metric which says that the timestamps rest on a guess, if they do."""
+    return [] if is_known(zone) else [Gauge("zone_guessed", "1 if no file gives the time zone.", [({}, 1)])]
+
+
 def _gauges(summary: Summary) -> Iterator[Gauge]:
     state, finding = summary.state, summary.answer.leading_finding
     yield Gauge("status", STATE_HELP, [({}, summary_status(summary).value)])
     if state.time_us is not None:
         yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
+        yield from zone_gauges(summary.zone)
     for name, count in _counts(state).items():
         yield Gauge(name, f"The number of {name.replace('_', ' ')}.", [({}, count)])
     running = [({"resource": name}, int(runs)) for name, runs in summary.running_by_resource]

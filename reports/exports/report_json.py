@@ -7,7 +7,7 @@ import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from ha_report.common.times import SECOND, utc
+from ha_report.common.times import SECOND, guess_notes, utc
 from ha_report.history.service_state_model import Outage
 from ha_report.results.step import Purpose
 from reports.content.node_cards import counts_by_node, counts_by_resource
@@ -120,7 +120,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
         "inputs": [input_entry(entry) for entry in report.inputs],
         "why": placement_answer_entries(report.placement_answers) if report.placement_answers else [],
         "state": state_entry(report.state),
-        "notes": [str(note) for note in report.notes],
+        "notes": [str(note) for note in (*report.notes, *guess_notes(report.zone))],
         "changes": [change_entry(change) for change in report.changes],
         "differences": [difference_entry(difference) for difference in report.differences],
         "facts": [fact_entry(*worded) for worded in report.facts],

@@ -3,6 +3,7 @@
 import json
 from typing import Any
 
+from ha_report.common.times import guess_mark
 from ha_report.results.finding import Finding
 from reports.exports.json_values import iso_or_none
 from reports.exports.nagios_and_prometheus import summary_status
@@ -39,6 +40,7 @@ def render(summary: Summary) -> str:
         "other_errors": [short_title(finding.title) for finding in other_errors[:MAX_ITEMS]],
         "more_errors": len(other_errors[MAX_ITEMS:]),
         "plan": plan_entries(answer.plan),
+        **guess_mark(summary.zone),
     }
     return json.dumps(document, indent=1)
 

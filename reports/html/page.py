@@ -6,8 +6,7 @@ smuggled in would neither run nor load anything.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
-from datetime import timedelta, timezone
+from datetime import timedelta
 from functools import partial
 from itertools import filterfalse
 from typing import NamedTuple
@@ -15,9 +14,10 @@ from typing import NamedTuple
 import jinja2
 from markupsafe import Markup
 
+from ha_report.cluster.clocks.changing_zone import earlier_offsets
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import offset_text
-from ha_report.common.times import is_known, local
+from ha_report.common.times import is_known, local, microseconds
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.wording.times import is_vague
@@ -64,6 +64,7 @@ from reports.text.formatting import (
     result_text,
     size_text,
     window_text,
+    zone_word,
 )
 from reports.text.language import Language, language_of
 from reports.timeline.layout import MARK_PRIORITY, TimelineLayout
@@ -124,8 +125,6 @@ def render(
     if events_csv:
         blocks.append(text_block("events-csv", events_csv))
     offset = report.zone.utcoffset(None) or timedelta(0)
-    if not isinstance(report.zone, timezone):  # the time axis and the scripts need a single offset
-        report = replace(report, zone=timezone(offset))
     report = report.in_local_time
     templates = page_environment(report, language_of(language))
     return render_page(
@@ -145,7 +144,18 @@ def render(
         has_rows=bool(report.timeline or report.story or report.charts),
         is_zone_known=is_known(report.zone),
         offset_ms=int(offset.total_seconds() * 1000),
+        earlier_offsets=_earlier_offsets_ms(report),
     )
+
+
+def _earlier_offsets_ms(report: Report) -> list[tuple[int, int]]:
+    """Return the times at which the offset changes, each with the offset before it, in milliseconds."""
+    begin, end = report.window
+    if begin is None or end is None:
+        return []
+    first_us = microseconds(min(begin, report.timeline.begin) if report.timeline else begin)
+    changes = earlier_offsets(report.zone, first_us, microseconds(end))
+    return [(time_us // 1000, int(offset.total_seconds() * 1000)) for time_us, offset in changes]
 
 
 def page_environment(report: Report, say: Language) -> jinja2.Environment:
@@ -165,6 +175,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "clock": partial(clock_text, day=day),
         "time": partial(time_element, day=day),
         "local": partial(local, zone=report.zone),
+        "zone": zone_word,
         "number": number_html,
         "is_vague": is_vague,
         "size": size_text,

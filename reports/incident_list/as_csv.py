@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.common.times import SECOND, instant
+from ha_report.common.times import SECOND, guess_notes, instant
 from ha_report.history.time_bounds import Bounds
 from ha_report.wording.times import is_vague
 from reports.exports.events_csv import csv_text, safe_value
@@ -53,7 +53,7 @@ def _rows(listing: IncidentList) -> Iterator[_Row]:
     for gap in listing.replication_gaps:
         yield _Row("replication", begin_utc=_time(gap.begin_us), end_utc=_time(gap.end_us), description=gap.title)
     yield from _total_rows(listing.overview)
-    yield from (_Row("note", description=note) for note in listing.notes)
+    yield from (_Row("note", description=note) for note in (*listing.notes, *guess_notes(listing.zone)))
 
 
 def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:

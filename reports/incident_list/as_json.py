@@ -2,7 +2,7 @@
 
 import json
 
-from ha_report.common.times import SECOND, utc
+from ha_report.common.times import SECOND, guess_notes, utc
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry
 from reports.exports.replication_json import gap_entry
@@ -23,7 +23,7 @@ def render(listing: IncidentList) -> str:
         "unnoticed": [_unnoticed_entry(entry) for entry in overview.unnoticed],
         "replication_gaps": [gap_entry(gap) for gap in listing.replication_gaps],
         "services": [_service_entry(row) for row in overview.services] if overview.period else None,
-        "notes": listing.notes,
+        "notes": (*listing.notes, *guess_notes(listing.zone)),
     }
     return json.dumps(document, indent=1)
 

@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
-from ha_report.common.times import SECOND, instant, is_known
+from ha_report.common.times import SECOND, guess_mark, instant, is_known
 from ha_report.logs.reader.message import LogMessage
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line, visible
@@ -133,6 +133,7 @@ def json_lines(messages: Iterable[ShownMessage], zone: tzinfo) -> Iterator[str]:
             "line": message.source.line,
             "raw": [line.text for line in message.lines],
             "also_in": [twin._asdict() for twin in message.twins],
+            **guess_mark(zone),
         }
         yield json.dumps(entry)
 

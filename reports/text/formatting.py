@@ -5,7 +5,7 @@ Texts with words in them are Phrases, which every output translates into its lan
 
 import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, tzinfo
 from functools import cache, lru_cache
 from itertools import takewhile
 from typing import Any
@@ -123,6 +123,17 @@ def clock_text(time: datetime | None, day: date | None) -> str:
 def time_word(time: datetime, *, dated: bool) -> TimeWord:
     """Return `time` to the second, in its own zone, as a word of a sentence."""
     return TimeWord(microseconds(time), dated=dated, zone=time.tzinfo or UTC)
+
+
+def zone_word(time: datetime) -> ZoneWord:
+    """Return the name of the offset that `time` has: "UTC+02:00", or "local time" if that is not known."""
+    return ZoneWord(time.tzname() or "")
+
+
+def time_with_zone(time_us: int, zone: tzinfo) -> str:
+    """Return "2026-11-23 02:01:35 UTC+01:00" in `zone`, with the offset that it had then."""
+    time = instant(time_us).astimezone(zone)
+    return Phrase.joined([time_word(time, dated=True), zone_word(time)])
 
 
 def clock_phrase(time: datetime | None, day: date | None) -> str:

@@ -38,7 +38,7 @@ def in_zone[T](data: T, zone: tzinfo, day: date | None = None) -> T:
         if type(value) in _TYPES_WITHOUT_TIMES:
             return value
         if isinstance(value, datetime):
-            return _with_fixed_offset(value.astimezone(zone))
+            return _with_own_offset(value, zone)
         if isinstance(value, (str, tuple)) or is_dataclass(type(value)):
             if id(value) not in rows:
                 rows[id(value)] = converted_row(value)
@@ -79,8 +79,31 @@ def _dated(word: TimeWord, zone: tzinfo, day: date | None) -> TimeWord:
     return TimeWord(word.time_us, dated=True) if lacks_date(word, zone, day) else word
 
 
-def _with_fixed_offset(time: datetime) -> datetime:
-    """Python subtracts two times of one zone by the wall clock, which is wrong if the offset changes between them."""
-    if isinstance(time.tzinfo, timezone):
-        return time
-    return time.replace(tzinfo=timezone(time.utcoffset() or timedelta(0)))
+def _with_own_offset(time: datetime, zone: tzinfo) -> datetime:
+    local = time.astimezone(zone)
+    return local if isinstance(zone, timezone) else local.replace(tzinfo=_OffsetOf(zone, local.utcoffset()), fold=0)
+
+
+class _OffsetOf(tzinfo):
+    """One of the offsets of a zone.  A time that is converted to it gets the offset which the zone had at that time.
+
+    The zone itself will not do: Python subtracts two times of one zone by the wall clock, even if the offset changes.
+    """
+
+    def __init__(self, zone: tzinfo, offset: timedelta | None) -> None:
+        self._zone, self._offset = zone, offset or timedelta(0)
+
+    def utcoffset(self, _time: datetime | None) -> timedelta:
+        return self._offset
+
+    def dst(self, _time: datetime | None) -> None:
+        return None
+
+    def tzname(self, _time: datetime | None) -> str:
+        return str(timezone(self._offset))
+
+    def fromutc(self, time: datetime) -> datetime:
+        return _with_own_offset(time.replace(tzinfo=UTC), self._zone)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _OffsetOf, (self._zone, self._offset)

@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
@@ -59,6 +59,8 @@ def ticks(begin: datetime, end: datetime, most: int = 8) -> list[Tick]:
     axis_ticks: list[Tick] = []
     several_days = begin.date() != end.date()
     while (time := epoch + number * width) <= end and len(axis_ticks) < most:
+        if step < _DAY:  # the offset may have changed since `begin`
+            time = time.astimezone(UTC).astimezone(begin.tzinfo)
         starts_day = several_days and (not axis_ticks or axis_ticks[-1].time.date() != time.date())
         axis_ticks.append(Tick(time, tick_label(time, step, dated=starts_day)))
         number += 1

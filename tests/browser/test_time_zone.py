@@ -188,3 +188,19 @@ def test_without_scripts_the_page_has_the_cluster_s_zone(no_scripts, tokyo):
     assert seen(no_scripts, "#zone") == []
     assert found(no_scripts, "header")[0].text.count("UTC+09:00") == 1
     assert times(no_scripts, has_scripts=False) == {"11"}
+
+
+def test_each_time_has_the_offset_that_the_cluster_had_then(in_new_york, tmp_path):
+    result = "oak pacemaker-controld[9]: notice: Result of {} operation for web on oak: {}"
+    (tmp_path / "messages").write_text(
+        f"2026-10-25T01:10:00+02:00 {result.format('start', 'ok')}\n"
+        f"2026-10-25T01:30:00+02:00 {result.format('monitor', 'not running')}\n"
+        f"2026-10-25T08:00:00+01:00 {result.format('start', 'ok')}\n"
+    )
+    with data_of(tmp_path / "messages") as data:
+        opened(in_new_york, page_of((data, findings_of(data)), tmp_path / "page"))
+    for zone, begin, end in (("cluster", "01:10", "08:00"), ("utc", "23:10", "07:00"), ("cluster", "01:10", "08:00")):
+        choose(in_new_york, zone)
+        show_all_views(in_new_york)
+        for selector in ("#period", "#timeline-period"):
+            assert re.search(f"{begin}:00.*{end}:00", texts(in_new_york, selector)[0])

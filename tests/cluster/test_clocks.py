@@ -256,8 +256,6 @@ def test_times_on_both_sides_of_a_change_to_summer_time_are_those_of_the_log(tmp
     assert "1 2026-03-27 09:15:" in listing
     assert "2 2026-03-30 09:15:" in listing
     assert "2026-03-27 09:15:20" in run("show", "--all", "--incident", "2026-03-27 09:15", log)
-    run("analyze", log, "-o", tmp_path / "report")
-    assert 'data-zone="UTC+02:00"' in (tmp_path / "report/index.html").read_text()
 
 
 def test_the_dummy_date_of_a_reproducible_archive_gives_no_year(tmp_path):

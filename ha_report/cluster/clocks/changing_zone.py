@@ -1,7 +1,14 @@
 """The zone of logs that span a change to or from daylight saving time."""
 
+from bisect import bisect_left
+from collections.abc import Iterator
 from datetime import datetime, timedelta, timezone, tzinfo
+from itertools import pairwise
 from typing import Any
+
+from ha_report.common.times import DAY, SECOND, offset_at
+
+_WEEK_S = 7 * DAY // SECOND  # no zone changes twice in it
 
 
 class ChangingZone(tzinfo):
@@ -33,3 +40,18 @@ class ChangingZone(tzinfo):
 
     def __reduce__(self) -> tuple[Any, ...]:
         return ChangingZone, (self._rules, self._end)
+
+
+def earlier_offsets(zone: tzinfo, begin_us: int, end_us: int) -> Iterator[tuple[int, timedelta]]:
+    """Yield each time in a period at which the offset of `zone` changes, with the offset before it."""
+    if not isinstance(zone, ChangingZone):
+        return
+    end_s = end_us // SECOND
+    for first_s, last_s in pairwise((*range(begin_us // SECOND, end_s, _WEEK_S), end_s)):
+        before = offset_at(zone, first_s * SECOND)
+        if offset_at(zone, last_s * SECOND) != before:
+            yield _end_of_offset_us(zone, before, range(first_s, last_s + 1)), before
+
+
+def _end_of_offset_us(zone: tzinfo, offset: timedelta, seconds: range) -> int:
+    return seconds[bisect_left(seconds, True, key=lambda second: offset_at(zone, second * SECOND) != offset)] * SECOND

@@ -11,7 +11,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.common.phrases import duration_text, listed
-from ha_report.common.times import SECOND, TimeWord
+from ha_report.common.times import SECOND, TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
@@ -30,7 +30,7 @@ from ha_report.wording.times import for_how_long, length_text
 from reports.content.report_data import Postmortem, Report
 from reports.findings.block_parts import quote_of
 from reports.findings.labelled_parts import speaker_label
-from reports.text.formatting import ZoneWord
+from reports.text.formatting import zone_word
 
 _MAX_FINDINGS = 3  # that get a quotation and proposals
 _MAX_SERVICES = 3  # that a title names
@@ -144,7 +144,7 @@ def _longest_length(downtimes: Sequence[Downtime]) -> str:
 def _opening(review: Review) -> Iterator[str]:
     if review.onset_us:
         time = TimeWord(review.onset_us, dated=True)
-        zone = ZoneWord(review.report.zone.tzname(None))
+        zone = zone_word(instant(review.onset_us).astimezone(review.report.zone))
         if review.is_planned_work:
             yield Phrase("Planned work since {time} ({zone})", time=time, zone=zone)
         else:

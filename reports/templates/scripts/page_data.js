@@ -24,9 +24,14 @@ const haReport = (() => {
 
   const page = document.body.dataset;
 
+  // A zone has its last offset, and the times at which that changed, each with the offset before it; in milliseconds.
+  const offsetAt = (ms, { offset, earlier } = haReport.offsets) => earlier.find(([end]) => ms < end)?.[1] ?? offset;
+
   return {
+    offsets: { offset: Number(page.offset), earlier: JSON.parse(page.earlierOffsets ?? "[]") }, // of the page's zone
+    offsetAt,
     // A time in milliseconds as "2026-11-23T02:01:35.575" in the zone of the page
-    local: (ms) => new Date(ms + Number(page.offset)).toISOString().slice(0, -1),
+    local: (ms) => new Date(ms + offsetAt(ms)).toISOString().slice(0, -1),
     zone: page.zone,
     // Whether this browser can decompress the data: Chrome 80, Firefox 113 and Safari 16.4 were the first.
     readable: (id) => !isCompressed(document.getElementById(id)) || "DecompressionStream" in globalThis,

@@ -6,7 +6,7 @@
   const control = document.getElementById("zone");
   const events = document.getElementById("events-table");
   const page = document.body.dataset;
-  const { address, all } = haReport;
+  const { address, all, offsetAt } = haReport;
   const MINUTE = 60_000;
   const CLOCK = /(?<![\w:.-])(\d{4}-\d\d-\d\d )?(\d\d:\d\d:\d\d)(\.\d{3})?(?![\w:])/g;
 
@@ -16,15 +16,20 @@
   const instantOf = (element) => Date.parse(element.dateTime ?? element.dataset.datetime);
   const ends = all("#period time").map(instantOf);
 
-  // Zones: each has the same offset for the whole page, which its name shows.
+  // Zones: only the cluster's may have several offsets. The name of each shows them.
 
   const nameOf = (offset) => {
     const clock = new Date(Math.abs(offset)).toISOString().slice(11, 16);
     return offset ? `UTC${offset < 0 ? "-" : "+"}${clock}` : "UTC";
   };
-  const cluster = { key: "cluster", offset: Number(page.offset), name: page.zone };
+  const cluster = { key: "cluster", ...haReport.offsets, name: page.zone };
   const reader = -new Date(ends.at(-1) ?? Date.now()).getTimezoneOffset() * MINUTE;
-  const zoneAt = (offset) => ({ key: offset ? nameOf(offset).slice(3) : "utc", offset, name: nameOf(offset) });
+  const zoneAt = (offset) => ({
+    key: offset ? nameOf(offset).slice(3) : "utc",
+    offset,
+    earlier: [],
+    name: nameOf(offset),
+  });
 
   // The address names the offset, so that a colleague in another zone reads the same times.
   const offsetIn = (key) => {
@@ -33,14 +38,18 @@
   };
   const zoneOf = (key) => {
     const offset = offsetIn(key);
-    const isOther = Number.isFinite(offset) && offset !== cluster.offset;
+    const isOther = Number.isFinite(offset) && (offset !== cluster.offset || cluster.earlier.length > 0);
     return isOther && !control.disabled ? zoneAt(offset) : cluster; // times of an unknown zone cannot be converted
   };
 
   // Times in texts
 
-  const dateIn = (zone, ms) => new Date(ms + zone.offset).toISOString().slice(0, 10);
-  const parsed = (date, clock) => Date.parse(`${date}T${clock}Z`) - cluster.offset;
+  const isoIn = (zone, ms) => new Date(ms + offsetAt(ms, zone)).toISOString();
+  const dateIn = (zone, ms) => isoIn(zone, ms).slice(0, 10);
+  const parsed = (date, clock) => {
+    const wall = Date.parse(`${date}T${clock}Z`);
+    return wall - (cluster.earlier.find(([end, offset]) => wall - offset < end)?.[1] ?? cluster.offset);
+  };
   const firstDay = dateIn(cluster, ends[0] ?? 0); // that of times without a date, if there is only one
   const daysIn = (zone) => new Set(ends.map((end) => dateIn(zone, end)));
 
@@ -52,7 +61,7 @@
 
   // Texts are such as "03:12", "11-23 03:12", "03:12:04.900" and "2026-11-23 03:12:04".
   const shownTime = ({ text, at }, zone) => {
-    const there = new Date(at + zone.offset).toISOString().replace("T", " ");
+    const there = isoIn(zone, at).replace("T", " ");
     const words = text.split(/\s+/);
     const clock = words.at(-1).length;
     const before = words.join(" ").length - clock || (isClear(there, dateIn(cluster, at), zone) ? 0 : 11);
@@ -64,7 +73,7 @@
     let date = firstDay;
     return text.replace(CLOCK, (_, dated, clock, fraction = "") => {
       date = dated?.trim() ?? date;
-      const there = new Date(parsed(date, clock + fraction) + zone.offset).toISOString();
+      const there = isoIn(zone, parsed(date, clock + fraction));
       const shown = there.slice(11, fraction ? 23 : 19);
       return dated || !isClear(there, date, zone) ? `${there.slice(0, 10)} ${shown}` : shown;
     });
@@ -84,8 +93,8 @@
     rewrite(written.times, (time) => shownTime(time, zone));
     rewrite(written.names, () => zone.name);
     rewrite(written.titles, ({ text }) => converted(text, zone));
-    Object.assign(page, { offset: zone.offset, zone: zone.name }); // haReport.local reads them
-    haReport.zone = zone.name;
+    Object.assign(page, { offset: zone.offset, zone: zone.name });
+    Object.assign(haReport, { offsets: zone, zone: zone.name });
     const [day, ...more] = daysIn(zone);
     events?.setAttribute("data-day", more.length > 0 ? "several" : day); // its rows have the date only where it differs
     const detail = { convert: (text) => converted(text, zone) };

@@ -71,6 +71,17 @@
     return made;
   };
 
+  // Times that are round in the page's zone. Steps of over an hour stay round when the offset changes.
+  const roundTimes = (from, to, step) => {
+    const offset = haReport.offsetAt(begin + from);
+    const epoch = begin + offset;
+    const times = [];
+    for (let t = Math.ceil((epoch + from) / step) * step - epoch; t <= to; t += step) {
+      times.push(step > 3600 * SECOND ? t + offset - haReport.offsetAt(begin + t) : t);
+    }
+    return times.filter((t) => t <= to);
+  };
+
   const drawAxis = (width) => {
     const [from, to] = timeline.view;
     const hasDates = day(from) !== day(whole);
@@ -78,8 +89,7 @@
     const step = STEPS.find((it) => (to - from) / it < most) ?? STEPS.at(-1);
     const found = [];
     let before = "";
-    const epoch = begin + Number(document.body.dataset.offset); // ticks are round in the page's zone
-    for (let t = Math.ceil((epoch + from) / step) * step - epoch; t <= to && found.length < most; t += step) {
+    for (const t of roundTimes(from, to, step).slice(0, most)) {
       const dated = hasDates && day(t) !== before;
       before = day(t);
       const label = step >= DAY ? before : (dated ? `${before.slice(5)} ` : "") + clock(t, step);
