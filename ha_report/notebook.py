@@ -1,20 +1,22 @@
 """Cluster data as DataFrames, for Python and notebooks: `ha_report.load`.  docs/python.md has examples."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
 from html import escape
 from os import PathLike
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
 from ha_report import __version__, demo
 from ha_report.cluster.cluster_data import ClusterData, with_original_lines
+from ha_report.cluster.dataframes import to_frame
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.changes import Change
-from ha_report.cluster.model.core import FailedOperation, InputFile, Snapshot
+from ha_report.cluster.model.core import FailedOperation, InputFile, NodeState, ResourceState, Snapshot
 from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.requested_window import AskedWindow
@@ -29,6 +31,7 @@ from ha_report.history.periods import history_of
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
+from ha_report.masking.site_patterns import secret_patterns
 from ha_report.reading.read_sources import read_cluster_data
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, StepKind
@@ -69,11 +72,12 @@ class Loaded:
     """A cluster's data and findings; each table is a DataFrame, with times in UTC."""
 
     incident: ClusterData  # the input of the diagnosis; its archives are closed
+    mask: Mask  # for what the tables take from `incident`; the other fields are masked already
     conclusions: tuple[Finding, ...]  # the root cause first
     problems: tuple[str, ...]  # parts of the sources that could not be read
-    change_rows: tuple[Change, ...] = ()  # without secrets
-    fact_rows: tuple[WordedFact, ...] = ()  # without secrets
-    incident_rows: tuple[IncidentEntry, ...] = ()  # without secrets
+    change_rows: tuple[Change, ...] = ()
+    fact_rows: tuple[WordedFact, ...] = ()
+    incident_rows: tuple[IncidentEntry, ...] = ()
     finding_steps: tuple[FindingSteps, ...] = ()  # one for each of the conclusions
 
     @property
@@ -97,12 +101,12 @@ class Loaded:
     @cached_property
     def events(self) -> pd.DataFrame:
         """One row for each event, in order of time; events without a time come last."""
-        return self.incident.events
+        return to_frame(self.mask(self.incident.event_rows))
 
     @cached_property
     def failed_operations(self) -> pd.DataFrame:
         """One row for each failed execution of an operation; `sources` has the lines that report it."""
-        return _frame(FailedOperation, map(_as_dict, all_failed_operations(self.incident)))
+        return _frame(FailedOperation, map(_as_dict, self.mask(all_failed_operations(self.incident))))
 
     @cached_property
     def findings(self) -> pd.DataFrame:
@@ -121,7 +125,7 @@ class Loaded:
     @cached_property
     def history(self) -> pd.DataFrame:
         """One row for each period in which a resource had one state on a node; `to` is NaT if it has not ended."""
-        resource_histories = history_of(self.incident).periods.values()
+        resource_histories = self.mask(history_of(self.incident).periods).values()
         rows = [
             _period_row(period) for by_node in resource_histories for periods in by_node.values() for period in periods
         ]
@@ -134,7 +138,7 @@ class Loaded:
         """One row for each period in which a node had one state; `to` is NaT if it has not ended."""
         rows = [
             (period.node, period.state.value, utc(period.begin_us), utc(period.end_us), period.is_exact, period.source)
-            for periods in history_of(self.incident).nodes.values()
+            for periods in self.mask(history_of(self.incident).nodes).values()
             for period in periods
         ]
         return _history_frame(rows, ["node", "state", "from", "to", "exact", "source"])
@@ -142,19 +146,23 @@ class Loaded:
     @cached_property
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
-        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(self.incident)]
+        rows = [
+            (run.resource, run.node, run.role, run.begin, run.end) for run in self.mask(runs_in_window(self.incident))
+        ]
         return _with_time_columns(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
-        rows = [(gap.resource, gap.begin, gap.end, gap.seconds) for gap in downtimes_in_window(self.incident)]
+        rows = [
+            (gap.resource, gap.begin, gap.end, gap.seconds) for gap in self.mask(downtimes_in_window(self.incident))
+        ]
         frame = pd.DataFrame(rows, columns=["resource", "from", "to", "seconds"]).astype({"seconds": float})
         return _with_time_columns(frame, "from", "to")
 
     @cached_property
     def changes(self) -> pd.DataFrame:
-        """One row for each change, in order of time; `since` is NaT if `time` is exact.  Secrets are masked."""
+        """One row for each change, in order of time; `since` is NaT if `time` is exact."""
         rows = [
             _as_dict(row)
             | {
@@ -170,7 +178,7 @@ class Loaded:
     @cached_property
     def metrics(self) -> pd.DataFrame:
         """One row for each measure of a node over an interval, from sar and the recorder, in order of time."""
-        rows = pd.DataFrame(all_metrics(self.incident), columns=list(Metric._fields))
+        rows = pd.DataFrame(self.mask(all_metrics(self.incident)), columns=list(Metric._fields))
         rows["unit"] = rows["measure"].map({name: measure.unit for name, measure in MEASURES.items()})
         for name, column in (("from", "begin_us"), ("to", "end_us")):
             rows[name] = pd.to_datetime(rows[column].astype("int64"), unit="us", utc=True)
@@ -179,13 +187,14 @@ class Loaded:
     @cached_property
     def snapshots(self) -> pd.DataFrame:
         """One row for each status output and CIB, in order of time; only a CIB has `properties` and `parameters`."""
-        rows = pd.DataFrame(map(_snapshot_row, self.incident.snapshots), columns=_SNAPSHOT_COLUMNS)
+        shown = self.mask([*map(_shown_of, self.incident.snapshots)])
+        rows = pd.DataFrame(map(_snapshot_row, shown), columns=_SNAPSHOT_COLUMNS)
         return _with_time_columns(rows.astype({"quorum": "boolean"}), "time")
 
     @cached_property
     def inputs(self) -> pd.DataFrame:
         """One row for each input file, with its format and result; `undecoded_count` is the number of lines not understood."""
-        frame = _frame(InputFile, map(_as_dict, self.incident.inputs)).drop(
+        frame = _frame(InputFile, map(_as_dict, self.mask(self.incident.inputs))).drop(
             columns=["undecoded", "gaps_us", "is_cut_off"]
         )
         frame = frame.rename(columns={"first_time_us": "first_time", "last_time_us": "last_time"})
@@ -223,12 +232,15 @@ def load(
     end: str | None = None,
     knowledge: str | PathLike[str] | None = None,
     cluster: str | None = None,
+    secrets: str | Sequence[str] = (),
+    redact: bool = True,
 ) -> Loaded:
     """Read sources of one cluster: bundles, directories, logs, snapshots.
 
     Times without a zone are in `timezone`.  `begin` and `end` work like --from and --to: "14:00", "2d", ISO 8601.
     `knowledge` is a directory of symptom files, like --knowledge.  `cluster` selects one of several clusters by its
-    name or a node, like --cluster.  Raises ha_report.errors.UserError if the sources cannot be read.
+    name or a node, like --cluster.  Secrets are masked in all tables, unless `redact` is false; `secrets` has patterns
+    for further names, like -p.  Raises ha_report.errors.UserError if the sources cannot be read.
     """
     if not sources:
         raise UserError("load takes at least one source: the path of a bundle, a node's directory or a log.")
@@ -240,6 +252,7 @@ def load(
         window.today()
     except ValueError as problem:
         raise UserError(f"{problem}.") from problem
+    patterns = _patterns_of(secrets, redact=redact)
     files, unused = site_files([] if knowledge is None else [Path(knowledge)])
     with (
         using_files(files),
@@ -248,21 +261,33 @@ def load(
         ) as (data, problems),
     ):
         findings = findings_of(data)
-        conclusions = in_original_lines(tuple(findings), data.line_maps)
         references = PlanReferences(build_summary(data, findings, version=__version__).answer)
-        mask = Mask(data)
-        entries = mask(in_original_lines(incident_entries(data, findings), data.line_maps))
-        changes, facts = _masked_changes(data, mask), _masked_facts(data, mask)
+        mask = Mask(data, secrets=redact, patterns=patterns, keeps_paths=True)
+        rows = tuple(findings), changes_of(data), facts_in_window(data), incident_entries(data, findings)
+        # Masked together, as the proof of a finding can label a secret that another text repeats.
+        (conclusions, changes, facts, entries), steps, unread = mask(
+            (in_original_lines(rows, data.line_maps), tuple(map(references.steps_for, findings)), problems)
+        )
         _keep_metric_texts(data)
         return Loaded(
             incident=with_original_lines(data),
+            mask=mask,
             conclusions=conclusions,
-            problems=(*unused, *problems, *mask.warnings),
-            change_rows=changes,
-            fact_rows=facts,
-            incident_rows=entries,
-            finding_steps=tuple(map(references.steps_for, findings)),
+            problems=(*unused, *unread, *mask.warnings),
+            change_rows=tuple(changes),
+            fact_rows=tuple(facts),
+            incident_rows=tuple(entries),
+            finding_steps=steps,
         )
+
+
+def _patterns_of(secrets: str | Sequence[str], *, redact: bool) -> tuple[str, ...]:
+    if secrets and not redact:
+        raise UserError("secrets masks more secrets: leave out redact=False.")
+    try:
+        return secret_patterns([secrets] if isinstance(secrets, str) else secrets)
+    except re.error as error:
+        raise UserError(f"{secrets!r} is not a regular expression: {error.msg}.") from error
 
 
 def _finding_row(finding: Finding, steps: FindingSteps) -> list[object]:
@@ -277,17 +302,48 @@ def _finding_row(finding: Finding, steps: FindingSteps) -> list[object]:
     return [cells[name] if name in cells else getattr(finding, name) for name in _FINDING_COLUMNS]
 
 
-def _snapshot_row(snapshot: Snapshot) -> dict[str, object]:
-    return {
-        "file": snapshot.file,
-        "format": snapshot.format,
-        "time": utc(snapshot.time_us),
-        "dc": snapshot.cluster.dc,
-        "quorum": snapshot.cluster.quorum,
-        "nodes": {node.name: node.state for node in snapshot.nodes},
-        "resources": [{"id": each.id, "role": each.role, "node": each.node} for each in snapshot.resources],
-        "properties": snapshot.properties,
-        "parameters": snapshot.parameters,
+class _Setting(NamedTuple):
+    """A name with its value, by which `Mask` knows even a short password."""
+
+    name: str
+    value: str
+
+
+class _SnapshotRow(NamedTuple):
+    """What the table shows of a snapshot."""
+
+    file: str
+    format: str
+    time_us: int | None
+    dc: str | None
+    quorum: bool | None
+    nodes: list[NodeState]
+    resources: list[ResourceState]
+    properties: list[_Setting]
+    parameters: dict[str, list[_Setting]]
+
+
+def _shown_of(snapshot: Snapshot) -> _SnapshotRow:
+    return _SnapshotRow(
+        file=snapshot.file,
+        format=snapshot.format,
+        time_us=snapshot.time_us,
+        dc=snapshot.cluster.dc,
+        quorum=snapshot.cluster.quorum,
+        nodes=snapshot.nodes,
+        resources=snapshot.resources,
+        properties=[*map(_Setting._make, snapshot.properties.items())],
+        parameters={name: [*map(_Setting._make, table.items())] for name, table in snapshot.parameters.items()},
+    )
+
+
+def _snapshot_row(row: _SnapshotRow) -> dict[str, object]:
+    return row._asdict() | {
+        "time": utc(row.time_us),
+        "nodes": {node.name: node.state for node in row.nodes},
+        "resources": [{"id": each.id, "role": each.role, "node": each.node} for each in row.resources],
+        "properties": dict(row.properties),
+        "parameters": {name: dict(settings) for name, settings in row.parameters.items()},
     }
 
 
@@ -295,22 +351,6 @@ def _keep_metric_texts(data: ClusterData) -> None:
     """Read the files with measures while their archives are open, so that they can be parsed later."""
     for name, file in data.metric_files.items():
         data.metric_files[name] = file._replace(text=partial(str, file.text()))  # `text` must remain a function
-
-
-def _masked_changes(data: ClusterData, mask: Mask) -> tuple[Change, ...]:
-    """Return the changes with secrets masked; file names are kept, so that they match the other tables."""
-    changes = in_original_lines(changes_of(data), data.line_maps)
-    masked = mask(changes)
-    return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
-
-
-def _masked_facts(data: ClusterData, mask: Mask) -> tuple[WordedFact, ...]:
-    """Return the facts with secrets masked; file names are kept, so that they match the other tables."""
-    worded = in_original_lines(facts_in_window(data), data.line_maps)
-    masked = mask(worded)
-    return tuple(
-        new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)
-    )
 
 
 def _incident_row(entry: IncidentEntry) -> dict[str, object]:

@@ -21,7 +21,7 @@ lazy from ha_report.placement.schedule import read_at_execution_date
 Parameters = list[tuple[str, str]]
 
 # Other sums, such as the IDs of boots and disks, stay.  A file with nothing but a digest is the signature of a CIB.
-_DIGEST_MARKER = lazy_compile(rb"[Dd]igest|hash (?:was|now) |Diff: |Parameters to |Local CIB ")
+DIGEST_MARKER = lazy_compile(rb"[Dd]igest|hash (?:was|now) |Diff: |Parameters to |Local CIB ")
 _SIGNATURE = lazy_compile(rb"[0-9a-f]{32}\s*")
 _HEAD_BYTES = 4096  # bytes that show what kind of file it is
 _VALUE = lazy_compile(rb""" value=("[^"<]+"|'[^'<]+')""")
@@ -116,12 +116,12 @@ class ExposingDigests:
             self._kept.add(_DIGEST_OF_NO_PARAMETERS)
         if _SIGNATURE.fullmatch(text):
             return self._replaced(text, self._kept)
-        if not _DIGEST_MARKER.search(text):
+        if not DIGEST_MARKER.search(text):
             return text
         if self._outdated():
             text = with_changed_parameters_marked(text)
         lines = text.split(b"\n")
-        return b"\n".join(self._replaced(line, self._kept) if _DIGEST_MARKER.search(line) else line for line in lines)
+        return b"\n".join(self._replaced(line, self._kept) if DIGEST_MARKER.search(line) else line for line in lines)
 
     def _replaced(self, line: bytes, kept: set[bytes]) -> bytes:
         replaced = self._replacer.replace(line, kept)

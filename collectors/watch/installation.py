@@ -48,6 +48,7 @@ def switch_on(
     keep: int,
     then: Path | None = None,
     *,
+    secrets: Iterable[str] = (),
     vendor_traces: bool = True,
     asked: str | None = None,
 ) -> Mapping[str, str]:
@@ -60,11 +61,16 @@ def switch_on(
     options = ["--then", str(then)] if then else []
     if not vendor_traces:
         options.append("--no-vendor-traces")
-    settings["options"] = shlex.join(options)
+    settings["options"] = shlex.join([*options, *secret_options(secrets)])
     problems = _run_on_nodes(access, nodes, _program("install_watch", settings))
     if not problems:
         _change_cib(access, asked, ADD_ALERT)
     return problems
+
+
+def secret_options(patterns: Iterable[str]) -> list[str]:
+    """Return the options that pass the patterns of -p on to another command."""
+    return [f"--secret={pattern}" for pattern in patterns]
 
 
 def start_recorders(access: ssh.Access, nodes: Iterable[str], program: str) -> Mapping[str, str]:

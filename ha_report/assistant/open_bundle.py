@@ -158,7 +158,7 @@ def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[Open
         temporary_folder() as folder,
     ):  # fmt: skip
         redactor = LineKeepingRedactor(options.secrets, uses_run_id=False)
-        mask = Mask(data, pseudonyms=options.pseudonyms, redactor=redactor)
+        mask = Mask(data, patterns=options.secrets, pseudonyms=options.pseudonyms, redactor=redactor)
         cleaner = BundleCleaner(redactor, options.pseudonyms, folder, options.limits or UnpackLimits())
         files = masked_copies(roots, {entry.path: entry for entry in data.inputs}, cleaner)
         logs = _line_times_of_logs(data, files)

@@ -48,7 +48,7 @@ _FILE_SUFFIXES = (
               help="Directory to write the report to. [default: SOURCE-report in the current directory]")  # fmt: skip
 @options.incident
 @options.reading
-@options.redact
+@options.masking
 @click.option("--anonymize", is_flag=True,
               help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in DEST.map.json.")  # fmt: skip
 @options.logs
@@ -66,6 +66,7 @@ def analyze(
     language: str,
     limits: UnpackLimits | None,
     jobs: int | None,
+    secrets: tuple[str, ...],
     redact: bool,
     anonymize: bool,
     logs: str,
@@ -89,7 +90,7 @@ def analyze(
     dest = dest or Path(default_name(sources[0]))
     write_report(
         sources, dest, zone, force, quiet, window, language, limits, jobs,
-        redact=redact, anonymize=anonymize, cluster=cluster, choice=choice, logs=logs,
+        redact=redact, secrets=secrets, anonymize=anonymize, cluster=cluster, choice=choice, logs=logs,
     )  # fmt: skip
 
 
@@ -105,6 +106,7 @@ def write_report(
     jobs: int | None = None,
     *,
     redact: bool = True,
+    secrets: Sequence[str] = (),
     anonymize: bool = False,
     cluster: str | None = None,
     choice: str | None = None,
@@ -122,7 +124,7 @@ def write_report(
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)
-        mask = Mask(data, secrets=redact, pseudonyms=pseudonyms)
+        mask = Mask(data, secrets=redact, patterns=secrets, pseudonyms=pseudonyms)
         contents = report_on(data, mask, Question(chosen), logs=logs)
         progress.writing()
         if force:

@@ -63,7 +63,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @options.cluster
 @options.language
 @options.unpack_limit
-@options.redact
+@options.masking
 @options.pager
 @with_login
 @with_knowledge
@@ -82,6 +82,7 @@ def audit(
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
+    secrets: tuple[str, ...],
     redact: bool,
     pager: bool,
 ) -> None:
@@ -112,7 +113,7 @@ def audit(
         read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
     ):
         trials = _query_fence_devices(data, ready) if try_fencing else []
-        mask = Mask(data, secrets=redact)
+        mask = Mask(data, secrets=redact, patterns=secrets)
         result = mask(audit_of(data, deviations, trials))
     print_problems(mask.warnings)
     if page:

@@ -19,10 +19,20 @@ from ha_report.demo import SAMPLES, path
     "--sample", default="nic", show_default=True, help="The incident: nic, outage, morning, timeout or heartbeat."
 )
 @options.language
+@options.secrets
 @options.logs
 @options.force
 @options.quiet
-def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str, force: bool, quiet: bool) -> None:
+def demo(
+    dest: Path,
+    output: Path | None,
+    sample: str,
+    language: str,
+    secrets: tuple[str, ...],
+    logs: str,
+    force: bool,
+    quiet: bool,
+) -> None:
     """Write a report on one of the built-in sample incidents.
 
     DEST is the directory to write, by default ha-report-demo. --sample chooses the incident:
@@ -46,4 +56,6 @@ def demo(dest: Path, output: Path | None, sample: str, language: str, logs: str,
             f"For the {dest} sample, run: ha-report demo --sample {dest}",
             err=True,
         )
-    write_report((str(path(sample)),), output or dest, None, force, quiet, language=language, logs=logs)
+    write_report(
+        (str(path(sample)),), output or dest, None, force, quiet, language=language, secrets=secrets, logs=logs
+    )

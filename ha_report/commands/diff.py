@@ -34,10 +34,19 @@ DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
               help="Write an HTML page instead. A name without an extension is also written with .html; in a directory, the page is diff.html.")  # fmt: skip
 @options.timezone(options.FROM_FILES)
-@options.redact
+@options.masking
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
 @with_knowledge
-def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | None, redact: bool, force: bool) -> None:
+def diff(
+    before: str,
+    after: str,
+    form: str,
+    dest: Path | None,
+    zone: tzinfo | None,
+    secrets: tuple[str, ...],
+    redact: bool,
+    force: bool,
+) -> None:
     """Show what changed between two bundles from the same cluster.
 
     Compares findings, failed operations, versions, configuration, nodes, resources and where they run.
@@ -53,7 +62,7 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     click.get_current_context().with_resource(reserved(*names))
     refuse_sources(names, (before, after))
     pages = names if force else _unused_paths(names)
-    difference, problems = _compare_sources(before, after, zone, redact=redact)
+    difference, problems = _compare_sources(before, after, zone, secrets, redact=redact)
     if pages:
         text = outputs.render(difference)
         if len(names) > 1:
@@ -68,7 +77,9 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     exit_with_problems(problems)
 
 
-def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[ClusterDiff, list[str]]:
+def _compare_sources(
+    before: str, after: str, zone: tzinfo | None, secrets: tuple[str, ...], *, redact: bool
+) -> tuple[ClusterDiff, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         progress_bar() as progress,
@@ -76,7 +87,7 @@ def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bo
         read_cluster_data([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
         sides = (first, findings_of(first)), (second, findings_of(second))
-        mask = Mask(first, second, secrets=redact)
+        mask = Mask(first, second, secrets=redact, patterns=secrets)
         # The proofs of the findings can name a secret that a title repeats.
         difference, *_ = mask((compare(*sides, version=__version__), sides[0][1], sides[1][1]))
     print_problems(mask.warnings)

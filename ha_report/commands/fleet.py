@@ -57,8 +57,9 @@ def fleet() -> None:
 @click.option(
     "--again",
     is_flag=True,
-    help="Also analyse unchanged bundles; useful after an update of ha-report or of your symptoms.",
+    help="Also analyse unchanged bundles; useful after an update of ha-report or of your symptoms, and for a new -p.",
 )
+@options.secrets
 @options.quiet
 @with_knowledge
 def index(
@@ -68,6 +69,7 @@ def index(
     processes: int | None,
     zone: str | None,
     again: bool,
+    secrets: tuple[str, ...],
     quiet: bool,
 ) -> None:
     """Analyse bundles and add the results to an index.
@@ -92,6 +94,7 @@ def index(
                 candidate_hashes=() if again else fleet_index.candidates(bundle),
                 zone=zone,
                 knowledge=active_site().files,
+                secrets=secrets,
             )
             for bundle in todo
         ]
@@ -279,6 +282,7 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
 @_to
 @click.option("--reports", type=click.IntRange(0), default=10, show_default=True, metavar="N",
               help="Also write reports on the N worst clusters and the N commonest causes; their bundles are read again.")  # fmt: skip
+@options.secrets
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
 @options.quiet
@@ -289,6 +293,7 @@ def report(
     begin: datetime | None,
     end: datetime | None,
     reports: int,
+    secrets: tuple[str, ...],
     logs: str,
     force: bool,
     quiet: bool,
@@ -308,6 +313,7 @@ def report(
         Filters(since=begin, until=end),
         reports=reports,
         logs=logs,
+        secrets=secrets,
         force=force,
         version=__version__,
         say=say,

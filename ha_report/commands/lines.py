@@ -54,7 +54,7 @@ def _pattern(_context: click.Context, _parameter: click.Parameter, text: str | N
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="With json, each line of the output is one object.")  # fmt: skip
 @options.reading
-@options.redact
+@options.masking
 @options.pager
 def lines(
     sources: tuple[str, ...],
@@ -72,6 +72,7 @@ def lines(
     language: str,
     limits: UnpackLimits | None,
     jobs: int | None,
+    secrets: tuple[str, ...],
     redact: bool,
     pager: bool,
 ) -> None:
@@ -106,7 +107,7 @@ def lines(
             )
             data, problems = files.enter_context(reading)
         reader, zone = complete_log_reader(data), zone or data.zone
-        mask, terminal = Mask(data, secrets=redact), options.terminal(language)
+        mask, terminal = Mask(data, secrets=redact, patterns=secrets), options.terminal(language)
         period, cited = _period_and_line(data, choice, around, zone)
         if cited and period == ALL_TIMES:
             neighbours = neighbours_of(data, cited, mask, pattern)

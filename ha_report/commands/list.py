@@ -55,7 +55,7 @@ _LIVE_PERIOD = "12H"  # as `collect` has by default
 @click.option("--format", "form", type=click.Choice(["text", "json", "markdown", "csv"]), default="text",
               show_default=True, help="Output format.")  # fmt: skip
 @options.reading
-@options.redact
+@options.masking
 @options.pager
 @with_login
 @with_knowledge
@@ -69,6 +69,7 @@ def list(  # noqa: A001 - a command is found by its name
     language: str,
     limits: UnpackLimits | None,
     jobs: int | None,
+    secrets: tuple[str, ...],
     redact: bool,
     pager: bool,
     login: Login,
@@ -100,7 +101,7 @@ def list(  # noqa: A001 - a command is found by its name
             )  # fmt: skip
             data, problems = stack.enter_context(reading)
         listing = _listing(data, window.for_logs(data.window_us, data.zone))
-        mask = Mask(data, secrets=redact)
+        mask = Mask(data, secrets=redact, patterns=secrets)
         listing = mask(in_original_lines(listing, data.line_maps))
     print_problems(mask.warnings)
     if form == "json":

@@ -15,8 +15,8 @@ from ha_report.commands.source_path import SourcePath
 from ha_report.common.times import local_zone, microseconds, named_zone, parse_time
 from ha_report.errors import ReversedWindow
 from reports.text.language import LANGUAGES, language_of
-lazy from collectors.redaction.detect import SecretFinder
 lazy from collectors.redaction.hidden_words import why_not_hidden
+lazy from ha_report.masking.site_patterns import secret_patterns
 lazy from reports.terminal.style import Terminal
 
 ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
@@ -78,23 +78,17 @@ def _parse_unpack_limit(
 
 
 def check_secret_patterns(
-    _context: click.Context, _parameter: click.Parameter, patterns: tuple[str, ...]
+    context: click.Context, _parameter: click.Parameter, patterns: tuple[str, ...]
 ) -> tuple[str, ...]:
     """Return the `patterns` of --secret, if they are regular expressions.  As in hb_report, blanks separate several."""
+    if not patterns:
+        return ()
+    if context.params.get("redact") is False:
+        raise click.UsageError("-p/--secret masks more secrets: leave out --no-redact.")
     try:
-        SecretFinder(patterns)
+        return secret_patterns(patterns)
     except re.error as error:
         raise click.BadParameter(f"this is not a regular expression: {error.msg}.") from error
-    parts = [part for pattern in patterns for part in pattern.split() if _is_regex(part)]
-    return tuple(dict.fromkeys((*patterns, *parts)))
-
-
-def _is_regex(text: str) -> bool:
-    try:
-        re.compile(text)
-    except re.error:
-        return False
-    return True
 
 
 def note_months(context: click.Context, _parameter: click.Parameter, text: str | None) -> str | None:
@@ -148,9 +142,6 @@ logs = click.option(
     "incidents: those of the cluster and the system, and errors of the affected services. "
     "nearby: those of every program around the incidents. Both add at most 2 MB.",
 )
-redact = click.option(
-    "--redact/--no-redact", default=True, help="Mask passwords, keys and tokens in the output. [default: yes]"
-)
 
 
 def _check_hidden_words(_context: click.Context, _option: click.Parameter, words: tuple[str, ...]) -> tuple[str, ...]:
@@ -164,6 +155,11 @@ def _check_hidden_words(_context: click.Context, _option: click.Parameter, words
 secrets = click.option(
     "-p", "--secret", "secrets", multiple=True, callback=check_secret_patterns, metavar="PATTERN",
     help="Also mask the values of names that match PATTERN; can be repeated, or list several.",
+)  # fmt: skip
+masking = combined(
+    secrets,
+    click.option("--redact/--no-redact", default=True, is_eager=True,  # before the callback of --secret
+                 help="Mask passwords, keys and tokens in the output. [default: yes]"),
 )  # fmt: skip
 hidden_words = click.option(
     "--hide", "hidden_words", multiple=True, callback=_check_hidden_words, metavar="WORD",

@@ -66,6 +66,7 @@ class ViewOptions(NamedTuple):
     check: bool = False
     pager: bool = True
     redact: bool = True
+    secrets: tuple[str, ...] = ()  # the patterns of -p
     asked_us: int | None = None  # when `status` was asked about the present
     old_failures: tuple[FailedOperation, ...] = ()  # `status` reports these itself
     told: tuple[StateLine, ...] = ()  # what `status` has printed before the answer
@@ -118,7 +119,7 @@ class Printout(NamedTuple):
 @options.report_form
 @options.scripts
 @options.reading
-@options.redact
+@options.masking
 @options.pager
 @options.check
 @click.option("--trace", is_flag=True, help="Instead of the report, print how findings and steps were chosen.")
@@ -137,6 +138,7 @@ def show(
     language: str,
     limits: UnpackLimits | None,
     jobs: int | None,
+    secrets: tuple[str, ...],
     redact: bool,
     pager: bool,
     check: bool,
@@ -164,6 +166,7 @@ def show(
         check=check,
         pager=pager,
         redact=redact,
+        secrets=secrets,
         scripts=scripts,
     )
     view.validate(has_choice=choice is not None)
@@ -185,7 +188,7 @@ def answer_on(
     data: ClusterData, view: ViewOptions, chosen: Incident | None = None, arguments: Sequence[str] = ()
 ) -> Printout:
     """Diagnose a cluster whose files are open.  `arguments` name these files in the commands that the report suggests."""
-    mask = Mask(data, secrets=view.redact)
+    mask = Mask(data, secrets=view.redact, patterns=view.secrets)
     question = Question(chosen, view.asked_us, view.old_failures)
     print_problems(mask.warnings)
     if view.is_default_screen and not (view.check or view.scripts):

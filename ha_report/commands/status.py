@@ -62,6 +62,7 @@ lazy from ha_report.commands import status_saving
 @options.report_form
 @options.scripts
 @options.check
+@options.secrets
 @options.language
 @options.pager
 @with_login
@@ -78,6 +79,7 @@ def status(
     form: str,
     scripts: Path | None,
     check: bool,
+    secrets: tuple[str, ...],
     login: Login,
     language: str,
     pager: bool,
@@ -95,7 +97,15 @@ def status(
     ha-report status --from-node node01 -u root
     """  # noqa: D301 - click needs a literal backspace
     view = ViewOptions(
-        form, language, brief=brief, everything=everything, check=check, pager=pager, is_live=True, scripts=scripts
+        form,
+        language,
+        brief=brief,
+        everything=everything,
+        check=check,
+        pager=pager,
+        is_live=True,
+        scripts=scripts,
+        secrets=secrets,
     )
     view.validate(has_choice=choice is not None)
     if try_addresses and not check_addresses:
@@ -104,7 +114,7 @@ def status(
     if archive:
         status_saving.check_destination(archive)  # first, as no directory is made; the file is never replaced
         click.get_current_context().with_resource(reserved(archive))
-    asked = Scope(begin, ask_databases=ask_databases and form == "text")
+    asked = Scope(begin, ask_databases=ask_databases and form == "text", secrets=secrets)
     look = Look(try_addresses or (check_addresses and form == "text"), try_addresses, asked.ask_databases)
     with ExitStack() as stack:
         login = stack.enter_context(login.with_password())
@@ -127,7 +137,7 @@ def status(
             print_problems(["the addresses were not tried: Pacemaker does not answer"] if try_addresses else [])
             answer, problems = _from_logs(folder, login, asked, None, view, choice)
         if archive:
-            failures = status_saving.save(folder, live, archive)
+            failures = status_saving.save(folder, live, archive, secrets)
             problems = [*problems, *failures]
             if not failures:
                 answer = _with_note(answer, Phrase("Saved as {file}.", file=str(archive)), view)
@@ -188,7 +198,7 @@ def _with_old_failures(answer: Printout, live: LiveState, view: ViewOptions, *, 
 
 def _print_state(live: LiveState, view: ViewOptions) -> None:
     if view.form == "text":
-        deadlines = in_zone(Mask(live.data)(deadline_parts(live)), live.data.zone)
+        deadlines = in_zone(Mask(live.data, patterns=view.secrets)(deadline_parts(live)), live.data.zone)
         for line in (maintenance_note(live) or state_line(live), *(deadline.full_text for deadline in deadlines)):
             click.echo("\n".join(options.terminal(view.language).wrapped(line, "", "  ")))
 
@@ -198,7 +208,7 @@ def _explanation(
 ) -> tuple[Printout, list[str]]:
     """Return the answer from the logs.  If none can be had, it rests on the CIB."""
     scope = logs_scope(folder, login, live, None if asked.begin is None else asked, view.old_failures)
-    scope = scope._replace(ask_databases=asked.ask_databases, earlier_files=asked.earlier_files)
+    scope = scope._replace(ask_databases=asked.ask_databases, earlier_files=asked.earlier_files, secrets=asked.secrets)
     if view.asked_us and not view.everything and not live.is_own_view:
         scope = scope._replace(unconcerned=unconcerned_resources(live.data, view.old_failures))
     if not (has_suspect_answer(live.data) or has_suspect_address(live.data)):
@@ -247,7 +257,7 @@ def _healthy_answer(live: LiveState, view: ViewOptions) -> Printout | None:
         return None
     if view.form != "text" or view.everything or summary.headline.reminder or summary.answer.other_troubles:
         return answer_on(data, view)
-    mask = Mask(data)
+    mask = Mask(data, patterns=view.secrets)
     summary = mask(summary)
     print_problems(mask.warnings)
     terminal = options.terminal(view.language)

@@ -55,7 +55,8 @@ def collect(
     """
     window = [f"{name}={time}" for name, time in (("--from", scope.begin), ("--to", scope.end)) if time]
     asking = "--ask-databases" if scope.ask_databases else "--no-ask-databases"
-    options = parse_options([*window, asking, *login.arguments(), "--quick", "--quiet", str(dest)])
+    secrets = [f"--secret={pattern}" for pattern in scope.secrets]
+    options = parse_options([*window, asking, *secrets, *login.arguments(), "--quick", "--quiet", str(dest)])
     job = _job(options, login.access, scope, cib)
     nodes = list(job.items_by_node)
     access = replace(login.access, addresses=job.manifest.asked.get("addresses", {}), lost_nodes=scope.lost)
@@ -65,7 +66,12 @@ def collect(
         closing(BlockStore(dest.parent)) as store,
     ):
         run = CollectionRun(
-            job.scope, shared, Redactor(), display.update, here=job.local_node, earlier_files=scope.earlier_files or {}
+            job.scope,
+            shared,
+            Redactor(scope.secrets),
+            display.update,
+            here=job.local_node,
+            earlier_files=scope.earlier_files or {},
         )
         bundle = _Bundle(job, scope, run, {node: run.new_receiver(node, dest / node, store) for node in nodes})
         if look := scope.close_look:

@@ -1,6 +1,7 @@
 """`status --save`: keeps what `status` has gathered as the archive of an ordinary bundle."""
 
 import os
+from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
@@ -36,13 +37,13 @@ def check_destination(archive: Path) -> None:
         raise DestinationExists(f"{archive} already exists.\nGive --save the name of a new file.")
 
 
-def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
+def save(folder: Path, live: LiveState | None, archive: Path, secrets: Sequence[str] = ()) -> list[str]:
     """Archive the bundle that was collected into `folder`, or else the CIB and the look at the nodes; return what went wrong."""
     bundle = folder / BUNDLE_FOLDER
     try:
         if live and not bundle_format.is_bundle(bundle):
             bundle = folder / "cib-only"
-            _write_bundle_of_cib(live, bundle)
+            _write_bundle_of_cib(live, bundle, secrets)
         else:
             print_problems((folder / MASKING_WARNINGS).read_text("utf-8").splitlines())
         write_private(bundle / bundle_format.DESCRIPTION, description(bundle_format.load(bundle)))
@@ -52,7 +53,7 @@ def save(folder: Path, live: LiveState | None, archive: Path) -> list[str]:
     return []
 
 
-def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
+def _write_bundle_of_cib(live: LiveState, bundle: Path, secrets: Sequence[str]) -> None:
     files = {live.node: {_CIB: live.cib}}
     for node, contents in live.files.items():
         files.setdefault(node, {}).update(contents)
@@ -63,8 +64,8 @@ def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
         begin=time,
         end=time,
         created=time,
-        asked=repeated_options(parse_options(["--quick", "--service-config=none"])),
-        nodes=_write_masked(live, files, bundle),
+        asked=repeated_options(parse_options(["--quick", "--service-config=none"])) | {"secrets": list(secrets)},
+        nodes=_write_masked(live, files, bundle, Redactor(secrets)),
         not_examined=NotExamined(
             nodes=[node.name for node in live.data.nodes if node.name not in files],
             items=sorted(ALL_ITEMS.difference(*files.values())),
@@ -72,9 +73,10 @@ def _write_bundle_of_cib(live: LiveState, bundle: Path) -> None:
     ).save(bundle)
 
 
-def _write_masked(live: LiveState, files: dict[str, dict[str, bytes]], bundle: Path) -> list[NodeRecord]:
+def _write_masked(
+    live: LiveState, files: dict[str, dict[str, bytes]], bundle: Path, redactor: Redactor
+) -> list[NodeRecord]:
     """Pass the files of each node through the collector, so that they are masked and checked like any other."""
-    redactor = Redactor()
     run = CollectionRun(CollectionScope(0, 0, 0), live.login.access, redactor, lambda _: None, here=live.local_node)
     with closing(BlockStore(bundle)) as store:
         receivers = {node: run.new_receiver(ssh.check_name(node), bundle / node, store) for node in files}

@@ -47,6 +47,7 @@ class Scope(NamedTuple):
     earlier_files: Mapping[str, Mapping[str, bytes]] | None = None  # by node and name; they are not asked for again
     unread: tuple[Span, ...] = ()  # the times between failures that lie far apart
     close_look: CloseLook | None = None
+    secrets: tuple[str, ...] = ()  # the patterns of -p
 
 
 def has_absent_node(data: ClusterData) -> bool:

@@ -7,6 +7,7 @@ import shutil
 import sys
 import syslog
 import time
+from collections.abc import Sequence
 from contextlib import redirect_stdout, suppress
 from pathlib import Path
 
@@ -15,6 +16,7 @@ import click
 from collectors import cluster_members
 from collectors.node.ssh import Access
 from collectors.watch import installation, one_bundle_per_incident, recorder_service, site_program
+from ha_report.commands import options
 from ha_report.commands.collect import collect
 from ha_report.commands.help_groups import GroupedCommand
 from ha_report.commands.login_options import Login, with_login
@@ -49,9 +51,12 @@ def watch() -> None:
               help="After each collection, run PROGRAM as root, with the output of show --format json on its input. It must be on all nodes, and it and its directories must be writable only by root.")  # fmt: skip
 @click.option("--record", is_flag=True,
               help="Also install a small service on each node that records what slow operations wait for, and the node's load.")  # fmt: skip
+@options.secrets
 @_vendor_traces
 @with_login
-def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_traces: bool) -> None:
+def on(
+    keep: int, then: Path | None, secrets: tuple[str, ...], login: Login, *, record: bool, vendor_traces: bool
+) -> None:
     """Enable automatic collection on all nodes of the cluster.
 
     Installs an alert agent on each node over ssh, and adds it to the cluster's configuration. At the
@@ -65,14 +70,18 @@ def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_trace
         _ha_report_path(),
         keep,
         then and then.absolute(),
+        secrets=secrets,
         vendor_traces=vendor_traces,
         asked=login.from_node,
     )
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
-        options = _options_of_on(keep, then, record=record, vendor_traces=vendor_traces)
-        raise _not_enabled_error([node for node in members if node not in problems], options, login)
+        words = [
+            *_options_of_on(keep, then, record=record, vendor_traces=vendor_traces),
+            *installation.secret_options(secrets),
+        ]
+        raise _not_enabled_error([node for node in members if node not in problems], words, login)
     click.echo(
         f"Automatic collection is on. After a failure, {', '.join(members)} will collect a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
@@ -81,22 +90,22 @@ def on(keep: int, then: Path | None, login: Login, *, record: bool, vendor_trace
 
 
 def _options_of_on(keep: int, then: Path | None, *, record: bool, vendor_traces: bool) -> list[str]:
-    options = [] if keep == DEFAULT_BUNDLES_KEPT else ["--keep", str(keep)]
+    words = [] if keep == DEFAULT_BUNDLES_KEPT else ["--keep", str(keep)]
     if then:
-        options += ["--then", str(then)]
+        words += ["--then", str(then)]
     if record:
-        options.append("--record")
+        words.append("--record")
     if not vendor_traces:
-        options.append("--no-vendor-traces")
-    return options
+        words.append("--no-vendor-traces")
+    return words
 
 
-def _not_enabled_error(installed_on: list[str], options: list[str], login: Login) -> UserError:
+def _not_enabled_error(installed_on: list[str], words: list[str], login: Login) -> UserError:
     """Say how to retry, and which files remain.  They are not removed, as an earlier `watch on` may need them."""
     ssh_words = login.arguments()
     lines = [
         "Automatic collection was not enabled, because all nodes need it.",
-        f"Fix the errors above, then run: ha-report watch {shlex.join(['on', *options, *ssh_words])}",
+        f"Fix the errors above, then run: ha-report watch {shlex.join(['on', *words, *ssh_words])}",
     ]
     if installed_on:
         lines += [
@@ -162,8 +171,8 @@ def off(login: Login, *, delete_saved: bool) -> None:
 
 
 def _off_command(login: Login, *, delete_saved: bool) -> str:
-    options = ["--delete-saved"] if delete_saved else []
-    return shlex.join(["ha-report", "watch", "off", *options, *login.arguments()])
+    words = ["--delete-saved"] if delete_saved else []
+    return shlex.join(["ha-report", "watch", "off", *words, *login.arguments()])
 
 
 @watch.command("list")
@@ -189,8 +198,9 @@ def list_bundles() -> None:
 @click.option(
     "--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM", help="Run PROGRAM afterwards."
 )
+@options.secrets
 @_vendor_traces
-def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
+def gather(keep: int, then: Path | None, secrets: tuple[str, ...], *, vendor_traces: bool) -> None:
     """Collect a bundle if the failure on standard input begins an incident; the alert agent calls it.
 
     Without a failure, only check PROGRAM.
@@ -210,17 +220,20 @@ def gather(keep: int, then: Path | None, *, vendor_traces: bool) -> None:
     time.sleep(SETTLE_S)
     syslog.openlog("ha-report")
     dest = home / BUNDLES_FOLDER / time.strftime("%Y%m%d-%H%M%S")
-    syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_collect_bundle(dest, vendor_traces=vendor_traces)}")
+    syslog.syslog(
+        syslog.LOG_NOTICE, f"{failure}: {_collect_bundle(dest, secrets=secrets, vendor_traces=vendor_traces)}"
+    )
     if then and (problem := _run_site_program(dest, then)):
         syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
     one_bundle_per_incident.remove_oldest(home / BUNDLES_FOLDER, keep)
     (home / PID_FILE).unlink(missing_ok=True)
 
 
-def _collect_bundle(dest: Path, *, vendor_traces: bool) -> str:
+def _collect_bundle(dest: Path, *, secrets: Sequence[str], vendor_traces: bool) -> str:
     """Collect a bundle, and return a message with its location or the error."""
     # An hour, and at most 50 MB of each log, cost a node little, and show what came before.
     arguments = ["-S", "-f", "1H", "-d", "-q", "--log-limit", "50", "--no-ask-databases", str(dest)]
+    arguments += installation.secret_options(secrets)
     if not vendor_traces:
         arguments.append("--no-vendor-traces")
     try:

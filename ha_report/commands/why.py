@@ -84,7 +84,7 @@ _NEEDS_CIB = (
 @options.cluster
 @options.language
 @options.unpack_limit
-@options.redact
+@options.masking
 @options.pager
 @with_login
 @with_knowledge
@@ -100,6 +100,7 @@ def why(
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
+    secrets: tuple[str, ...],
     redact: bool,
     pager: bool,
     login: Login,
@@ -140,7 +141,7 @@ def why(
                 [source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading
             )
         data, problems = stack.enter_context(reading)
-        mask = Mask(data, secrets=redact)
+        mask = Mask(data, secrets=redact, patterns=secrets)
         chosen = None if choice is None else chosen_incident(data, choice, zone)
         text = why_answer(
             data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form, chosen=chosen

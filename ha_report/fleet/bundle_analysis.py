@@ -40,6 +40,7 @@ class Task(NamedTuple):
     candidate_hashes: tuple[str, ...] = ()  # hashes of indexed bundles with which it may be identical
     zone: str | None = None  # for times without a zone
     knowledge: SiteFiles = ()  # the site's symptom files; a worker ignores those on its machine
+    secrets: tuple[str, ...] = ()  # the patterns of -p
 
 
 @dataclass
@@ -101,7 +102,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1) as (data, problems):
-        findings, mask = findings_of(data), Mask(data)
+        findings, mask = findings_of(data), Mask(data, patterns=task.secrets)
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
         answer = short_answer(data, choose_subject(data, findings, state, Question()), findings, state)

@@ -32,6 +32,7 @@ def write_fleet_report(
     say: Callable[[str], None],
     warn: Callable[[str], None],
     logs: str = "incidents",
+    secrets: Sequence[str] = (),
 ) -> Path:
     """Write the report to `dest`, which must be new, empty or an earlier fleet report; return the page's path.
 
@@ -44,9 +45,9 @@ def write_fleet_report(
         with tempfile.TemporaryDirectory(prefix=".ha-report-", dir=dest.parent, ignore_cleanup_errors=True) as scratch:
             folder = Path(scratch, "page")
             folder.mkdir(mode=0o700)
-            page = page._replace(worst=with_reports(page.worst, folder, reports, say, logs))
-            page = page._replace(reports=_with_reports_on_causes(page, folder, reports, say, logs))
-            page = Mask()(page)  # an earlier version may have written the index
+            page = page._replace(worst=with_reports(page.worst, folder, reports, say, logs, secrets))
+            page = page._replace(reports=_with_reports_on_causes(page, folder, reports, say, logs, secrets))
+            page = Mask(patterns=secrets)(page)  # an earlier version may have written the index
             write_private(folder / "index.html", render(page, version))
             write_private(folder / MARKER, as_json(page, version))
             for text in [*edited_texts_in(report) for report in sorted(dest.glob("clusters/*"))]:
@@ -93,17 +94,22 @@ def is_fleet_report(marker: Path) -> bool:
 
 
 def with_reports(
-    worst: Sequence[WorstCluster], folder: Path, most: int, say: Callable[[str], None], logs: str
+    worst: Sequence[WorstCluster],
+    folder: Path,
+    most: int,
+    say: Callable[[str], None],
+    logs: str,
+    secrets: Sequence[str] = (),
 ) -> list[WorstCluster]:
     """Return the clusters; the first `most` have a report in a subfolder of `folder`."""
     return [
-        with_report(cluster, number, folder, say, logs) if number <= most else cluster
+        with_report(cluster, number, folder, say, logs, secrets) if number <= most else cluster
         for number, cluster in enumerate(worst, 1)
     ]
 
 
 def _with_reports_on_causes(
-    page: FleetPage, folder: Path, most: int, say: Callable[[str], None], logs: str
+    page: FleetPage, folder: Path, most: int, say: Callable[[str], None], logs: str, secrets: Sequence[str] = ()
 ) -> dict[str, str]:
     """Write a report on the example of each of the first `most` causes; return the folders of all reports by source."""
     tried = {cluster.source: cluster.folder for cluster in page.worst[:most] if cluster.source}
@@ -111,12 +117,17 @@ def _with_reports_on_causes(
         source = cause["source"]
         if source not in tried:
             example = WorstCluster({"cluster": cause["cluster_names"][cause["sources"].index(source)]}, None, source)
-            tried[source] = with_report(example, f"cause-{number}", folder, say, logs).folder
+            tried[source] = with_report(example, f"cause-{number}", folder, say, logs, secrets).folder
     return {source: subfolder for source, subfolder in tried.items() if subfolder}
 
 
 def with_report(
-    cluster: WorstCluster, number: int | str, folder: Path, say: Callable[[str], None], logs: str
+    cluster: WorstCluster,
+    number: int | str,
+    folder: Path,
+    say: Callable[[str], None],
+    logs: str,
+    secrets: Sequence[str] = (),
 ) -> WorstCluster:
     """Return a cluster with a report on its worst bundle, or with the reason why that was not possible."""
     if cluster.source is None:
@@ -127,7 +138,7 @@ def with_report(
     subfolder = f"clusters/{number}-{name}"
     say(f"Reporting on {cluster.source}")
     try:
-        if (contents := _report_on(cluster.source, logs)) is None:
+        if (contents := _report_on(cluster.source, logs, secrets)) is None:
             return cluster._replace(why_no_report="its bundle is not there any more")
         (folder / subfolder).parent.mkdir(mode=0o700, exist_ok=True)
         write_report(contents, folder / subfolder)
@@ -138,11 +149,11 @@ def with_report(
     return cluster._replace(folder=subfolder)
 
 
-def _report_on(source: str, logs: str) -> ReportContents | None:
+def _report_on(source: str, logs: str, secrets: Sequence[str]) -> ReportContents | None:
     """Return the report on a bundle; None if it does not exist any more, or is empty."""
     try:
         with local_copy(source) as path, read_cluster_data([str(path)], None, lambda _line: None) as (data, _):
-            return report_on(data, logs=logs)
+            return report_on(data, Mask(data, patterns=secrets), logs=logs)
     except NoTemporaryDirectory:
         raise  # a full disk here says nothing about the bundle
     except UserError:

@@ -16,16 +16,20 @@ from parsers.logs.parallel import MIN_SIFTED_SIZE
 from parsers.text.file_head import read_beginning
 
 
-def learn_files(redactor: Redactor, sources: Iterable[SecretSource]) -> None:
-    """Remember the secrets of the files, which must be open; a damaged file counts up to the damage."""
+def learn_files(redactor: Redactor, sources: Iterable[SecretSource], *, may_sift: bool = True) -> None:
+    """Remember the secrets of the files, which must be open; a damaged file counts up to the damage.
+
+    The sieve for large logs knows only the built-in names of secrets, so others need `may_sift=False`.
+    """
     passages_of_logs = []
     repeated = RepeatedElements()
     for source in _without_copies(sources):
         passages = list(source.passages or ())
         passages_of_logs.append(passages)
-        if source.passages is None or source.has_sections:
+        needs_all_lines = source.has_sections or not may_sift
+        if source.passages is None or needs_all_lines:
             with suppress(*DECOMPRESSION_ERRORS):
-                _learn_file(redactor, source, passages, repeated)
+                _learn_file(redactor, source, passages, repeated, needs_all_lines=needs_all_lines)
     # A log may have more tokens than are searched for in all encodings, so the one with the most comes last.
     passages_of_logs.sort(key=len)
     for passage in chain.from_iterable(passages_of_logs):
@@ -45,8 +49,15 @@ def _without_copies(sources: Iterable[SecretSource]) -> Iterator[SecretSource]:
         yield source
 
 
-def _learn_file(redactor: Redactor, source: SecretSource, passages: list[bytes], repeated: RepeatedElements) -> None:
-    if source.path.stat().st_size >= MIN_SIFTED_SIZE and source.is_log and not source.has_sections:
+def _learn_file(
+    redactor: Redactor,
+    source: SecretSource,
+    passages: list[bytes],
+    repeated: RepeatedElements,
+    *,
+    needs_all_lines: bool,
+) -> None:
+    if source.path.stat().st_size >= MIN_SIFTED_SIZE and source.is_log and not needs_all_lines:
         passages += sift_file(source.path, source.jobs)
         return
     if is_scheduler_input(source.name) and len(text := read_beginning(source.path, BLOCK)[0]) < BLOCK:

@@ -29,8 +29,10 @@ from ha_report.cluster.model.node_system import SystemFacts
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.masking.all_files import learn_files
+from ha_report.masking.digests import without_digests
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
+from ha_report.masking.site_patterns import is_site_secret
 from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 lazy from collectors.redaction.pseudonyms import Pseudonyms
 lazy from ha_report.cluster.cluster_data import ClusterData
@@ -47,25 +49,29 @@ class Mask:
         self,
         *clusters: ClusterData,
         secrets: bool = True,
+        patterns: Sequence[str] = (),
         pseudonyms: Pseudonyms | None = None,
         redactor: Redactor | None = None,
+        keeps_paths: bool = False,
     ) -> None:
         """Collect the secrets in the clusters' files, which must be open; with `secrets=False`, none are masked.
 
+        `patterns` match further names of secrets.  `keeps_paths` leaves the local directories in.
         With `pseudonyms`, hosts, users and addresses are replaced too.
         Secrets that a shared `redactor` finds elsewhere are also masked.
         """
-        self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
+        self._redactor = (redactor or Redactor(patterns, uses_run_id=False)) if secrets else None
+        self._patterns = patterns
         self._pseudonyms = pseudonyms
         self._clusters = clusters
-        names = short_names([*data.sources for data in clusters])
+        names = {} if keeps_paths else short_names([*data.sources for data in clusters])
         files = {entry.path for data in clusters for entry in data.inputs}
         self._shorten_source = shortener(names)
         self._shorten_file = shortener({path: name for path, name in names.items() if path in files})
         for data in clusters:
             settings = dict.fromkeys((encoded(name), encoded(value)) for name, value in _settings_in(data))
             if self._redactor:
-                _learn_secrets(self._redactor, data, settings)
+                _learn_secrets(self._redactor, data, settings, patterns)
             if pseudonyms:
                 learn_names(pseudonyms, data, settings)
 
@@ -80,7 +86,8 @@ class Mask:
             for data in self._clusters:
                 learn_quoted_processes(self._redactor, data, walker.lines)
             new = _without_secrets(self._redactor, new, walker.lines)
-            values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
+            values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(self._patterns, *pair)}
+            new = {kind: self._without_digests(texts) for kind, texts in new.items()}
         if self._pseudonyms:
             new = with_pseudonyms(self._pseudonyms, new)
             descriptions = old.get(TextKind.DESCRIPTION, ())
@@ -100,7 +107,7 @@ class Mask:
         """
         lines = [*map(encoded, texts)]
         if self._redactor:
-            lines = mask_lines(self._redactor, lines)
+            lines = self._without_digests(mask_lines(self._redactor, lines))
         if self._pseudonyms:
             lines = lines_with_pseudonyms(self._pseudonyms, lines)
         return [line.decode("utf-8", "replace") for line in lines]
@@ -115,7 +122,7 @@ class Mask:
                 masked = _redacted(self._redactor, name, without_keys)
             if len(masked) != len(lines):
                 return None
-            lines = masked
+            lines = self._without_digests(masked)
         if self._pseudonyms:
             self._pseudonyms.learn(name, text)
             lines = without_file_comments(name, b"\n".join(lines), is_anonymous=True).split(b"\n")
@@ -131,6 +138,9 @@ class Mask:
     def warnings(self) -> tuple[str, ...]:
         """What the user must know about secrets that may remain."""
         return self._redactor.warnings if self._redactor else ()
+
+    def _without_digests(self, texts: list[bytes]) -> list[bytes]:
+        return texts if self._pseudonyms else without_digests(texts)  # pseudonyms replace them all
 
     def _shorten_paths(self, walker: TextWalker, texts: Texts) -> Texts:
         """Shorten the paths of input files, except in quoted lines and commands, whose paths refer to a node."""
@@ -179,9 +189,13 @@ def _consecutive_lines(lines: Iterable[Evidence]) -> Iterator[bytes]:
             yield encoded("\n".join(texts))
 
 
-def _learn_secrets(redactor: Redactor, data: ClusterData, settings: Collection[tuple[bytes, bytes]]) -> None:
+def _learn_secrets(
+    redactor: Redactor, data: ClusterData, settings: Collection[tuple[bytes, bytes]], patterns: Sequence[str]
+) -> None:
     for name, value in settings:
         learn_setting(redactor, name, value)
+        if is_site_secret(patterns, name.decode("utf-8", "replace")):
+            redactor.known.learn(value, name.decode("ascii", "replace"))
     mask_detected(redactor, [value for _, value in settings], whole_lines=False)
     # Include messages that no output shows: a title may repeat a secret without its label.
     messages = [event.text for event in data.event_rows]
@@ -191,7 +205,7 @@ def _learn_secrets(redactor: Redactor, data: ClusterData, settings: Collection[t
     for source in data.sources:
         redactor.known.learn_bundle_name(encoded(PurePath(source).name))
     learn_configurations(redactor, data)
-    learn_files(redactor, data.secret_sources)
+    learn_files(redactor, data.secret_sources, may_sift=not patterns)
 
 
 def _settings_in(data: ClusterData) -> Iterator[tuple[str, str]]:
@@ -231,9 +245,11 @@ def _names_in(data: ClusterData) -> Iterator[str]:
             yield from agent.split(":")
 
 
-def _is_secret_pair(name: str, value: str) -> bool:
+def _is_secret_pair(patterns: Sequence[str], name: str, value: str) -> bool:
     """Return whether a value is a secret; `diff` puts the kind of a setting before its name."""
     bare, text = encoded(name.rpartition(" ")[2]), encoded(value)
+    if text and is_site_secret(patterns, name):
+        return True
     return is_secret(bare, text) or (b" " not in text and private_spans_in(bare, text) == [(0, len(text))])
 
 

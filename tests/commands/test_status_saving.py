@@ -92,3 +92,17 @@ def test_a_full_disk_costs_the_bundle_but_not_the_report(save, monkeypatch):
     assert "Saved" not in result.stdout
     assert "now.tgz could not be written: No space left on device" in result.stderr
     assert not Path("now.tgz").exists()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("rc", [0, 1], ids=["the CIB alone", "collected"])
+def test_the_secrets_of_the_site_are_masked_in_what_is_saved(tmp_path, monkeypatch, rc):
+    cib = fake_node.CIB.replace('type="Dummy"/>', WITH_SECRET.replace("password", "site_unlock"))
+    monkeypatch.setattr(fake_node, "CIB", cib)
+    run = fake_node.fake_node(tmp_path, monkeypatch)
+    Path("ssh").write_text('#!/bin/sh\nfor command; do :; done\nexec sh -c "$command"\n')
+    result = run("status", "--save", "now.tgz", "--from-node", "red", "--all", "-p", "site_unlock", rc=rc)
+    files = files_in("now.tgz")
+    assert b"site_unlock" in files["cib.xml"]
+    assert PLANTED.encode() not in b"".join([result.output.encode(), *files.values()])
+    assert json.loads(files["manifest.json"])["asked"]["secrets"] == ["site_unlock"]

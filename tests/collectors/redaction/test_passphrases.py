@@ -6,7 +6,7 @@ from collectors.redaction import repeated_values
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands.collect import collect
-from ha_report.commands.options import check_secret_patterns
+from ha_report.masking.site_patterns import secret_patterns
 from tests.support.each_row import for_each
 
 HEAD = "2026-05-04T10:00:00+00:00 node01 app[7]: "
@@ -50,7 +50,7 @@ def test_a_secret_is_masked_without_its_label_however_many_came_before(monkeypat
 
 
 def test_blanks_separate_patterns():
-    redactor = Redactor(check_secret_patterns(None, None, ("alpha.* beta.*", "gam[ m]ma")))
+    redactor = Redactor(secret_patterns(("alpha.* beta.*", "gam[ m]ma")))
     assert redactor.mask_text("alphacode=a1 betacode=b2 gammma=c3") == "alphacode=****** betacode=****** gammma=******"
 
 

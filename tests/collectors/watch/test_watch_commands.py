@@ -103,3 +103,21 @@ def test_a_node_finds_the_program_where_pipx_installs_it(tmp_path):
     program.parent.mkdir(parents=True)
     program.touch(0o755)
     assert subprocess.check_output(command, text=True) == f"{program}\n"
+
+
+def test_the_patterns_of_secrets_reach_each_collection(home, monkeypatch):
+    programs, collections = [], []
+    monkeypatch.setattr("ha_report.commands.watch._members", lambda _access: ("red",))
+    monkeypatch.setattr(installation, "_run_on_nodes", lambda _access, _nodes, program: programs.append(program) or {})
+    monkeypatch.setattr(installation, "_change_cib", lambda *_: None)
+    assert CliRunner().invoke(watch, "on -p site_unlock").exit_code == 0
+    assert "\noptions=--secret=site_unlock\n" in programs[0]
+
+    home.mkdir()
+    (home / "gather").touch()
+    monkeypatch.setattr("ha_report.commands.watch.SETTLE_S", 0)
+    monkeypatch.setattr("os.nice", int)
+    monkeypatch.setattr("syslog.syslog", lambda *_: None)
+    monkeypatch.setattr("ha_report.commands.collect._collect", collections.append)
+    CliRunner().invoke(watch, "gather --secret=site_unlock", input="red lost\n", catch_exceptions=False)
+    assert collections[0].secrets == ("site_unlock",)
