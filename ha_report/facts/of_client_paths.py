@@ -3,11 +3,13 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.specifics import BrokenPath
-from ha_report.history.client_path.model import Question
+from ha_report.history.client_path.model import Question, Verdict
+from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.unreachable import Cut, cuts_of, onset_of
 
 _REASONS = {
@@ -38,10 +40,23 @@ def _fact_of(data: ClusterData, cut: Cut) -> Fact:
 
 
 def unreachable_lapses(data: ClusterData) -> Iterator[Lapse]:
-    """Yield the same as downtime."""
+    """Yield the same as downtime, and each address for which two nodes answered: some clients may have got through."""
+    yield from _lapses_of_shared_addresses(data)
     for fact in unreachable_facts(data):
         question = fact.specifics_as(BrokenPath).question
         resource = str(fact.resource)
         why = Phrase("clients could not reach {resource}: {why}", resource=resource, why=_REASONS[question])
         lapse = Lapse(resource, fact.begin, None, is_certain=True, why=why, node=fact.node)
         yield lapse._replace(sources=fact.sources, kind=question.name)
+
+
+def _lapses_of_shared_addresses(data: ClusterData) -> Iterator[Lapse]:
+    for path in present_paths(data):
+        check = path.check(Question.ALONE)
+        if check.verdict is not Verdict.BROKEN:
+            continue
+        begin, line = onset_of(data, path, Question.ALONE)
+        words = {"address": path.address, "resource": path.resource, "nodes": listed(check.nodes)}
+        why = Phrase("{address} of {resource} was up on {nodes} at once", **words)
+        lapse = Lapse(path.resource, begin, None, is_certain=False, why=why, node=path.node)
+        yield lapse._replace(sources=distinct_sources(*check.sources, line), kind=Question.ALONE.name)

@@ -82,7 +82,8 @@ def _outages_of(data: ClusterData, name: str) -> Iterator[Fact]:
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
         elif after and after.kind in _INTENDED and runs.has_none_between(gap, after):
             wanted_us = last_of(meant_to_run_until(data, gap), fact.begin.latest_us)
-            fact = fact._replace(end=Bounds(first_of(wanted_us, gap.end_us), after.end_us))
+            latest_us = gap.end_us if after.kind == REMOVED else after.end_us  # a deletion does end it
+            fact = fact._replace(end=Bounds(first_of(wanted_us, gap.end_us), latest_us))
         for part in _split_at_unobserved(data, name, fact, stopped.latest_us):
             yield from _split_at_first_doubt(data, name, part)
     yield from _outages_ended_by_status(data, name)

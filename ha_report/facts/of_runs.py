@@ -9,6 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
     END_OF_TIME,
     TimeIndex,
+    between,
     events_about,
     events_of,
     results_of,
@@ -301,10 +302,21 @@ def _last_good_monitor_us(data: ClusterData, last: ResourcePeriod, failed: Timed
     requested_us = _requested_us(data, failed, None)
     is_newly_requested = requested_us is not None and not is_same_or_later(known_us, requested_us)
     is_first_run = is_newly_requested or (index and results[index - 1].status == CANCELLED)
-    if interval_us is None or is_first_run or _may_be_old(data, failed):
+    if interval_us is None or _may_be_old(data, failed):
         return known_us
+    if is_first_run:  # if an earlier monitor was cancelled, as for maintenance, it had passed until then
+        cancellations = between(_cancellations(data, failed.resource, failed.node), known_us or END_OF_TIME, time_us)
+        return last_of(known_us, *(time_or_end(first) - interval_us - MONITOR_RUN for first in cancellations[:1]))
     delay_us = monitor_delay_us(data, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
     return last_of(known_us, time_us - interval_us - delay_us)
+
+
+@per_cluster
+def _cancellations(data: ClusterData, resource: str, node: str) -> list[Event]:
+    """Return the DC's requests to cancel a recurring monitor of `resource` on `node`, and the node's reports of that."""
+    lines = events_about(data, [resource], "action-requested", "operation-result")
+    monitors = (line for line in lines if line.node == node and line.operation == "monitor")
+    return [line for line in monitors if line.status == CANCELLED or " cancel " in line.text]
 
 
 def _may_be_old(data: ClusterData, failed: ResourcePeriod) -> bool:

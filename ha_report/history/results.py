@@ -34,6 +34,7 @@ from ha_report.history.model import Observation, PeriodCause, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.history.operations.haresources_results import script_observations
 from ha_report.history.operations.old_records import is_only_remembered, may_be_recovered
+from ha_report.history.operations.reported_failures import raises_fail_count
 from ha_report.history.time_bounds import is_later
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
 
@@ -363,6 +364,8 @@ def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> 
     writer, resource, node = action
     if event.kind == "transition-ended":
         return writer == event.writer
+    if event.kind == "fail-count" and not raises_fail_count(event):
+        return False  # the cluster clears old failures while it tries again
     return event.node in (node, None) and base_name(event.resource or resource) == resource
 
 

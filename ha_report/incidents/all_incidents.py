@@ -58,7 +58,7 @@ def incidents_of(data: ClusterData) -> list[Incident]:
                 number = len(incidents) + 1
                 incidents.append(incident._replace(number=number))
         return incidents
-    for group in groups_of(data):
+    for group in sorted(groups_of(data), key=lambda group: _begin(group).time_us or END_OF_TIME):
         if _is_planned(data, group) or is_outside_logs(data, group):
             continue
         number = len(incidents) + 1

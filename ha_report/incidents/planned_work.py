@@ -31,7 +31,7 @@ from ha_report.incidents.logged_dependencies import names_in_logged_constraints
 from ha_report.incidents.model import ServiceOutage, of_kind
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.trouble_pieces import onset_us
-from ha_report.incidents.typed_requests import actions_of, moves_off
+from ha_report.incidents.typed_requests import actions_of, edits_any, moves_off
 
 
 @per_cluster
@@ -121,8 +121,23 @@ def request_before(data: ClusterData, stop: Fact, since_us: int = START_OF_TIME)
 
 
 def _typed_request(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
-    """Return the typed command after `since_us` that caused `stop` by disabling or moving the resource."""
-    return _disabling_command(data, stop, since_us) or _moving_command(data, stop, since_us)
+    """Return the typed command after `since_us` that caused `stop` by disabling, moving or editing a resource."""
+    finders = _disabling_command, _moving_command, _editing_command
+    return next(filter(None, (find(data, stop, since_us) for find in finders)), None)
+
+
+def _editing_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:
+    """Return the edit after `since_us` that made the scheduler plan `stop`, from sudo's log alone.
+
+    It must name a resource of that plan, or the stopped service: adding a member to a group restarts the later ones.
+    """
+    decision = decision_to_stop(data, stop.resource, stop.time_us)
+    if decision is None or stop.follows:
+        return None
+    names = {*_planned_with(data, decision), top_of(data, str(stop.resource))}
+    span = max(since_us, decision.time_us - SLOW_COMMAND), decision.time_us
+    commands = reversed(facts_during(data, span, FactKind.CHANGED))
+    return next((command for command in commands if edits_any(data, command, names)), None)
 
 
 def _moving_command(data: ClusterData, stop: Fact, since_us: int) -> Fact | None:

@@ -3,6 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.model.core import TRUE
+from ha_report.common.command_effects import Effect
 from ha_report.facts.model import Fact
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
@@ -20,6 +21,13 @@ def actions_of(data: ClusterData, fact: Fact) -> list[Action]:
     """Return what the command in `fact` asks of the cluster; nothing for any other kind of fact."""
     meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
     return list(meaning.actions) if meaning else []
+
+
+def edits_any(data: ClusterData, fact: Fact, resources: set[str]) -> bool:
+    """Say whether the command in `fact` edits the configuration, and names one of `resources`."""
+    words = change_of(data, fact).command_text.split() if fact.change_kind == COMMAND else []
+    meaning = meaning_of(*words)
+    return meaning is not None and meaning.effect is Effect.CONFIGURE and not resources.isdisjoint(words)
 
 
 def clears_other_operation(data: ClusterData, action: Action, ban: Fact) -> bool:

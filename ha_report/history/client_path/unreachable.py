@@ -5,6 +5,7 @@ proves that no client gets through.
 """
 
 from collections.abc import Collection, Iterator
+from re import Pattern
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
@@ -27,6 +28,7 @@ _REMOVAL = lazy_compile(
     r"(?:Withdrawing address record for |Deleting interface #\d+ \S+ |\bip (?:-\w+ )?a\w* d\w* (?:dev \S+ )?)([0-9a-f.:]{3,45})"
 )
 _REMOVAL_WORDS = ("withdrawing address", "deleting interface", "/ip ")
+_ADDITION = lazy_compile(r"\bip (?:-\w+ )?a\w* a\w* (?:dev \S+ )?([0-9a-f.:]{3,45})")  # sudo's line for `ip addr add`
 _LINK_IS_UP = {"down": False, "lost": False, "up": True, "gained": True}
 
 
@@ -79,7 +81,7 @@ def onset_of(data: ClusterData, path: Path, question: Question) -> tuple[Bounds,
     Without such a line, the fault began between the start of the address on that node and the collection.
     """
     started_us = start_of(data, path)
-    dated = {Question.CARRIER: _lost_link, Question.HELD: _removal}.get(question)
+    dated = {Question.CARRIER: _lost_link, Question.HELD: _removal, Question.ALONE: _addition}.get(question)
     for time_us, source in dated(data, path) if dated else ():
         return at(last_of(time_us, started_us)), source
     return Bounds(started_us if path.time_us else None, path.time_us), None
@@ -103,9 +105,22 @@ def _lost_link(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
 
 def _removal(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
     """Yield the time and line of each removal of the address of `path` since the last start."""
+    return _lines_on_address(data, path, [path.node], _REMOVAL, _REMOVAL_WORDS)
+
+
+def _addition(data: ClusterData, path: Path) -> Iterator[tuple[int, Source]]:
+    """Yield the time and line at which somebody last added the address of `path` on another node that now has it."""
+    others = [node for node in path.check(Question.ALONE).nodes if node != path.node]
+    yield from [*_lines_on_address(data, path, others, _ADDITION, ("/ip ",))][-1:]
+
+
+def _lines_on_address(
+    data: ClusterData, path: Path, nodes: list[str], pattern: Pattern[str], words: tuple[str, ...]
+) -> Iterator[tuple[int, Source]]:
+    """Yield the messages of `nodes` in which `pattern` finds the address of `path`, since the last start."""
     if (started_us := start_of(data, path)) is None:
         return
-    for message in log_reader(data).messages(Window(started_us, path.time_us), [path.node], near_words=_REMOVAL_WORDS):
-        removed = _REMOVAL.search(message.text)
-        if removed and ip_of(removed[1]) == ip_of(path.address) and is_later(message.time_us, started_us):
+    for message in log_reader(data).messages(Window(started_us, path.time_us), nodes, near_words=words):
+        found = pattern.search(message.text)
+        if found and ip_of(found[1]) == ip_of(path.address) and is_later(message.time_us, started_us):
             yield message.time_us, message.source

@@ -406,8 +406,10 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
 
     If the node crashed, or ran until it was fenced, they stopped as the absence began. Otherwise they may have run on
     until a successful fencing or the next boot. Without either, there is no upper bound.
+
+    A node that went silent and then had to be fenced counts as crashed, unless a line shows that it lived on.
     """
-    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED):
+    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED) or _was_silent_until_fenced(absence, begin):
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
     fenced = absence.fenced
@@ -418,6 +420,14 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
     return within(
         last_of(begin.earliest_us, _last_alive_us(absence), requested_us), first_of(fenced and fenced.end_us, booted_us)
     )
+
+
+def _was_silent_until_fenced(absence: Absence, begin: Bounds) -> bool:
+    """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`."""
+    if absence.onset is not Onset.LOST or absence.fenced is None or begin.latest_us is None:
+        return False
+    was_reset = any(end.how is ShutdownKind.FENCING for end in absence.boots[:1])
+    return not (was_reset or is_later(_last_alive_us(absence), begin.latest_us))
 
 
 def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:

@@ -12,6 +12,7 @@ from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import (
+    END_OF_TIME,
     MAX_TEXT_LENGTH,
     any_between,
     between,
@@ -25,9 +26,17 @@ from ha_report.cluster.event_lookups import (
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.cluster.time_order import follows_within, known_times, untimed_first
-from ha_report.cluster.time_tolerances import LONGEST_BOOT, NEW_MEMBERSHIP, ONE_MOMENT, USUAL_TIMEOUT
+from ha_report.cluster.time_tolerances import (
+    LARGE_CLOCK_SKEW,
+    LONG_TRANSITION,
+    LONGEST_BOOT,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    USUAL_TIMEOUT,
+)
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND, utc
+from ha_report.common.times import SECOND, microseconds, utc
+from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.fence_agent_messages import is_from_fence_agent
 from ha_report.history.operations.haresources import is_from_haresources_script, script_failures
 from ha_report.knowledge.base import cached_by_site, is_harmless, symptoms
@@ -47,8 +56,8 @@ _NEW_TIME = lazy_compile(r" -> ([1-9]\d{9})\b")
 def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     """Yield a failed operation for each run that seems to have failed, although `data` has no record of the failure.
 
-    Resources with a recorded failure are skipped, except for a failed stop on another node
-    (`_is_unrecorded_peer_stop`). A run counts as failed in any of these cases:
+    Resources with a recorded failure are skipped, except for the failures on other nodes that only a fail count
+    shows (`_is_unrecorded_peer_failure`). A run counts as failed in any of these cases:
 
     - It timed out, and its result may be missing: the node has no results at all, or the run is in an excerpt and the
       resource has no results.
@@ -64,7 +73,7 @@ def inferred_failed_operations(data: ClusterData) -> Iterator[FailedOperation]:
     recorded = failed_by_resource(data)
     lines = (event for event in events_of(data, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
     unrecorded = [
-        event for event in lines if event.base_resource not in recorded or _is_unrecorded_peer_stop(data, event)
+        event for event in lines if event.base_resource not in recorded or _is_unrecorded_peer_failure(data, event)
     ]
     if unrecorded:
         yield from _failed_runs(data, unrecorded)
@@ -93,7 +102,7 @@ def _failed_runs(data: ClusterData, unrecorded: list[Event]) -> Iterator[FailedO
             timed_out
             or (node not in nodes_with_reports and not _was_cut_short(data, run))
             or _has_error_after(run, unfinished.get(name))
-            or any(map(_raises_fail_count, run))
+            or any(map(raises_fail_count, run))
             or _is_recovered_monitor(data, run)
         )
         if has_failed and has_trouble(name):
@@ -177,21 +186,37 @@ def _known_agents() -> frozenset[str]:
     return frozenset(agent.rpartition(":")[2] for row in symptoms() for agent in row.agents)
 
 
-def _is_unrecorded_peer_stop(data: ClusterData, line: Event) -> bool:
-    """Say whether `line` is one node's report of a stop that failed on another node, and is not yet on record.
+def _is_unrecorded_peer_failure(data: ClusterData, line: Event) -> bool:
+    """Say whether `line` is one node's report that a fail count rose on another, and no record has that failure.
 
-    Example: node1 logs that the fail count of db's stop rose on node2, and no failure of db is recorded for node2 (or
-    for an unknown node). The cluster fences a node after a failed stop. If this line were skipped because db has also
-    failed elsewhere, nothing would explain why node2 went down, and the report would take that for a crash.
+    Every member logs all fail counts, but only the DC logs the other nodes' results. A record without a time or a node
+    may be of any such failure.
     """
-    if not _raises_fail_count(line) or line.operation != "stop" or line.node in (None, line.writer):
+    if not raises_fail_count(line) or line.node is None or line.node == line.writer:
         return False
-    return _failed_nodes(data, line.base_resource).isdisjoint((line.node, None)) and not is_replayed_count(data, line)
+    if line.operation != "stop" and (coverage_of(data).is_logged(line.node, line.time_us) or _follows_join(data, line)):
+        return False
+    times = _recorded_times(data, line.base_resource, line.node)
+    failed_us = _failed_us(data, line)
+    if failed_us is None:
+        return not (times or is_replayed_count(data, line))
+    # A record has the time at which the operation began, which may be a whole timeout earlier.
+    is_recorded = any_between(times, failed_us - LONG_TRANSITION, failed_us + LARGE_CLOCK_SKEW)
+    return not (is_recorded or END_OF_TIME in times[-1:])
+
+
+def _follows_join(data: ClusterData, count: Event) -> bool:
+    """Say whether the node of `count` had just joined.  After a split, its old counts are then logged again."""
+    if count.time_us is None or is_replayed_count(data, count):
+        return False
+    return bool(logged_about(data, count.node, count.time_us - NEW_MEMBERSHIP, count.time_us, "node-state"))
 
 
 @per_cluster
-def _failed_nodes(data: ClusterData, resource: str) -> set[str | None]:
-    return {failed.node for failed in failed_by_resource(data)[resource]}
+def _recorded_times(data: ClusterData, resource: str, node: str | None) -> list[int]:
+    """Return the sorted times of the recorded failures of `resource` that may be on `node`; END_OF_TIME if unknown."""
+    own = (failed for failed in failed_by_resource(data)[resource] if failed.node in (node, None))
+    return sorted(microseconds(failed.time) if failed.time else END_OF_TIME for failed in own)
 
 
 def is_proven_failure(data: ClusterData, operation: FailedOperation) -> bool:
@@ -203,7 +228,7 @@ def is_proven_failure(data: ClusterData, operation: FailedOperation) -> bool:
     if operation.rc is not None or operation.status is not None or operation.rc_text is not None:
         return True
     name = base_name(operation.resource)
-    return name in failed_by_resource(data) or any(map(_raises_fail_count, events_about(data, [name], "fail-count")))
+    return name in failed_by_resource(data) or any(map(raises_fail_count, events_about(data, [name], "fail-count")))
 
 
 def _is_recovered_monitor(data: ClusterData, run: list[Event]) -> bool:
@@ -257,10 +282,10 @@ def _is_failure_sign(event: Event) -> bool:
         return event.reason is not None or event.operation not in ("monitor", None)
     if event.kind == "agent-exited":  # a probe exits with 7 where a resource does not run
         return bool(event.rc) and event.operation != "monitor"
-    return event.kind == "agent-timeout" or _raises_fail_count(event)
+    return event.kind == "agent-timeout" or raises_fail_count(event)
 
 
-def _raises_fail_count(event: Event) -> bool:
+def raises_fail_count(event: Event) -> bool:
     """Say whether `event` raises the fail count of a resource, which happens only after a failure."""
     return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
 

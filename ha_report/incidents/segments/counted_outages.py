@@ -19,6 +19,7 @@ from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_runs import last_healthy_us
 from ha_report.facts.runs_before_logs import with_run_before_logs
+from ha_report.facts.seen_spans import seen_from_us
 from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds, at, is_same_or_later, within
@@ -145,11 +146,12 @@ def _interrupts_service(data: ClusterData, outage: Fact) -> bool:
 
 
 def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | None:
-    """Return the first failed start during `outage`, if that is a past outage that began before the logs.
+    """Return the first failed start during `outage`, if that is a past outage that began before the logs, or in a gap.
 
     Such a start proves that the resource was meant to run.
     """
-    has_known_origin = any((outage.begin.earliest_us, outage.node, outage.follows, outage.stop_cause))
+    has_seen_begin = outage.begin.earliest_us and not seen_from_us(data, outage)
+    has_known_origin = any((has_seen_begin, outage.node, outage.follows, outage.stop_cause))
     is_past_downtime = outage.kind is FactKind.DOWN and not outage.lasts
     if has_known_origin or not is_past_downtime:
         return None
@@ -161,12 +163,12 @@ def _failed_start_after_unseen_stop(data: ClusterData, outage: Fact) -> Fact | N
 
 
 def _since_failed_start(data: ClusterData, outage: Fact) -> Fact:
-    """Return `outage` counted from a failed start, if the beginning precedes the logs.
+    """Return `outage` counted from a failed start, if no log shows the beginning.
 
     Until that start, the resource may have been stopped on purpose.
     """
     start = _failed_start_after_unseen_stop(data, outage)
-    return outage._replace(begin=Bounds(None, start.time_us)) if start else outage
+    return outage._replace(begin=Bounds(outage.begin.earliest_us, start.time_us)) if start else outage
 
 
 def _is_counted_as_unpromoted(data: ClusterData, outage: Fact) -> bool:
