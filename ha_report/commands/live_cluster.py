@@ -1,6 +1,7 @@
 """Reads the running cluster for `why` and `list`, as `status` does."""
 
 import gc
+import shutil
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import tzinfo
@@ -19,6 +20,7 @@ from ha_report.files.destination import temporary_folder
 from ha_report.reading.read_sources import read_cluster_data
 lazy from collectors.node.login_errors import may_be_down
 lazy from ha_report.commands.status_collection import collect
+lazy from ha_report.commands.status_split import has_unconfirmed_split
 
 BUNDLE_FOLDER = "cluster"  # within the temporary directory
 
@@ -38,7 +40,10 @@ def logs_scope(
 def collected_logs(
     folder: Path, login: Login, scope: Scope, cib: bytes | None, zone: tzinfo | None = None
 ) -> Iterator[tuple[ClusterData, list[str], Manifest]]:
-    """Collect a temporary bundle; yield its data, what it lacks, and its manifest."""
+    """Collect a temporary bundle; yield its data, what it lacks, and its manifest.
+
+    If the statuses in the bundle show a split that the nodes do not confirm, everything is collected once more.
+    """
     bundle = folder / BUNDLE_FOLDER
     with ExitStack() as open_files:
 
@@ -46,15 +51,22 @@ def collected_logs(
         def read() -> tuple[ClusterData, list[str]]:
             return open_files.enter_context(read_cluster_data([str(bundle)], zone, lambda _: None))
 
+        def forget() -> None:
+            read.cache_clear()
+            open_files.close()
+            gc.collect()  # the data has cycles, and would otherwise stay in memory beside the next
+
         def is_enough(look: CloseLook) -> bool:
             if confirms_every_cause(read()[0], look):
                 return True
-            read.cache_clear()
-            open_files.close()
-            gc.collect()  # the data has cycles, and would otherwise stay in memory beside that of the whole scope
+            forget()
             return False
 
         manifest = collect(bundle, scope, cib, login, is_enough)
+        if has_unconfirmed_split(folder, login, read()[0]):
+            forget()
+            shutil.rmtree(bundle)
+            manifest = collect(bundle, scope, cib, login, is_enough)
         data, problems = read()
         data.sources = [node.name for node in manifest.nodes]
         lacks = manifest.missing_without_limit_hints()

@@ -78,7 +78,7 @@ class LiveState(NamedTuple):
 def live_state(folder: Path, login: Login) -> Iterator[LiveState | None]:
     """Yield the state that a node reports; None if Pacemaker does not answer there."""
     if cib := output_of(login, live_status.CIB_QUERY):
-        with _read(folder, login, cib) as live:
+        with read_cib(folder, login, cib) as live:
             yield live
     else:
         yield None
@@ -88,7 +88,7 @@ def live_state(folder: Path, login: Login) -> Iterator[LiveState | None]:
 def state_of_quorate_peer(folder: Path, own: LiveState) -> Iterator[LiveState | None]:
     """Yield the state of a node of the same cluster that has quorum and a DC; None if no other node answers so."""
     for login, cib in _cibs_of_peers(own):
-        with _read(folder, login, cib) as live:
+        with read_cib(folder, login, cib) as live:
             if not live.is_own_view and _is_same_cluster(own, live):
                 yield live._replace(is_from_peer=True)
                 return
@@ -129,7 +129,8 @@ def new_folder(parent: Path) -> Path:
 
 
 @contextmanager
-def _read(folder: Path, login: Login, cib: bytes) -> Iterator[LiveState]:
+def read_cib(folder: Path, login: Login, cib: bytes) -> Iterator[LiveState]:
+    """Yield the state in the `cib` that the node of `login` has just sent."""
     path = new_folder(folder) / "cib.xml"
     path.write_bytes(cib)
     time_us = round(time.time() * SECOND)

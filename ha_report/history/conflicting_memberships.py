@@ -46,13 +46,14 @@ def separated_nodes(data: ClusterData) -> SeparatedNodes | None:
 def _separated_by_status(data: ClusterData) -> SeparatedNodes | None:
     """Return two nodes of which one shows the other offline, although the other printed a status just then.
 
-    An earlier status of the other node does not count, as it may have gone offline since.
+    An earlier status of the other node does not count, as it may have gone offline since. Nor does one that shows both
+    nodes as members: it has joined in between.
     """
     for view, other in permutations(settled_views(data), 2):
-        mutual = view.contradicts(other) and other.contradicts(view)
+        mutual = view.is_apart_from(other)
         is_earlier = untimed_first(other.snapshot) < untimed_first(view.snapshot)
         is_just_after = not is_earlier and follows_within(view.snapshot, other.snapshot, NEW_MEMBERSHIP)
-        if mutual or (view.contradicts(other) and is_just_after):
+        if mutual or (view.contradicts(other) and is_just_after and view.node not in other.members):
             quorate = all(side.snapshot.cluster.quorum is not False for side in (view, other))
             lines = tuple(_node_state_lines(data, (view, other)))
             return SeparatedNodes((view.node, other.node), quorate, lines, mutual, view.snapshot.time_us)

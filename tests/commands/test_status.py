@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from ha_report.commands import status_collection
+from ha_report.commands import live_cluster
 from ha_report.commands.main import main
 from ha_report.files.bundle_format import COMPLETE, ItemRecord, Manifest, NodeRecord
 from tests.commands import fake_node as fake_node_module
@@ -87,7 +87,7 @@ def test_the_answer_says_where_pacemaker_is_stopped_and_that_later_logs_are_unre
         node = NodeRecord("blue", state=COMPLETE, items=[ItemRecord("STOPPED", "date", 0, bytes=29)])
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now, asked={}, nodes=[node])
 
-    monkeypatch.setattr(status_collection, "collect", collect)
+    monkeypatch.setattr(live_cluster, "collect", collect)
     printed = status(rc=1).stdout
     assert "Pacemaker is not running on blue." in printed
     assert "Only the logs around the failure were read" in printed

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ha_report.commands import status_collection
+from ha_report.commands import live_cluster
 from ha_report.files.bundle_format import COMPLETE, TIMED_OUT, ItemRecord, Manifest, NodeRecord
 from tests.commands import fake_node as fake_node_module
 from tests.commands.fake_node import CIB, fake_node
@@ -44,7 +44,7 @@ def status(tmp_path, monkeypatch):
         errors = run("status", *options, rc=1).stderr
         return scopes.pop(), errors
 
-    monkeypatch.setattr(status_collection, "collect", collect)
+    monkeypatch.setattr(live_cluster, "collect", collect)
     return status
 
 

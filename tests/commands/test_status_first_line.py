@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from collectors import live_status
-from ha_report.commands import screen, status_collection
+from ha_report.commands import live_cluster, screen
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 
@@ -58,7 +58,7 @@ def status(monkeypatch):
             raise UserError("no logs")
 
         monkeypatch.setattr(live_status, "remote_output", remote_output)
-        monkeypatch.setattr(status_collection, "collect", collect)
+        monkeypatch.setattr(live_cluster, "collect", collect)
         arguments = ["status", "--from-node", next(iter(cibs)), *options]
         output = CliRunner().invoke(main, arguments, catch_exceptions=False, env={"COLUMNS": "200"}).stdout
         return output.partition("<collection>\n")[::2]

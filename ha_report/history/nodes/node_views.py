@@ -62,6 +62,10 @@ class View(NamedTuple):
         is_missing = self.snapshot.cluster.quorum is False if state is None else "offline" in state
         return is_missing and other.shows_itself_as_member
 
+    def is_apart_from(self, other: View) -> bool:
+        """Say whether each of the two views takes the node of the other for absent, although both are up."""
+        return self.contradicts(other) and other.contradicts(self)
+
 
 @per_cluster
 def last_views(data: ClusterData) -> tuple[View, ...]:
