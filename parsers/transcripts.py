@@ -7,6 +7,7 @@ from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import tzinfo
+from itertools import pairwise, starmap
 from typing import NamedTuple
 
 from ha_report.cluster.canonical_names import short_host_name
@@ -28,6 +29,7 @@ from parsers.outdated_outputs import outdated_outputs
 from parsers.quoted_commands import doubtful_lines, without_printed_commands
 from parsers.readers_by_format import reader_of
 from parsers.session_outputs import SessionOutputs, read_output
+from parsers.status.excerpts import Excerpt, offline_nodes, online_nodes
 from parsers.status.marks import add_marks
 from parsers.status.partial_statuses import name_members_of_clones
 from parsers.status.sequence import sequence_of
@@ -104,13 +106,21 @@ def _nodes_by_short_name(pasted: PastedStatuses) -> dict[str, str]:
 
 
 def _has_repeated_status(steps: Sequence[Step], pasted: PastedStatuses) -> bool:
-    """Say whether somebody asked one host for its status at different times."""
+    """Say whether somebody asked one host for its status at different times, or a node left between two statuses."""
     asked = Counter(step.host for step in steps if step.effect is Effect.STATUS and step.host)
     times: dict[str | None, set[int]] = defaultdict(set)
     for excerpt in pasted.excerpts:
         if excerpt.header.time_us and excerpt.host and asked[excerpt.host] > 1:
             times[excerpt.host].add(excerpt.header.time_us)
-    return any(len(own) > 1 for own in times.values())
+    return any(len(own) > 1 for own in times.values()) or any(starmap(_shows_departure, pairwise(pasted.excerpts)))
+
+
+def _shows_departure(earlier: Excerpt, later: Excerpt) -> bool:
+    """Say whether two dated statuses show a node leave the nodes that stay, rather than the two sides of a split."""
+    if not (earlier.header.time_us and later.header.time_us and earlier.header.time_us < later.header.time_us):
+        return False
+    members = online_nodes(earlier.snapshot)
+    return bool(members & online_nodes(later.snapshot)) and bool(members & offline_nodes(later.snapshot))
 
 
 def _final_unanswered_status(

@@ -9,7 +9,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, any_between, between, e
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.cluster.nodes.membership_changes import MEMBER_STATES, node_names
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import LOSS_REPORTED, NEW_MEMBERSHIP
+from ha_report.cluster.time_tolerances import LOSS_REPORTED, NEW_MEMBERSHIP, ROUNDING
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
@@ -84,6 +84,7 @@ def _is_back_alone(data: ClusterData, absence: Absence) -> bool | None:
     if absence == absences_of(data, node)[-1] and any(view.overlooked_by for view in last_views(data)):
         return None  # the nodes greeted each other, but share no membership
     first_contact_us = min([since_us - NEW_MEMBERSHIP, *(end.boot.time_us for end in absence.boots[-1:])])
+    first_contact_us = last_of(first_contact_us, absence.noticed_us and absence.noticed_us + ROUNDING)
     if _has_met_others(data, node, first_contact_us, back_us + LOSS_REPORTED):
         return False
     if alone_until_us(data, node, back_us + NEW_MEMBERSHIP):

@@ -25,12 +25,12 @@ from ha_report.history.model import (
 )
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.node_views import View, separate_memberships, settled_views, unjoined_nodes
-from ha_report.history.nodes.partitions import partitions
+from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, partitions
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, statuses
 from ha_report.history.time_bounds import is_later
-from ha_report.history.unlogged_operations import lone_starter_missing
+from ha_report.history.unlogged_operations import lone_starter_missing, may_be_on_other_side
 
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 
@@ -195,7 +195,7 @@ class NodeOutage(NamedTuple):
     is_confirmed_down: bool  # False: it may still run
     since_us: int | None
     is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
-    is_unseen: bool = False  # only a node that started alone misses it, so it may be a member of the others
+    is_unseen: bool = False  # only nodes that are cut off or started alone miss it, so it may be with the others
 
     @property
     def is_lost(self) -> bool:
@@ -268,7 +268,8 @@ def _node_outage(data: ClusterData, name: str) -> NodeOutage:
     periods = current_away_periods(data, name)
     since_us = periods[0].begin_us if periods[0].is_exact else None
     is_down = is_node_up(data, name) is False
-    if not is_down and lone_starter_missing(data, name):
+    is_one_sided = may_be_on_other_side(data, name) and is_blocked_by_lost_quorum(data)
+    if not is_down and (is_one_sided or lone_starter_missing(data, name)):
         return NodeOutage(name, is_confirmed_down=False, since_us=None, is_unseen=True)
     is_reason_unknown = all(period.state is Membership.OFFLINE for period in periods)
     return NodeOutage(name, is_down, since_us, is_merely_offline=is_reason_unknown and not is_down)
@@ -293,6 +294,6 @@ def _split_sides(data: ClusterData) -> tuple[tuple[str, ...], ...]:
         if lasts and all(is_node_up(data, name) for name in names):
             return partition.sides
     for view, other in combinations(settled_views(data), 2):
-        if view.contradicts(other) and other.contradicts(view):
+        if view.is_apart_from(other):
             return view.members, other.members
     return tuple((view.node,) for view in separate_memberships(data) or ())

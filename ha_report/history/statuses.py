@@ -210,16 +210,28 @@ def _build_status(
     """
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
     status_view = _view_of(snapshot, views)
-    other_side = set()  # the nodes that the status shows as absent, although they are up by their own status
-    for view in views:
-        is_shown_absent = view.node in states and not states[view.node].startswith(ACTIVE_NODE_STATES)
-        if is_shown_absent and status_view and _overrules(view, status_view):
-            other_side.add(view.node)
+    absent = {name for name, state in states.items() if not state.startswith(ACTIVE_NODE_STATES)}
+    other_side = absent & _up_elsewhere(status_view, views) if status_view else set()
     uncertain_nodes = {
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
     }
     shown = {name: state for name, state in states.items() if name not in other_side}
     return ClusterStatus(snapshot, time_us, shown, frozenset(other_side | uncertain_nodes))
+
+
+def _up_elsewhere(own: View, views: tuple[View, ...]) -> set[str]:
+    """Return the nodes that are up by `views`, whatever the view `own` shows.
+
+    A node speaks for itself. On the other side of a split, it also speaks for those of its members that have no view.
+    """
+    viewers = {view.node for view in views}
+    nodes = set()
+    for view in views:
+        if _overrules(view, own):
+            nodes.add(view.node)
+        if view.is_apart_from(own):
+            nodes.update(set(view.members) - viewers)
+    return nodes
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:

@@ -220,7 +220,12 @@ def is_away_at_end(data: ClusterData, node: str) -> bool:
     """Say whether a witness shows that `node` is no member at the end of the files, and nothing shows `node` up."""
     if not current_away_periods(data, node) or is_node_up(data, node):
         return False
-    return not any(_lacks_witness(data, absence) for absence in absences_of(data, node)[-1:])
+    return not may_be_on_other_side(data, node)
+
+
+def may_be_on_other_side(data: ClusterData, node: str) -> bool:
+    """Say whether the last absence of `node` is only the view of nodes that may themselves be cut off."""
+    return any(_lacks_witness(data, absence) for absence in absences_of(data, node)[-1:])
 
 
 def is_witnessed_since(data: ClusterData, time_us: int | None) -> bool:

@@ -102,6 +102,7 @@ class StateAtEnd(NamedTuple):
     still_reported_by: str | None = None  # the daemon that still repeats the error
     blocked_resources: tuple[str, ...] = ()  # those whose chain of reasons leads to this error of a daemon
     is_pending: bool = False  # the cluster is waiting for the result of this operation
+    is_masked: bool = False  # a spare link carries the traffic, so that a status looks healthy all the same
     is_cluster_stopped: bool = False  # a status command got no answer; why is for other findings to say
 
 

@@ -178,5 +178,16 @@ def _cannot_reach(data: ClusterData, node: str, peer: str) -> bool:
     broken = {each.link for each in blocked_packets(data, node) if each.peer == peer and each.stops_replies}
     wrong = {each.name for each in wrong_names(data) if each.node == node}
     members = (member for member in (own.nodes if own else ()) if peer in (member.name, *member.addresses))
+    broken |= _links_to_other_address(own, other, peer)
     links = [link in broken or name in wrong for member in members for link, name in enumerate(member.addresses)]
     return bool(links) and all(links)
+
+
+def _links_to_other_address(own: StackFacts | None, of_peer: StackFacts | None, peer: str) -> set[int]:
+    """Return the links on which a node's `own` corosync.conf has another IP address for `peer` than the peer's has."""
+    expected, used = (
+        next((member.addresses for member in (conf.nodes if conf else ()) if member.name == peer), ())
+        for conf in (own, of_peer)
+    )
+    pairs = enumerate(zip(map(ip_of, expected), map(ip_of, used), strict=False))
+    return {link for link, (first, second) in pairs if first and second and first != second}

@@ -16,7 +16,10 @@ _OF_CLUSTER = (Topic.MESSAGE, Topic.NETWORK, Topic.SPLIT)  # a healthy status sp
 
 
 def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
-    """If `finding` rests only on outputs that may be older than a healthy status, say so, and advise no change."""
+    """If `finding` rests only on outputs that may be older than a healthy status, say so, and advise no change.
+
+    If that status speaks against the finding, the finding is only a notice.
+    """
     is_dated = finding.time or finding.claim.over_us
     if is_dated or finding.claim.topic not in (*_OF_CLUSTER, Topic.FAULT):
         return finding
@@ -37,4 +40,4 @@ def with_unknown_age(data: ClusterData, finding: Finding) -> Finding:
     aged = aged.reworded(outcome=Phrase("of unknown age"), parts=(Part(Aspect.CAUSE, sentence), *finding.wording.parts))
     if not is_of_cluster:
         return aged
-    return aged._replace(confidence=POSSIBLE, severity="warning" if finding.severity == "error" else finding.severity)
+    return aged._replace(confidence=POSSIBLE, severity="warning" if finding.claim.at_end.is_masked else "notice")

@@ -60,7 +60,7 @@ from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.node_views import last_views
 from ha_report.history.periods import history_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.results.claim import Claim
+from ha_report.results.claim import Claim, StateAtEnd
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
@@ -148,6 +148,7 @@ def _findings_from_status(data: ClusterData) -> Iterator[Finding]:
         offer = state_cause(title, CAUSE_UNKNOWN)
         draft = Finding(
             severity="warning",
+            claim=Claim(at_end=StateAtEnd(is_masked=len(status.down) < len(status.links))),
             evidence=quotes(data, [link.source for link in status.down]),
             steps=steps,
             checks=(links_check(data),),

@@ -44,7 +44,7 @@ from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.history.remaining_effects import outside_cluster
-from ha_report.history.time_bounds import Bounds
+from ha_report.history.time_bounds import Bounds, is_same_or_later
 from ha_report.history.transcripts import change_by, departure_command, present_departure
 from ha_report.history.unlogged_operations import lone_starter_missing
 from ha_report.knowledge.actions import Place
@@ -61,6 +61,7 @@ from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind, Steps
 from ha_report.wording.recorded_absences import MissedLeave, no_shutdown_sentence
+from ha_report.wording.times import time_formatter, when_phrase
 
 _LOST_STATES = ("lost", "dead")
 _MEMBERSHIP_DAEMONS = frozenset(("corosync", "heartbeat"))
@@ -212,6 +213,8 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     else:
         time_us = None
     depth, severity = _depth_and_severity(was_stopped=bool(stopped), left_uncleanly=bool(unclean_leaves))
+    if depth is Depth.STATE and _was_away_before_others_left(data, name):
+        severity = "notice"
     loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, specifics=NodeExit(Onset.LOST))  # its lines have no times
     trouble = trouble_of_state(
         TroubleKind.LOST_NODE,
@@ -241,10 +244,22 @@ def _offline_finding(data: ClusterData, node: NodeState) -> Finding:
     return decided_finding(data, trouble, draft, *offers)
 
 
+def _was_away_before_others_left(data: ClusterData, name: str) -> bool:
+    """Say whether the node `name` was offline all along, while another is seen to leave later and is still away."""
+    own = lasting_absence(data, name)
+    if own is None or own.begin.earliest_us is not None or own.begin.latest_us is None:
+        return False
+    others = (lasting_absence(data, node.name) for node in data.nodes)
+    return any(other and is_same_or_later(other.begin.earliest_us, own.begin.latest_us) for other in others)
+
+
 def _absence_clause(data: ClusterData, name: str) -> Phrase:
-    """Return that the node `name` is offline, or only that a node which started alone has not seen it."""
+    """Return that the node `name` is or went offline, or only that a node which started alone has not seen it."""
     if viewer := lone_starter_missing(data, name):
         return Phrase("{viewer} started alone and has not seen {name}, which may be running", viewer=viewer, name=name)
+    absence = lasting_absence(data, name)
+    if absence and absence.onset is Onset.UNKNOWN and absence.begin.earliest_us and absence.begin.latest_us:
+        return Phrase("{name} went offline {when}", name=name, when=when_phrase(absence.begin, time_formatter(data)))
     return offline_clause(data, [name])
 
 
