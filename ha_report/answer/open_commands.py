@@ -9,11 +9,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.command_effects import Effect
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import ids_of
-from ha_report.facts.of_changes_and_jobs import change_facts
-from ha_report.history.settings.lineage import lineage_of
-from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.transcripts import change_by, open_commands
+from ha_report.incidents.end_record import end_record
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
@@ -22,13 +18,13 @@ _MAX_COMMANDS = 3
 
 def open_command_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line on the commands in `data` that follow the last status."""
-    commands = open_commands(data)
+    end = end_record(data)
+    commands = end.open_commands
     if not commands:
         return
-    facts = ids_of(*(change_facts(data).get(change_by(command)) for command in commands))
     quoted = listed([f'"{command.text}"' for command in commands], _MAX_COMMANDS)
     text = Phrase("The paste shows no status after {commands}, so the result is not known", commands=quoted)
-    yield StateLine("caveat", None, text, facts, comes_first=True)
+    yield StateLine("caveat", None, text, end.open_command_facts, comes_first=True)
     if unknown := [f'"{command.text}"' for command in commands if command.effect is Effect.UNKNOWN]:
         text = Phrase("ha-report does not know the effect of {commands}", commands=listed(unknown, _MAX_COMMANDS))
         yield StateLine("caveat", None, text, comes_first=True)
@@ -36,10 +32,5 @@ def open_command_lines(data: ClusterData) -> Iterator[StateLine]:
 
 def released_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line on the stopped resources that the cluster may have started after the paste's last commands."""
-    released = may_have_started(data)
-    lineage = lineage_of(data)
-    # Name the outermost group or clone instead of its members, if all of them were released.
-    tops = {name: lineage.levels(name)[-1] for name in sorted(released)}
-    names = dict.fromkeys(top if released.issuperset(lineage.primitives(top)) else name for name, top in tops.items())
-    if names:
-        yield StateLine("doubtful", Phrase("Stopped at the last status"), list_text(list(names)))
+    if names := end_record(data).released:
+        yield StateLine("doubtful", Phrase("Stopped at the last status"), list_text(names))

@@ -12,13 +12,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.final_status import Members, last_status
-from ha_report.history.pending_operations import operations_under_way
-from ha_report.history.recent_failures import InDoubt
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.transcripts import ends_with_interruption
 from ha_report.incidents.client_services import services_of
+from ha_report.incidents.end_record import StatusGap, end_record
 from ha_report.incidents.present_state import present_state
 from ha_report.wording.times import time_formatter
 from reports.summary.answer_data import StateLine
@@ -29,6 +25,10 @@ STILL_REPORTING = Phrase("Still reporting errors")
 
 IN_DOUBT = Phrase("In doubt")
 UNKNOWN_STATE = Phrase("Current state not known")
+_STATUS_GAPS: dict[StatusGap | None, str] = {
+    StatusGap.FILTERED: Phrase("crm_mon was told to show only a part of the cluster"),
+    StatusGap.UNREADABLE: Phrase("part of the resource list could not be read"),
+}
 
 
 def overall_lines(data: ClusterData, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
@@ -55,16 +55,17 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
     The first reason for doubt that applies is given, such as an incomplete status or a stop under way. Only without any
     is the verdict "Nothing is down", followed by the checks on which that rests.
     """
+    end = end_record(data)
     if is_state_unknown(state):
-        yield StateLine("doubtful", UNKNOWN_STATE, unread_resources_text(data))
-    elif not state.hidden and _is_outdated_by_command(data):
+        yield StateLine("doubtful", UNKNOWN_STATE, _STATUS_GAPS.get(end.status_gap))
+    elif not state.hidden and end.is_overtaken:
         yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         yield StateLine("doubtful", LABELS["unsure" if state.hidden_may_run else "down"], _hidden_text(state))
-    elif stopping := _resources_being_stopped(data):
-        yield StateLine("doubtful", Phrase("Being stopped"), list_text(stopping), _running_fact_ids(data))
+    elif end.stopping:
+        yield StateLine("doubtful", Phrase("Being stopped"), list_text(end.stopping), _running_fact_ids(data))
     elif state.in_doubt:
-        yield _unconfirmed_recovery_line(data, state.in_doubt)
+        yield _unconfirmed_recovery_line(data, state)
     elif state.fence_devices_down:
         yield _stopped_line(data, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(data))
@@ -83,19 +84,6 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
         )
         yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)
-
-
-def _is_outdated_by_command(data: ClusterData) -> bool:
-    """Say whether a command typed after the last status may have stopped or started something."""
-    return ends_with_interruption(data) or bool(may_have_started(data))
-
-
-def _resources_being_stopped(data: ClusterData) -> list[str]:
-    names = []
-    for request, _ in operations_under_way(data):
-        if request.operation == "stop":
-            names.append(request.base_resource)
-    return list(dict.fromkeys(names))
 
 
 def _runs_any_service(data: ClusterData, state: ServiceState) -> bool:
@@ -117,27 +105,17 @@ def _hidden_text(state: ServiceState) -> str:
     )
 
 
-def _unconfirmed_recovery_line(data: ClusterData, services: Sequence[InDoubt]) -> StateLine:
+def _unconfirmed_recovery_line(data: ClusterData, state: ServiceState) -> StateLine:
     """Return the line on services whose monitors could not have reported a second failure yet."""
     last_failures: list[Fact] = []
-    for service in services:
+    for service in state.in_doubt:
         last_failures += facts_of_services(data, [service.name], FactKind.FAILED)[-1:]
     text = Phrase(
         "{names}, running again after a failed check at {time}",
-        names=list_text([service.name for service in services]),
-        time=time_formatter(data)(max(service.failed_us for service in services)),
+        names=list_text([service.name for service in state.in_doubt]),
+        time=time_formatter(data)(max(service.failed_us for service in state.in_doubt)),
     )
     return StateLine("doubtful", IN_DOUBT, text, ids_of(*last_failures))
-
-
-def unread_resources_text(data: ClusterData) -> str | None:
-    """Return why the last status does not show all resources; None if all are shown, or there is no status."""
-    status = last_status(data)
-    if status and status.snapshot.limited_to:
-        return Phrase("crm_mon was told to show only a part of the cluster")
-    if status is None or not status.snapshot.unread_resources:
-        return None
-    return Phrase("part of the resource list could not be read")
 
 
 def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
@@ -154,7 +132,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     is_any_node_known = members.online or members.down
     if members.is_total_known and is_any_node_known:
         facts = present_state(data).facts(FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
-        yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(*facts))
+        yield StateLine("plain", None, nodes_text(state), ids_of(*facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         if any(outage.trouble == "not monitored" for outage in state.outages):
@@ -164,7 +142,7 @@ def count_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
         else:
             text = Phrase("{count} of {all} resources running", **resources)
         # Each side of a split has its own count, and a status may omit stopped resources or be partly unreadable.
-        is_count_misleading = members.is_split or state.hidden or unread_resources_text(data)
+        is_count_misleading = members.is_split or state.hidden or end_record(data).status_gap
         if not is_count_misleading:
             yield StateLine("plain", None, text, _running_fact_ids(data), counts_resources=True)
     yield from disabled_lines(data, state)
@@ -199,8 +177,9 @@ def _running_fact_ids(data: ClusterData) -> tuple[str, ...]:
     return ids_of(*last_failure)
 
 
-def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
+def nodes_text(state: ServiceState) -> str:
     """Return "2 of 2 nodes online (node01 in standby)"."""
+    members, in_maintenance = state.members, state.in_maintenance
     nodes = {"count": f"{members.online:,}", "all": f"{members.total:,}"}
     if members.is_split:
         text = Phrase("{count} of {all} nodes up", **nodes)

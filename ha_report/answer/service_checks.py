@@ -1,8 +1,7 @@
 """Builds the state lines on what was checked beyond Pacemaker's status, and on what an all-clear rests on.
 
 An "all-clear" is the line "Nothing is down". An "instance" is a (resource, node) pair. It is "ailing" if the cluster
-shows it as running, while other evidence says that it does not work. The database "looks" are the results of the status
-queries that the collector sent to each instance.
+shows it as running, while other evidence says that it does not work.
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,8 +15,8 @@ from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.evidence.unnoticed.model import PAUSES
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind, ids_of
-from ha_report.history.nodes.database_samples import database_looks
 from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.check_records import database_checks
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
@@ -44,14 +43,10 @@ def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
 
 def all_clear_basis(data: ClusterData) -> str:
     """Return what "Nothing is down" rests on."""
-    answered = []
-    for (resource, _), samples in database_looks(data).items():
-        if samples.has_answered and resource not in answered:
-            answered.append(resource)
     sources = Phrase("Pacemaker's monitors")
     if names := unmanaged_service_names(data):
         sources = Phrase("Pacemaker's monitors (which may not cover {names})", names=list_text(names))
-    if answered:
+    if answered := database_checks(data).answered:
         sources = Phrase("{monitors} and a status query to {names}", monitors=sources, names=list_text(answered))
     return Phrase("according to {sources}; client access was not tested", sources=sources)
 
@@ -70,12 +65,7 @@ def unmanaged_service_names(data: ClusterData) -> list[str]:
 
 def unasked_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the databases that the collector could not query, a line for each reason."""
-    instances_by_reason: dict[str, list[tuple[str, str]]] = {}
-    for instance, samples in database_looks(data).items():
-        result = samples.last.text("result")
-        if result.startswith("unasked: "):
-            instances_by_reason.setdefault(result.removeprefix("unasked: "), []).append(instance)
-    for reason, instances in instances_by_reason.items():
+    for reason, instances in database_checks(data).unasked.items():
         text = Phrase("{names} ({reason})", names=_instances_text(instances), reason=reason)
         yield StateLine("plain", Phrase("Not looked at"), text, _run_ids(data, instances))
 

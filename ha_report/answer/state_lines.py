@@ -7,26 +7,19 @@ and the ids of the facts that prove it. The `ServiceState` sums up the cluster a
 from collections.abc import Iterator
 
 from ha_report.answer.open_commands import open_command_lines, released_lines
-from ha_report.answer.overall_lines import count_lines, overall_lines, unread_resources_text
+from ha_report.answer.overall_lines import count_lines, overall_lines
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines
 from ha_report.answer.trouble_lines import degraded_lines, node_lines, outage_facts, outage_lines, starting_lines
-from ha_report.answer.unread_failures import unread_failure_lines, unread_failures
+from ha_report.answer.unread_failures import unread_failure_lines
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.requested_window import misses_files
 from ha_report.cluster.time_order import known_times
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
-from ha_report.facts.all_facts import facts_of
-from ha_report.facts.model import FactKind
-from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.recent_failures import age_of_unanswered_failure_us
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.transcripts import ends_without_time
-from ha_report.history.unlogged_operations import long_gaps, nodes_with_controller
 from ha_report.incidents.account.of_transcripts import session_links
+from ha_report.incidents.end_record import end_record
 from ha_report.incidents.model import Incident
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import zone_word
@@ -68,42 +61,23 @@ def state_lines_of(
     ]
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
-    could_miss_failure = _has_gaps(data) or _may_have_failed(data, state)
     has_events = has_failures or bool(session_links(data))
-    if not (has_events or could_miss_failure):
+    if not (has_events or state.has_trouble or end_record(data).may_hide_failure):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     lines += as_of_lines(data, state)
-    lines += _early_status_lines(data, state)
+    lines += _early_status_lines(data)
     return tuple(lines)
 
 
-def _early_status_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
+def _early_status_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield a caveat if the last status is too young to show whether the cluster recovers from a failure."""
-    age_us = age_of_unanswered_failure_us(data) if state.outages else None
+    age_us = end_record(data).fresh_failure_age_us
     if age_us is not None:
         text = Phrase(
             "The status was taken only {duration} after the failure, so the recovery may be under way: check it again",
             duration=duration_text(max(age_us, SECOND) / SECOND),
         )
         yield StateLine("caveat", None, text)
-
-
-def _lacks_witness(data: ClusterData) -> bool:
-    """Say whether a node's log is missing, so that for a while no log would show that node's failures."""
-    coverage = coverage_of(data)
-    lacks_log = coverage.has_any_log and not all(map(coverage.has_log, nodes_with_controller(data)))
-    return lacks_log and not data.snapshots and bool(long_gaps(data, START_OF_TIME, data.window_us[1] or START_OF_TIME))
-
-
-def _has_gaps(data: ClusterData) -> bool:
-    """Say whether a failure could be in what is missing from `data`: a file, its rest, an entry, or a node's log."""
-    is_partly_read = any(entry.is_partly_read for entry in data.inputs)
-    return bool(misses_files(data) or unread_failures(data) or is_partly_read or _lacks_witness(data))
-
-
-def _may_have_failed(data: ClusterData, state: ServiceState) -> bool:
-    """Say whether something is down, a fencing failed, or a part of the status could not be read."""
-    return bool(state.has_trouble or facts_of(data, FactKind.FENCING_FAILED) or unread_resources_text(data))
 
 
 def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
@@ -120,7 +94,7 @@ def as_of_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
     time_us = state.confirmed_us or _latest_known_time_us(data, state, state.time_us)
     # The date is included, as the report may be read days later.
     time = Phrase.joined([TimeWord(time_us, dated=True), _zone_name(data, time_us)])
-    if ends_without_time(data):
+    if end_record(data).is_undated:
         yield StateLine("source", None, Phrase("as of the end of the paste, after {time}", time=time))
     elif state.has_status:
         yield StateLine("source", None, Phrase("as of {time}", time=time))

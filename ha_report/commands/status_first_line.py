@@ -87,7 +87,7 @@ def _parts(live: LiveState, state: ServiceState) -> Iterator[StateLine]:
     for label, names in (*services, *_nodes_in_trouble(live, state)):
         if names:
             yield StateLine("bad", label, list_text(names), names=tuple(names))
-    yield StateLine("plain", None, nodes_text(state.members, state.in_maintenance))
+    yield StateLine("plain", None, nodes_text(state))
 
 
 def _nodes_in_trouble(live: LiveState, state: ServiceState) -> list[tuple[str, list[str]]]:

@@ -9,10 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.nodes import POWER_ON
-from ha_report.facts.model import FactKind
-from ha_report.facts.specifics import StopCause
-from ha_report.history.run_intervals import run_intervals_of
-from ha_report.incidents.present_state import present_state
+from ha_report.incidents.left_running import left_running_on
 from ha_report.plan.lasting_causes import is_given_up, is_lasting_loss, lost_nodes_of
 from ha_report.plan.procedures import procedure_for, repairs_of, started_nodes
 from ha_report.results.claim import Topic
@@ -70,7 +67,7 @@ def with_unfenced_nodes_checked(data: ClusterData, restoring: Sequence[Step], fi
 def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
     """Return `steps` with a check that `node` is off, before the first start of what may still run there."""
     for index, step in enumerate(steps):
-        names = [name for name in step.restores if _may_still_run_on(data, name, node)]
+        names = [name for name in step.restores if name in left_running_on(data, node)]
         if names and any(action.releases for action in step.actions):
             sentence = Phrase(
                 "Make sure that {node} is powered off, or no longer runs {resources}. ha-report found no fencing of it.",
@@ -79,14 +76,3 @@ def _with_check(data: ClusterData, steps: list[Step], node: str) -> list[Step]:
             )
             return [*steps[:index], Step(sentence).in_place_of(step), *steps[index:]]
     return steps
-
-
-def _may_still_run_on(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether `node` may still be running `resource`, which has not run anywhere else since."""
-    present = present_state(data)
-    outages = present.facts_of_resource(resource, FactKind.DOWN, FactKind.UNSEEN)
-    went_with_node = any((each.node, each.stop_cause) == (node, StopCause.LOST_NODE) for each in outages)
-    if not went_with_node and node not in present.location(resource).possibly:
-        return False
-    runs = run_intervals_of(data, resource)
-    return not runs or max(runs, key=lambda run: run.begin_us).node == node

@@ -14,10 +14,8 @@ from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import NodeState, NoteKind, Source, base_name
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.copies.replicated import replicated_resources
-from ha_report.history.changes.all_changes import changes_of
-from ha_report.history.changes.limits import notes_on_limits
-from ha_report.history.operations.folded_failures import all_failed_operations
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.input_record import change_record, input_record
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated
 from ha_report.logs.reader.limits import notes_on_searches
@@ -88,7 +86,7 @@ def build_report(
         report.charts = metric_charts(data, shown)
     if replicated_resources(data):
         report.copies, report.replication_gaps = tuple(copy_periods(data)), tuple(gap_entries(data, findings))
-    report.settings, report.changes = settings_of(data), changes_of(data)
+    report.settings, report.changes = settings_of(data), change_record(data).changes
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in data.strangers)
     quoted = {Source(line.file, line.line) for finding in shown for line in finding.evidence}
     report.differences = tuple(differences_of(data, quoted))
@@ -175,7 +173,8 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
     answer = whole_answer(data, choice, findings, state)
     summary = summary_of(data, shown_findings(data, findings, question), state, answer, version)
     summary.proofs = proofs_of(data, (*answer.findings, *summary.findings), answer.headline)
-    failure_groups = group_failures(all_failed_operations(data))
+    failed_operations = input_record(data).failed_operations
+    failure_groups = group_failures(failed_operations)
     search_notes = dict.fromkeys(notes_on_searches(data), NoteKind.SEARCH_LIMIT)
     report = Report(
         **vars(summary),
@@ -183,14 +182,14 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
         nodes=tuple(data.nodes),
         resources=tuple(data.resources),
         fail_counts=tuple(data.fail_counts),
-        failed_operations=tuple(all_failed_operations(data)),
+        failed_operations=failed_operations,
         failure_groups=failure_groups,
         cards=node_cards(data, failure_groups),
         stopped_resources=stopped_resources(data),
         story=(),
         time_to_look_at=None,
         inputs=tuple(data.inputs),
-        notes=(*data.notes, *notes_on_limits(data), *search_notes),
+        notes=(*data.notes, *change_record(data).limits, *search_notes),
         note_kinds=data.note_kinds | search_notes,
         timeline=None,
         incident_count=len(incidents_of(data)),
@@ -218,6 +217,6 @@ def _quoted_lines(summary: Summary) -> list[Evidence]:
 def _rows_and_excerpt(data: ClusterData, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
     events = event_table_of(data)
-    rows = (*change_rows(changes_of(data)), *quoted_rows(_quoted_lines(report), report.contexts, events))
+    rows = (*change_rows(change_record(data).changes), *quoted_rows(_quoted_lines(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.headline.evidence).first}
     return rows, excerpt_of(events.with_rows(rows), eventful_periods(data, report.answer.incident), proof)

@@ -10,11 +10,11 @@ from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.common.times import utc
 from ha_report.history.service_state_model import FailingDaemon, ServiceState
+from ha_report.incidents.input_record import input_record
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.their_findings import findings_in
 from ha_report.results.finding import Finding
-from ha_report.views.node_cards import node_names
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import FailureGroup, Summary
 lazy from ha_report.answer.proof_lines import proofs_of
@@ -63,7 +63,7 @@ def summary_of(
         state=state,
         answer=answer,
         cluster=data.cluster,
-        node_names=frozenset(node_names(data)),
+        node_names=frozenset(input_record(data).node_names),
         findings=tuple(findings),
         proofs={},
         running_by_resource=_running_by_resource(data),

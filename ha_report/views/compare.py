@@ -7,7 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import values_differ
 from ha_report.cluster.model.core import RUNNING, ResourceState, base_name
 from ha_report.common.times import local
-from ha_report.history.operations.folded_failures import all_failed_operations
+from ha_report.incidents.input_record import input_record
 from ha_report.results.finding import Finding
 from ha_report.views.configuration_table import settings_of, versions_of
 from reports.difference.changes import (
@@ -98,7 +98,7 @@ def changed_findings(before: Sequence[Finding], after: Sequence[Finding]) -> tup
 def failure_values(data: ClusterData) -> Values:
     """Return how often each operation failed with which result."""
     counts: Counter[tuple[str, str]] = Counter()
-    for failed in all_failed_operations(data):
+    for failed in input_record(data).failed_operations:
         result = f"{operation_text(failed.operation, failed.interval_ms)}: {result_text(failed)}"
         counts[f"{failed.resource} on {failed.node or 'an unknown node'}", result] += 1
     return {key: count_text(number, "time") for key, number in counts.items()}

@@ -4,33 +4,16 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
-from ha_report.cluster.time_order import latest_rows
-from ha_report.cluster.time_tolerances import ONE_COLLECTION
-from ha_report.common.numerals import natural_sort_key
-from ha_report.history.operations.folded_failures import all_failed_operations
+from ha_report.incidents.input_record import input_record
 from ha_report.incidents.node_records import node_record
 from reports.content.node_cards import NodeCard
 from reports.summary.summary_data import FailureGroup
 
 
-def node_names(data: ClusterData) -> list[str]:
-    """Return the nodes that a snapshot, a failure or a log names, node2 before node10.
-
-    If a snapshot lists the nodes, the folder of a node counts only if it holds a log.
-    """
-    names = {
-        *(node.name for node in data.nodes),
-        *(resource.node for resource in data.resources),
-        *(failed.node for failed in all_failed_operations(data)),
-        *(entry.node for entry in data.inputs if entry.events or not data.nodes),
-    }
-    return sorted(filter(None, names), key=natural_sort_key)
-
-
 def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
     """Return a card for each node."""
     node_states = {node.name: _with_doubt(data, node) for node in data.nodes}
-    status_files = last_status_files(data)
+    status_files = input_record(data).status_files
 
     def card(name: str) -> NodeCard:
         failures = tuple(group for group in failure_groups if group.first.node == name)
@@ -44,7 +27,7 @@ def node_cards(data: ClusterData, failure_groups: Sequence[FailureGroup]) -> tup
             no_longer_listed=tuple(unlisted) if status_files else (),
         )
 
-    return tuple(map(card, node_names(data)))
+    return tuple(map(card, input_record(data).node_names))
 
 
 def _with_doubt(data: ClusterData, node: NodeState) -> NodeState:
@@ -52,13 +35,6 @@ def _with_doubt(data: ClusterData, node: NodeState) -> NodeState:
     record = node_record(data, node.name)
     is_lost = node.is_active and record.is_away and not record.is_up
     return node._replace(state=None) if is_lost else node
-
-
-def last_status_files(data: ClusterData) -> frozenset[str]:
-    """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
-    statuses = [snapshot for snapshot in data.current_snapshots if snapshot.nodes and snapshot.format != "cib"]
-    latest = latest_rows(statuses, ONE_COLLECTION) or statuses
-    return frozenset(snapshot.file for snapshot in latest)
 
 
 def stopped_resources(data: ClusterData) -> tuple[ResourceState, ...]:

@@ -8,9 +8,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import VersionFacts
 from ha_report.common.translation import Phrase
+from ha_report.incidents.input_record import input_record
 from ha_report.incidents.node_records import node_record
 from ha_report.views.configuration_table import versions_of
-from ha_report.views.node_cards import node_names
 from reports.content.report_data import SoftwareVersion
 
 VersionsByNode = Mapping[str | None, str]  # None: the file does not name its node
@@ -63,7 +63,7 @@ def _versions_by_name(data: ClusterData) -> dict[str, VersionsByNode]:
         if isinstance(file.facts, VersionFacts):
             for name, program in file.facts.programs.items():  # it may have been built from source
                 versions[name].setdefault(file.node, program.version)
-    for node in node_names(data):
+    for node in input_record(data).node_names:
         if kernel := node_record(data, node).kernel:
             versions["kernel"].setdefault(node, kernel)
     return dict(versions)

@@ -9,8 +9,9 @@ import pytest
 from ha_report.answer.event_importance import by_column, event_table
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
 from ha_report.errors import UserError
+from ha_report.incidents.input_record import input_record
 from ha_report.views.event_excerpt import excerpt_of
-from ha_report.views.node_cards import last_status_files, node_cards
+from ha_report.views.node_cards import node_cards
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.report_folder import check_destination, write_error
 from reports.text.formatting import iso_time, result_text, window_text
@@ -81,7 +82,7 @@ def test_neither_a_cib_nor_a_status_without_nodes_shows_which_failures_are_still
         Snapshot("part.txt", "crm_mon-text"),
         Snapshot("crm_mon.txt", "crm_mon-text", nodes=nodes),
     ]
-    assert last_status_files(cluster_data(snapshots=snapshots)) == {"crm_mon.txt"}
+    assert input_record(cluster_data(snapshots=snapshots)).status_files == {"crm_mon.txt"}
 
 
 def test_an_instance_has_its_fail_counts_and_those_of_its_clone_in_the_order_of_the_status():
