@@ -7,7 +7,8 @@
 # seeking, so 5 GB cost a few dozen small reads; a compressed one is unpacked up to the end of the last period.
 #
 # Times in a log can be wrong.  Where they disagree with each other or with the file's mtime, more is kept.  A file with no
-# time in its last 256 kB is not cut, nor is one whose last lines have times only in a few messages or banners.
+# time in its last 256 kB is not cut, nor is one whose last lines have times only in messages or in a few banners.
+# Undated lines are kept if a period begins between the dated lines around them.
 
 : "${periods=}" "${memory=}" "${reached=}" "${at=}" "${changed=}" "${has_zone=}" "${zone_change:=0}" "${reads_vendor_times=}"
 : "${newline=}"
@@ -119,20 +120,36 @@ seek() {
     bisect "$1" "$2" 1
     [ "$2" = begins ] || low=$((high - 1))
     # `read` would not count the NULs that a crash leaves.
-    found=$(end_with_blocks "$low" 256 | tr '\000' '\n' | older_than "$1" $((low > 0)))
+    found=$(end_with_blocks "$low" 256 | tr '\000' '\n' | older_than "$1" $((low > 0)) "$2")
     found=$((low * block + found < text_size ? low * block + found : text_size))
 }
 
 # Prints the number of bytes of standard input before the first line that was written at $1 or later.  The first $2
-# lines are not dated, as they may be incomplete.
+# lines are not dated, as they may be incomplete.  If $3 is "begins", undated lines before it count as later, as in scan.sh,
+# except in the traces of vendors, which date each entry on a line above it.
 older_than() {
-    local older older_line
-    older=0
+    local older older_line older_above older_undated older_at older_leads
+    older=0 older_above=0 older_undated='' older_at=0 older_leads=''
     while IFS= read -r older_line || [ -n "$older_line" ]; do
-        [ $older -ge "$2" ] && time_of "$older_line" && [ "$at" -ge "$1" ] && break
+        if [ $older -lt "$2" ] || [ -z "$older_line" ]; then :
+        elif time_of "$older_line" && { [ -z "$older_leads" ] || leads_with_time "$older_line"; }; then
+            [ -n "$older_leads$reads_vendor_times" ] || ! leads_with_time "$older_line" || older_leads=yes
+            [ "$at" -lt "$1" ] || break
+            [ "$at" -lt "$older_at" ] && [ -n "$older_undated" ] || older_above=$older older_undated=''
+            older_at=$at
+        elif [ "$3" = begins ] && [ -z "$reads_vendor_times" ]; then older_undated=$older_above
+        fi
         older=$((older + ${#older_line} + 1))
     done
-    echo $older
+    echo "${older_undated:-$older}"
+}
+
+# Succeeds if the line $1, which has a time, begins with it or with a bracket and then the time.
+leads_with_time() {
+    case $1 in
+    [A-Z][a-z][a-z]\ [\ 0-3][0-9]\ * | [12][0-9][0-9][0-9][/-]* | ?[12][0-9][0-9][0-9][/-]* | 'type='* | 'node='*) ;;
+    *) return 1 ;;
+    esac
 }
 
 # Adds the range of the period $1:$2 to spans, without awk.
@@ -172,26 +189,29 @@ last_blocks() {
 
 # Sets zone_error: by how many seconds the last time in the file with $1 bytes is behind its mtime, in whole quarters of an
 # hour.  A daemon keeps the zone in which it started, and a login may have its own.  Fails if the file's end has no time,
-# or only a few that may be parts of messages or banners.  If lines without a known time end the file, sets undated_since:
+# or only such as may be parts of messages or banners.  If lines without a known time end the file, sets undated_since:
 # the time before them, or 0 if that is later than the mtime.
 check_zone() {
-    local zone_end zone_line zone_weight zone_lead
+    local zone_end zone_line zone_weight zone_lead zone_doubt
     zone_error=0 zone_end=''
     while IFS= read -r zone_line; do zone_end=$zone_line${zone_end:+$newline}$zone_end; done <<END
 $(last_blocks "$1" 1)
 END
     first_time_in "$zone_end" 0 || first_time_in "$(last_blocks "$1" 64 | tac)" 0 || return
     case $zone_end in "$dated_line"*) ;; *) undated_since=$((at <= changed + 60 ? at : 0)) ;; esac
-    zone_error=$((changed - at + 60))
+    zone_error=$((changed - at + 60)) zone_doubt=''
+    # A date further in the line is the log's own only if it has advanced to the mtime, in its zone or else in any.
+    [ $((at > first_at && ${zone_error#-} < (${#has_zone} ? 180 : 93600) && (zone_error % 900 + 900) % 900 < 180)) = 1 ] ||
+        [ -n "$reads_vendor_times" ] || zone_doubt=yes
     zone_error=$((zone_error - (zone_error % 900 + 900) % 900))
     # No two zones are 26 hours apart.  Beyond that, the clock was wrong.
     [ -z "$has_zone" ] || [ "${zone_error#-}" -ge 93600 ] || zone_error=0
     # After a time that begins its line, lines without any are the rest of the message, such as a stack trace.
-    if begins_with_time "$dated_line"; then zone_weight=0; else zone_weight=1; fi
-    { zone_lead=$(lead_of_dated_lines $zone_weight); } <<END || return
+    if begins_with_time "$dated_line"; then zone_weight=0 zone_doubt=''; else zone_weight=1; fi
+    { zone_lead=$(lead_of_dated_lines $zone_weight "$zone_doubt"); } <<END || return
 $zone_end
 END
-    [ "${zone_lead#-}" -ge 5 ] || zone_lead=$(last_blocks "$1" 64 | tac | lead_of_dated_lines $zone_weight)
+    [ "${zone_lead#-}" -ge 5 ] || zone_lead=$(last_blocks "$1" 64 | tac | lead_of_dated_lines $zone_weight "$zone_doubt")
     [ "$zone_lead" -ge 0 ]
 } 2>/dev/null
 
@@ -204,12 +224,21 @@ begins_with_time() {
 
 # Prints by how many the lines of standard input with a time of a known form outnumber the others.  A line without any
 # time has the weight $1.  Stops after 200 lines that count, or once those with a time of another form lead by 20.
+# A date is part of a message if another time of day precedes it or, if $2 is set, unless it is near the line's start.
 lead_of_dated_lines() {
-    local lead_dated lead_foreign lead_timeless lead_line
+    local lead_dated lead_foreign lead_timeless lead_line lead_before
     lead_dated=0 lead_foreign=0 lead_timeless=0
     while IFS= read -r lead_line; do
         [ $((lead_dated + lead_foreign + lead_timeless < 200 && lead_foreign - lead_dated < 20)) = 1 ] || break
-        time_of "$lead_line" && lead_dated=$((lead_dated + 1)) && continue
+        case $lead_line in
+        [A-Z][a-z][a-z]\ [\ 0-3][0-9]\ * | 'type='* | 'node='*) lead_before='' ;;
+        *) lead_before=${lead_line%%[12][0-9][0-9][0-9][/-][01][0-9][/-][0-3][0-9]*} ;;
+        esac
+        case $lead_before in
+        "$lead_line") ;;
+        *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead_foreign=$((lead_foreign + 1)); continue ;;
+        esac
+        if [ -n "$2" ]; then begins_with_time "$lead_line"; else time_of "$lead_line"; fi && lead_dated=$((lead_dated + 1)) && continue
         case $lead_line in
         *[0-9]:[0-5][0-9]:[0-6][0-9]*) lead_foreign=$((lead_foreign + 1)) ;;
         *) lead_timeless=$((lead_timeless + $1)) ;;
@@ -218,15 +247,17 @@ lead_of_dated_lines() {
     echo $((lead_dated - lead_foreign - lead_timeless))
 }
 
-# Succeeds if first_at is within minutes after the mtime of an older file of the log $1, which confirms its zone.
+# Prints by how many seconds first_at is behind the mtime of the previous file of the log $1, if that is whole quarters of
+# an hour: the error of the zone in which the file began.  Prints nothing if it cannot tell.
 # shellcheck disable=SC2034  # for log_facts
-follows_predecessor() (
-    from=$((first_at - 600))
+first_zone_error() (
+    from=$((first_at - 93600))
     log_facts "$1" | {
-        while read -r _ _ ended _; do
-            [ $((from <= ended && ended <= first_at + 60 && ended < changed)) = 0 ] || exit 0
-        done
-        exit 1
+        previous=0
+        while read -r _ _ ended _; do previous=$((ended < changed && ended > previous ? ended : previous)); done
+        error=$((previous - first_at + 120))
+        rest=$(((error % 900 + 900) % 900))
+        [ $((${error#-} < 93600 && rest < 180)) = 0 ] || echo $((error - rest))
     }
 )
 
@@ -301,10 +332,11 @@ cut_file() {
     for cut_span in $periods; do
         [ "$first_at" -lt "${cut_span%:*}" ] || [ "$2" -lt "${cut_span%:*}" ] || [ "$2" -gt "${cut_span#*:}" ] || return 0
     done
-    [ -n "$has_zone" ] || cut_errors=$zone_change
+    [ -n "$has_zone" ] || cut_errors="$zone_change $(first_zone_error "${3-}")"
     [ -z "$unpacker" ] || [ -n "$has_zone" ] || cut_errors="$cut_errors $(zone_error_of "${3-}")"
-    # To reach the end of a large compressed file takes seconds.
-    if [ -z "$unpacker" ] || [ "$1" -le $((scanned_blocks * block)) ] || ! follows_predecessor "${3-}"; then
+    # To reach the end of a large compressed file takes seconds, which is needless if its times have a zone and begin right.
+    if [ -z "$unpacker" ] || [ "$1" -le $((scanned_blocks * block)) ] || [ -z "$has_zone" ] || ! leads_with_time "$dated_line" ||
+        [ "$(first_zone_error "${3-}")" != 0 ]; then
         check_zone "$1" || return 0
         cut_errors="$cut_errors $zone_error"
     fi

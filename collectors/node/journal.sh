@@ -51,6 +51,19 @@ journal_in_periods() {
     done
 }
 
+# Writes the entries to the pipe; $1 is -r, and further options may follow.  If the clock was set back to before the period
+# within a boot, journalctl stops there, so a gap is noted unless it has reached the entry that comes first when read forwards.
+checked_entries() {
+    local checked_end checked_rc checked_first
+    checked_end=$({ journal_entries "$@"; echo $? >"$box/entries-rc"; } | tee "$box/pipe" | tail -c 262144 | tr -d '\000')
+    read -r checked_rc <"$box/entries-rc" || return
+    : >"$box/entries-rc"
+    [ "$checked_rc" = 0 ] || return "$checked_rc"
+    shift
+    checked_first=$(journal_entries "$@" 2>/dev/null | head -n 1 | tr -d '\000')
+    case $checked_end in *"$checked_first"*) ;; *) : >"$box/stopped-early" ;; esac
+}
+
 # Prints the entries of the period $1, the newest first.  systemd before 234 knows no microseconds in ISO 8601, and before
 # 212 no @SECONDS.
 reversed_entries() {
@@ -61,7 +74,7 @@ reversed_entries() {
         if [ "${journal_choice#* }" = date ]; then
             journal_since=$(date -d "$journal_since" '+%F %T') journal_until=$(date -d "@$((${1#*:} + 1))" '+%F %T')
         fi
-        backwards "$1" journal_entries 2>"$box/errors" && return
+        backwards "$1" checked_entries 2>"$box/errors" && return
         journal_rc=$?
         read -r journal_error <"$box/errors"
         case $journal_error in 'Unknown output'* | 'Failed to parse timestamp'*) ;; *) break ;; esac
@@ -127,9 +140,13 @@ send_piece() {
 read_piece() { dd bs=$journal_block count="$journal_wanted" iflag=fullblock <&9; }
 
 # Sets journal_pid.
+# shellcheck disable=SC2034  # for note_gap
 end_journal() {
-    journal_pid=''
+    local limited_name
+    journal_pid='' limited_name=journal.log
     [ ! -s "$box/errors" ] || mv "$box/errors" "$box/err/journal.log"
+    [ ! -e "$box/stopped-early" ] ||
+        note_gap 'its oldest entries were not reached, as when the clock was set back; an earlier --from can reach them'
     stamp
     echo "journal.log $rc $journal_began $stamp" >"$box/status/journal"
     echo "$((cap - journal_left)) out/journal.log" >"$box/size/journal"

@@ -6,6 +6,8 @@
 
 # A range begins with a line of a period, and ends before one that is later than that period.  So it includes lines without
 # a time, and those of a clock that was behind.  A clock may be ahead for `slack` bytes.
+# Lines without a time were written at any time between the dated lines around them.  If a period begins in between, they
+# are kept, with the line above them.  Once a time has begun a line, dates further in are taken for parts of messages.
 # The input ends with a line break and a line that has the exit status of its reader.  The output is the ranges.
 # shellcheck disable=SC2016  # for awk
 scan_program='
@@ -24,8 +26,9 @@ function offset(text) {
     sub(/:/, "", text)
     return (text ~ /^-/ ? -1 : 1) * (substr(text, 2, 2) * 3600 + substr(text, 4, 2) * 60)
 }
-# Sets at, second, and minute_width: how much of the line is the same throughout its minute.
+# Sets at, second, is_leading, and minute_width: how much of the line is the same throughout its minute.
 function is_dated(  month, time, day, end) {
+    is_leading = 1
     if (/^[A-Z][a-z][a-z] [ 0-3][0-9] [0-2][0-9]:[0-5][0-9]:[0-6][0-9]/) {
         month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", substr($0, 1, 3)) + 2) / 3
         if (month < 1) return 0
@@ -42,6 +45,7 @@ function is_dated(  month, time, day, end) {
         end = RSTART + RLENGTH
         at = day + clock(substr($0, end - 8, 8)) - offset(substr($0, end, 20))
         minute_width = end - 3
+        is_leading = RSTART <= 2
     } else return 0
     return 1
 }
@@ -55,21 +59,36 @@ function begin_range(where, place) {
     period = place
     is_open = 1
 }
+# Adds a line to the undated lines that end at undated_end.  These begin at undated_from, with the line above them.
+function note_undated(line) {
+    if (here != undated_end) { undated_from = here - above; text_from = -1 }
+    if (text_from < 0 && line != "") text_from = here
+    undated_end = position
+}
 BEGIN {
     edges = split(periods, edge, "[ :]")
     for (n = 1; n <= edges; n++) edge[n] += (n % 2 == 0)
-    head = position += 0
+    head = undated_from = undated_end = position += 0
+    text_from = -1
     minute = "none"
     width = 0
 }
-substr($0, 1, width) == minute { position += length($0) + 1; next }
+substr($0, 1, width) == minute { position += bytes = length($0) + 1; next }
 {
     here = position
-    position += length($0) + 1
+    above = bytes
+    position += bytes = length($0) + 1
     last_line = $0
-    if (NR == 1 && head) { head = position; next }
-    if (!is_dated()) next
+    if (NR == 1 && head) { head = undated_from = undated_end = position; next }
+    if (!is_dated() || (has_leading && !is_leading)) { note_undated($0); next }
+    if (is_leading) has_leading = 1
     place = place_of(at)
+    if (here == undated_end && text_from >= 0) {
+        if (!is_open && place > last_place) begin_range(undated_from, last_place + 1)
+        else if (at < last_at) undated_end = position  # a time that is out of order does not end them
+    }
+    last_place = place
+    last_at = at
     if (place % 2) {
         if (!is_open) begin_range(has_dates ? here : head, place)
         if (place > period) period = place
@@ -87,6 +106,7 @@ substr($0, 1, width) == minute { position += length($0) + 1; next }
 END {
     if (!has_stopped && last_line != "read 0") exit 1
     if (!has_dates) begin_range(head, 0)
+    else if (!has_stopped && !is_open && last_place < edges && text_from < here) begin_range(undated_from, edges)
     if (is_open) ends[count] = here - 1
     if (is_compressed && count == 1 && !starts[1] && is_open) { printf "all"; exit }
     for (n = 1; n <= count; n++) if (starts[n] < ends[n]) printf "%s%.0f:%.0f", (n > 1 ? " " : ""), starts[n], ends[n]

@@ -227,7 +227,7 @@ def test_a_retry_closes_a_gap(collect, collect_in_process, only_items, patch_pro
 
 # ---- programs that die
 
-PROGRAMS = "stat tar dd head tail cat wc sort cut zstd mkdir mv ln touch grep mktemp mkfifo".split()
+PROGRAMS = "stat tar dd head tail cat wc sort cut zstd mkdir mv ln touch grep mktemp mkfifo tee".split()
 # Dies at one call, or at all calls from that on, and counts the calls.
 DYING = """#!/bin/sh
 echo >>{calls}
@@ -259,7 +259,7 @@ def sources(tmp_path, only_items, patch_program, monkeypatch):
     (tmp_path / "ha.cf").write_text(f"logfile {tmp_path}/a.log\n")
     monkeypatch.setattr(collected_items, "FOLDERS", [collected_items.Folder("pengine", f"{tmp_path}/pengine", 9)])
     patch_program(
-        f"piece_bytes=32768; cibadmin() {{ cat {tmp_path}/cib.xml; }}; journalctl() {{ tac {tmp_path}/a.log; }}",
+        f"piece_bytes=32768; cibadmin() {{ cat {tmp_path}/cib.xml; }}; journalctl() {{ case $* in *' -r'*) tac {tmp_path}/a.log ;; *) cat {tmp_path}/a.log ;; esac; }}",
         texts={"/etc/ha.d/ha.cf /etc/logd.cf": f"{tmp_path}/ha.cf", "/var/log/": "/nowhere/"},
     )
     return files | {"journal.log": lines}

@@ -113,9 +113,12 @@ def test_undated_lines_stay_with_the_previous_line(cut, shell):
     for moment in times(2000):
         entry = [FORMATS["syslog"](moment), *["   \\ at no time\t" + "x" * chance.randrange(300)] * chance.randrange(4)]
         lines += entry
+        if moment < begin:
+            earlier = entry
         wanted += entry if begin <= moment <= end else []
     got, _ = cut(shell, lines, begin, end)
-    assert got == wanted
+    assert got[-len(wanted) :] == wanted
+    assert got[: -len(wanted)] == (earlier if len(earlier) > 1 else [])  # its trace may be of the window
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)

@@ -24,6 +24,7 @@ ISO, SYSLOG = "%Y-%m-%dT%H:%M:%SZ", "%b %d %H:%M:%S"
 JSON = '{"level":"info","logger":"shop","time":"' + ISO
 TRACE = "\tat Shop.run(Shop.java:7)\n"
 STEPPED_JOURNAL = ROOT / "tests/data/field/faults/journal-lost-before-clock-step/system.journal.xz"
+SET_BACK_JOURNAL = ROOT / "tests/data/clock-set-back.journal.xz"
 
 
 def lines(first, last, form=ISO, wrong_by=0, text="app: line"):
@@ -71,9 +72,8 @@ def rotated(tmp_path):
     return Sessions(tmp_path)
 
 
-with_and_without_awk = pytest.mark.parametrize(
-    "code", ["", 'have() { [ $1 != awk ] && command -v "$1" >/dev/null; }'], ids=["awk", "no awk"]
-)
+NO_AWK = 'have() { [ $1 != awk ] && command -v "$1" >/dev/null; }'
+with_and_without_awk = pytest.mark.parametrize("code", ["", NO_AWK], ids=["awk", "no awk"])
 
 
 @with_and_without_awk
@@ -150,12 +150,12 @@ def test_a_compressed_file_s_zone_does_not_depend_on_the_current_file(tmp_path, 
     assert Sessions(tmp_path).take(code, periods=at((100, 200))) == {"a.1": lines(100, 200, SYSLOG, hours * 3600)}
 
 
-def test_a_large_compressed_file_that_begins_where_its_predecessor_ends_is_not_read_through(tmp_path):
-    write(tmp_path / "a.2.gz", lines(-9, -1, SYSLOG), -1)
-    write(tmp_path / "a.1.gz", lines(0, 9000, SYSLOG), 9000)
+def test_a_large_compressed_file_with_zones_that_begins_where_its_predecessor_ends_is_not_read_through(tmp_path):
+    write(tmp_path / "a.2.gz", lines(-9, -1), -1)
+    write(tmp_path / "a.1.gz", lines(0, 9000), 9000)
     write(tmp_path / "a", "", 9002)
     sent = Sessions(tmp_path).take("last_blocks() { :; }", periods=at((100, 200)))
-    assert sent == {"a.1": lines(100, 200, SYSLOG)}
+    assert sent == {"a.1": lines(100, 200)}
 
 
 @pytest.mark.parametrize("name", ["a", "a.1.gz"])
@@ -202,6 +202,55 @@ def test_nor_does_a_date_in_a_message_of_a_log_without_times(tmp_path):
     assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": text}
 
 
+@with_and_without_awk
+@pytest.mark.parametrize("form", ["[%a %b %d %H:%M:%S %Y]", "%H:%M:%S", "job %j%H%M%S"])
+@pytest.mark.parametrize(("said_s", "said_form"), [(-7 * 365 * 86400, ISO), (86400, ISO), (4600, "%F %T")])
+def test_nor_do_dates_in_all_of_its_messages(tmp_path, code, form, said_s, said_form):
+    text = lines(0, 1000, form, text=f"is due at {time.strftime(said_form, time.gmtime(T + said_s))}")
+    write(tmp_path / "a", text, 1000)
+    assert Sessions(tmp_path).take(code, periods=at((10, 20))) == {"a": text}
+
+
+@pytest.mark.parametrize(
+    ("name", "code"),
+    [("a", "scanned_blocks=65"), ("a", "scanned_blocks=256"), ("a", NO_AWK), ("a.1.gz", "")],
+    ids=["seeking", "read through", "sh", "compressed"],
+)
+@pytest.mark.parametrize("form", ["[%a %b %d %H:%M:%S %Y]", "-"], ids=["unknown form", "no time"])
+def test_the_lines_below_a_banner_are_kept_for_any_period_before_the_next(tmp_path, name, code, form):
+    between = lines(0, 0, text="starting") + lines(1, 2000, form, text="x" * 500)
+    write(tmp_path / name, lines(-900, -1) + between + lines(2001, 9000, text="starting"), 9000)
+    assert [*Sessions(tmp_path).take(code, periods=at((1000, 1010))).values()] == [between]
+    [later] = Sessions(tmp_path).take(code, periods=at((8100, 8101))).values()
+    wanted = lines(8100, 8101, text="starting")
+    assert later.endswith(wanted) if code == NO_AWK else later == wanted  # without awk, the search is coarser
+
+
+@with_and_without_awk
+@pytest.mark.parametrize(("form", "said_s"), [(ISO, -999_999), (ISO, 950), (ISO, 999_999), (JSON, -999_999)])
+def test_a_date_among_the_last_undated_lines_does_not_date_those_above(tmp_path, code, form, said_s):
+    end = f"fatal: the lease\n  has run out at {time.strftime(ISO, time.gmtime(T + said_s))}\nexiting\n"
+    write(tmp_path / "a", lines(0, 900, form) + end, 1400)
+    assert Sessions(tmp_path).take(code, periods=at((1200, 1300)))["a"].endswith(end)
+
+
+@with_and_without_awk
+def test_the_undated_end_of_a_large_compressed_file_is_kept(tmp_path, code):
+    write(tmp_path / "a.2.gz", lines(-9, -1), -1)
+    write(tmp_path / "a.1.gz", lines(0, 9000) + TRACE, 9500)
+    write(tmp_path / "a", "", 9502)
+    assert Sessions(tmp_path).take(code, periods=at((9300, 9400))) == {"a.1": lines(9000, 9000) + TRACE}
+
+
+@pytest.mark.parametrize(("hours", "period"), [((0, 9), (8000, 8010)), ((9, 0), (100, 110))])
+def test_a_zone_may_change_within_a_large_compressed_file(tmp_path, hours, period):
+    before, after = (hour * 3600 for hour in hours)
+    write(tmp_path / "a.2.gz", lines(-9, -1, SYSLOG, before), -1)
+    write(tmp_path / "a.1.gz", lines(0, 5000, SYSLOG, before) + lines(5001, 9000, SYSLOG, after), 9000)
+    write(tmp_path / "a", "", 9002)
+    assert lines(*period, SYSLOG, 9 * 3600) in Sessions(tmp_path).take(periods=at(period))["a.1"]
+
+
 def test_the_history_of_apt_is_cut(tmp_path):
     entry = (
         "\nStart-Date: %Y-%m-%d  %H:%M:%S\nCommandline: apt upgrade\nUpgrade: a (1, 2)\nEnd-Date: %Y-%m-%d  %H:%M:%S\n"
@@ -216,7 +265,8 @@ def test_the_history_of_apt_is_cut(tmp_path):
 def test_a_log_is_cut_if_its_times_begin_their_lines_or_most_lines_have_one(tmp_path, form, trace):
     entries = [lines(second, second, form) + trace for second in range(1001)]
     write(tmp_path / "a", "".join(entries), 1000)
-    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": "".join(entries[10:21])}
+    first = 9 if trace else 10  # a trace may have been written in the next second
+    assert Sessions(tmp_path).take(periods=at((10, 20))) == {"a": "".join(entries[first:21])}
 
 
 def test_a_log_that_has_changed_to_an_unknown_form_of_time_is_not_cut(tmp_path):
@@ -250,7 +300,7 @@ def test_the_undated_end_of_a_log_is_kept_after_a_time_that_is_out_of_order(tmp_
     end = last_dated + "\0\0\n\nSegmentation fault\n"
     write(tmp_path / name, lines(0, last) + end, last + 500)
     taken = Sessions(tmp_path).take(code, periods=at((last + 300, last + 400)))
-    assert [*taken.values()] == [end]
+    assert [*taken.values()] in ([end], [lines(last, last) + end])
 
 
 def test_the_undated_end_of_a_log_comes_with_all_lines_of_the_last_second(tmp_path):
@@ -268,7 +318,7 @@ def test_an_old_date_in_the_last_message_does_not_widen_the_periods(tmp_path):
 def test_the_undated_end_of_a_log_is_kept_after_a_date_that_is_an_hour_ahead(tmp_path):
     end = f"  valid until {lines(8600, 8600).split()[0]}\nSegmentation fault\n"
     write(tmp_path / "a", lines(0, 900) + end, 5000)
-    assert Sessions(tmp_path).take(periods=at((4000, 4900))) == {"a": end}
+    assert Sessions(tmp_path).take(periods=at((4000, 4900))) == {"a": lines(900, 900) + end}
 
 
 def test_the_last_lines_of_a_large_log_are_kept_if_their_clock_was_days_behind(tmp_path):
@@ -377,6 +427,18 @@ def test_a_journal_whose_clock_went_back_comes_whole_and_once_from_overlapping_s
         text = sessions.take(f"PATH={tmp_path}:$PATH", {"journal.log"}, log_periods=(period,))["journal.log"]
         assert (text.count("\n"), text.splitlines()) == (count, sorted(set(text.splitlines())))
     assert (sessions.records["journal.log"].status, sessions.records["journal.log"].gap) == ("ok", None)
+
+
+@pytest.mark.skipif(not shutil.which("journalctl"), reason="needs journalctl")
+@pytest.mark.parametrize(("begin", "count", "has_gap"), [(5, 6, True), (32, 4, False), (-90_000, 36, False)])
+def test_a_journal_has_a_gap_if_its_clock_was_set_back_to_before_the_period(tmp_path, begin, count, has_gap):
+    """Its one boot has an entry for each of 40 seconds; those from 20 to 29 are a day behind."""
+    (tmp_path / "system.journal").write_bytes(subprocess.check_output(["xz", "-dc", SET_BACK_JOURNAL]))
+    (tmp_path / "journalctl").write_text(f'#!/bin/sh\nexec {shutil.which("journalctl")} -D {tmp_path} "$@"\n')
+    (tmp_path / "journalctl").chmod(0o755)
+    sessions, first = Sessions(tmp_path), 1_795_400_000
+    sent = sessions.take(f"PATH={tmp_path}:$PATH", {"journal.log"}, log_periods=((first + begin, first + 35),))
+    assert (sent["journal.log"].count("\n"), bool(sessions.records["journal.log"].gap)) == (count, has_gap)
 
 
 def test_a_signal_at_the_end_of_the_journal_is_not_its_exit_status(tmp_path):
