@@ -6,7 +6,7 @@ Sources: `log_operation()` (up to 2.0) and `log_async_result()` in daemons/fence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import Event, base_name, looks_like_fence_device
+from ha_report.cluster.model.core import Event, base_name
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION
 from ha_report.common.safe_regex import lazy_compile
 
@@ -19,9 +19,9 @@ _PID_OF_OUTPUT = lazy_compile(r"\w[:\[](?P<pid>\d{1,10})(?:\] |:stderr| \[ )")
 _NAMING_KINDS = ("fence-agent-output", "fence-device-check", "fencing-device-result", "daemon-warning")
 
 
-def seems_fence_device(data: ClusterData, resource: str) -> bool:
-    """Say whether a resource whose agent no file names is a fence device: by the fencer's log, or else by its name."""
-    return looks_like_fence_device(resource) or base_name(resource) in logged_devices(data)
+def is_logged_device(data: ClusterData, resource: str) -> bool:
+    """Say whether the fencer's log shows that a resource is a fence device.  Its name proves nothing."""
+    return base_name(resource) in logged_devices(data)
 
 
 @per_cluster

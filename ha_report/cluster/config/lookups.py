@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.devices_in_logs import seems_fence_device
+from ha_report.cluster.config.devices_in_logs import is_logged_device
 from ha_report.cluster.config.scheduler_listing import agents_listed_by_scheduler
 from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.grouping import grouped
@@ -214,7 +214,7 @@ def is_user_service(data: ClusterData, resource: str) -> bool:
     """Say whether users need the resource: fence devices and connections to remote nodes serve only the cluster."""
     agent = agent_of(data, resource)
     if agent is None:
-        return not seems_fence_device(data, resource)
+        return not is_logged_device(data, resource)
     return not agent.startswith("stonith:") and agent != "ocf:pacemaker:remote"
 
 

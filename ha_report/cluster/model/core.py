@@ -14,8 +14,6 @@ from typing import NamedTuple
 from ha_report.cluster.model.file_formats import is_log_format
 from ha_report.common.safe_regex import lazy_compile
 
-_FENCE_DEVICE_NAME = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
-
 TRUE, FALSE = ("true", "on", "yes", "y", "1"), ("false", "off", "no", "n", "0")  # crm_str_to_boolean of Pacemaker
 
 
@@ -470,11 +468,6 @@ def base_name(resource: str) -> str:
     """Return the name without the instance number: the scheduler writes "p_state:0" where the controller has "p_state"."""
     name, colon, number = resource.rpartition(":")
     return name if colon and number.isdigit() else resource
-
-
-def looks_like_fence_device(resource: str) -> bool:
-    """Say whether a name is one that people give to fence devices; it counts only where no file names the agent."""
-    return _FENCE_DEVICE_NAME.search(resource) is not None
 
 
 def has_name(text: str, name: str, *, of_node: bool = False) -> bool:

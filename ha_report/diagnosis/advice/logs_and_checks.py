@@ -8,7 +8,7 @@ from datetime import UTC, tzinfo
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.devices_in_logs import seems_fence_device
+from ha_report.cluster.config.devices_in_logs import is_logged_device
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
 from ha_report.cluster.software_versions import accepts
 from ha_report.cluster.time_order import TimeRange
@@ -252,6 +252,6 @@ def nfs_exports(_data: ClusterData, _resource: str, device: str) -> Command | No
 def crm_resource_can_run(data: ClusterData, resource: str) -> bool:
     """Say whether crm_resource can run a resource's agent. It supports only OCF and LSB agents."""
     agent = agent_of(data, resource)
-    if agent is None and seems_fence_device(data, resource):
+    if agent is None and is_logged_device(data, resource):
         return False
     return agent is None or agent.partition(":")[0] in _RUN_BY_CRM_RESOURCE or ":" not in agent

@@ -9,7 +9,7 @@ from itertools import islice, pairwise
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import per_cluster
-from ha_report.cluster.config.devices_in_logs import seems_fence_device
+from ha_report.cluster.config.devices_in_logs import is_logged_device
 from ha_report.cluster.config.lookups import agent_of, agent_type, parents_of, resource_of
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import base_name
@@ -44,10 +44,10 @@ class _RestartGraph(NamedTuple):
 
 
 def is_fence_device(data: ClusterData, resource: str) -> bool:
-    """Say whether a resource is a fence device: by its agent, else by its use in a fencing or its name."""
+    """Say whether a resource is a fence device: by its agent, else by its use in a fencing."""
     if agent := agent_of(data, resource):
         return agent.startswith("stonith:")
-    return resource == "DEVICE" or seems_fence_device(data, resource) or resource in _devices_used_to_fence(data)
+    return resource == "DEVICE" or is_logged_device(data, resource) or resource in _devices_used_to_fence(data)
 
 
 @per_cluster

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ha_report.cluster.config.lookups import agent_type
-from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, Source, base_name, looks_like_fence_device
+from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, Source, base_name
 from ha_report.common.phrases import join_escaped_lines
 from ha_report.common.times import microseconds
 from ha_report.history.operations.reported_failures import UNKNOWN_OPERATION
@@ -66,10 +66,10 @@ class Failure:
 
     @cached_property
     def is_fence_device(self) -> bool:
-        """Say whether the resource is a fence device: by the agent, else by the fencer's log or by name."""
+        """Say whether the resource is a fence device: by the agent, else by the fencer's log."""
         if self.agent is not None:
             return self.agent.startswith("stonith:")
-        return self.is_named_by_fencer or looks_like_fence_device(self.resource)
+        return self.is_named_by_fencer
 
     @property
     def is_remote_connection(self) -> bool:
