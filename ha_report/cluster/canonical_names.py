@@ -1,6 +1,6 @@
 """Normalises the names of nodes and resources that differ between the files of a cluster."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.cluster.cluster_data import ClusterData, Readings
 from ha_report.cluster.config.lookups import CLONES, primitives_in, resource_of
@@ -24,6 +24,18 @@ def short_host_name(name: str) -> str:
     return name if _ADDRESS.fullmatch(name) else name.partition(".")[0].lower()
 
 
+def domain_of(host: str) -> str:
+    """Return the domain of a host in lower case; "" if it has none, or only one that installers give to any host."""
+    domain = "" if _ADDRESS.fullmatch(host) else host.partition(".")[2].lower().removesuffix(".")
+    return "" if domain in ("local", "localdomain") else domain
+
+
+def domains_with_namesakes(hosts: Iterable[str]) -> set[str]:
+    """Return the domains in which one of `hosts` has the same short name as one in another domain."""
+    by_short_name = grouped(filter(domain_of, hosts), short_host_name)
+    return {*domains for names in by_short_name.values() if len(domains := set(map(domain_of, names))) > 1}
+
+
 def normalise_node_names(readings: Readings) -> None:
     """Replace the node names from logs and folders with the spelling that statuses and configurations use."""
     nodes = {node.name for snapshot in readings.snapshots for node in snapshot.nodes}
@@ -31,7 +43,11 @@ def normalise_node_names(readings: Readings) -> None:
     if not nodes:
         return
     hosts = {event.writer for event in readings.events} | {event.node for event in readings.events}
-    names = aliases_among(filter(None, hosts | {file.node for file in readings.inputs}), nodes)
+    rename_nodes(readings, aliases_among(filter(None, hosts | {file.node for file in readings.inputs}), nodes))
+
+
+def rename_nodes(readings: Readings, names: Mapping[str, str]) -> None:
+    """Replace the names of hosts that are keys of `names`."""
     if not names:
         return
 

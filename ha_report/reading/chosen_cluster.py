@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from ha_report.cluster.canonical_names import aliases_among, domain_of, domains_with_namesakes, rename_nodes
 from ha_report.cluster.cluster_data import Readings, Window
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -33,25 +34,26 @@ def select_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     Raises UserError if the files have no such cluster.
     """
     clusters = clusters_in(readings)
+    domains = domains_with_namesakes(filter(None, {event.writer for event in readings.events}))
     if not clusters:
         if wanted is not None and not _only_cluster(readings).is_called(wanted):
             raise UserError(
                 f"The files contain no cluster or node {wanted!r}.\nThey cover a single cluster: omit --cluster."
             )
-        return readings
+        return _with_node_names(readings, domains)
     candidates = [cluster for cluster in clusters if wanted is None or cluster.is_called(wanted)]
     if not candidates:
         choices = ", ".join(cluster.name or cluster.nodes[0] for cluster in clusters)
         raise UserError(
             f"The files contain no cluster or node {wanted!r}.\nUse --cluster with one of these: {choices}."
         )
-    parts = readings_by_cluster(readings, clusters)
+    parts = [_with_node_names(part, domains) for part in readings_by_cluster(readings, clusters)]
     severities = {cluster: _severity_of(part, window) for cluster, part in zip(clusters, parts, strict=True)}
     chosen = max(candidates, key=severities.__getitem__)
     others = sorted(
         (cluster for cluster in clusters if cluster is not chosen), key=severities.__getitem__, reverse=True
     )
-    selected = without_other_clusters(readings, clusters, chosen)
+    selected = _with_node_names(without_other_clusters(readings, clusters, chosen), domains)
     caveat = Phrase(
         "only the cluster of {nodes}, one of {count} in these files (select with --cluster)",
         nodes=listed(chosen.nodes),
@@ -61,6 +63,17 @@ def select_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     selected.notes = [*(_note(cluster, severities[cluster]) for cluster in others), *readings.notes]
     selected.note_kinds = readings.note_kinds
     return selected
+
+
+def _with_node_names(readings: Readings, domains: set[str]) -> Readings:
+    """Give the hosts of `domains`, which kept their full names until the cluster was chosen, the cluster's names for them."""
+    if domains:
+        hosts = {event.writer for event in readings.events} | {entry.node for entry in readings.inputs}
+        unnamed = {host for host in hosts if host and domain_of(host) in domains}
+        # An event without a node in its text has that of its writer.
+        nodes = {event.node for event in readings.events if event.node and event.node != event.writer}
+        rename_nodes(readings, aliases_among(unnamed, nodes))
+    return readings
 
 
 def _only_cluster(readings: Readings) -> DetectedCluster:

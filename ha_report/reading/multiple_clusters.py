@@ -6,8 +6,10 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from ha_report.cluster.canonical_names import short_host_name
+from ha_report.cluster.canonical_names import domain_of, domains_with_namesakes, short_host_name
 from ha_report.cluster.cluster_data import Readings
+from ha_report.cluster.event_lookups import SYSTEM_PROGRAMS
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import InputFile
 
 OTHER_CLUSTER_SKIP_REASON = "of another cluster"
@@ -27,7 +29,9 @@ class DetectedCluster(NamedTuple):
 
     def is_called(self, name: str) -> bool:
         """Say whether `name` is that of the cluster or of one of its nodes."""
-        return name == self.name or name in self.hosts or short_host_name(name) in map(short_host_name, self.hosts)
+        namesakes = (host for host in self.hosts if short_host_name(host) == short_host_name(name))
+        domain = domain_of(name)
+        return name == self.name or any(not domain or domain_of(host) in ("", domain) for host in namesakes)
 
 
 def clusters_in(readings: Readings) -> list[DetectedCluster]:
@@ -36,6 +40,8 @@ def clusters_in(readings: Readings) -> list[DetectedCluster]:
     writers = {writer for writer, _ in pairs if writer}
     if len(writers) < _MIN_NODES:
         return []
+    if clusters := _clusters_by_domain(readings, writers):
+        return clusters
     statuses = [[node.name for node in snapshot.nodes] for snapshot in readings.snapshots]
     groups = [
         hosts for hosts in _connected_components([*pairs, *statuses]) if len(hosts) >= _MIN_NODES and hosts & writers
@@ -54,6 +60,27 @@ def clusters_in(readings: Readings) -> list[DetectedCluster]:
     if len(clusters) >= _MIN_NODES:
         return sorted(clusters, key=lambda cluster: cluster.nodes)
     return []
+
+
+def _clusters_by_domain(readings: Readings, writers: set[str]) -> list[DetectedCluster]:
+    """Return a cluster for each domain, if hosts have the same short name in several, and nothing connects these."""
+    domains = domains_with_namesakes(writers)
+    if not domains or any(len(domains.intersection(map(domain_of, hosts))) > 1 for hosts in _related_hosts(readings)):
+        return []
+    by_domain = grouped(sorted(writers), domain_of)
+    return [DetectedCluster(tuple(by_domain[name]), frozenset(by_domain[name]), name) for name in sorted(domains)]
+
+
+def _related_hosts(readings: Readings) -> Iterator[Iterable[str]]:
+    """Yield the names of hosts that mention each other, that a status lists together, or under which one process logs."""
+    yield from {(event.writer, event.node) for event in readings.events if event.writer and event.node}
+    yield from ([node.name for node in snapshot.nodes] for snapshot in readings.snapshots)
+    processes = {(event.writer, event.program, event.pid) for event in readings.events if event.writer and event.pid}
+    daemons = (
+        process for process in processes if process[1] not in SYSTEM_PROGRAMS
+    )  # systemd has the pid 1 everywhere
+    for same in grouped(daemons, lambda process: (short_host_name(process[0]), *process[1:])).values():
+        yield [writer for writer, _, _ in same]
 
 
 def _connected_components(groups: Iterable[Iterable[str | None]]) -> Iterator[set[str]]:

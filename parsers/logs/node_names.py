@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePath
 
-from ha_report.cluster.canonical_names import aliases_among, short_host_name
+from ha_report.cluster.canonical_names import aliases_among, domain_of, domains_with_namesakes, short_host_name
 from ha_report.common.safe_regex import lazy_compile
 from parsers.logs.parsed_log import ParsedLog
 
@@ -33,13 +33,15 @@ def node_aliases(logs: Iterable[ParsedLog]) -> dict[str, str]:
     """Return the cluster's names for the hosts of log lines, where they differ.
 
     syslog may write a short name where the node has a full one, or the other way round, or in other case.
+    Hosts whose short name occurs in several domains keep their full names: they may be of different clusters.
     """
     hosts: set[str] = set()
     nodes: set[str] = set()
     for log in logs:
         hosts |= log.hosts.keys()
         nodes |= {event.node for event in log.event_fields if event.node is not None}
-    return aliases_among(hosts, nodes)
+    domains = domains_with_namesakes(hosts)
+    return aliases_among((host for host in hosts if domain_of(host) not in domains), nodes)
 
 
 def localhost_aliases(logs: Mapping[str, ParsedLog]) -> dict[str, dict[str, str]]:

@@ -102,3 +102,40 @@ def test_the_central_log_from_the_field_shows_the_outage(tmp_path):
     run("analyze", FIELD["field/small/two-clusters-in-one-log"], "-o", tmp_path / "report")
     report = json.loads((tmp_path / "report/report.json").read_text())
     assert [outage["resource"] for outage in report["state"]["outages"]] == ["r_app"]
+
+
+def namesakes(folder, second_host, pid, *more):
+    """Write a log in which web fails to start on oak.prod.example, and then starts on a host that is also called oak."""
+    result = "notice: Result of start operation for web on oak"
+    lines = [
+        *more,
+        f"oak.prod.example pacemaker-controld[7]: {result}: error",
+        f"{second_host} pacemaker-controld[{pid}]: {result}: ok",
+    ]
+    text = "".join(f"2026-11-23T02:00:0{second}+00:00 {line}\n" for second, line in enumerate(lines))
+    (folder / "messages").write_text(text)
+    return folder
+
+
+def test_hosts_with_one_name_in_two_domains_are_of_two_clusters(tmp_path):
+    namesakes(tmp_path, "oak.test.example", 8, "oak.test.example web[5]: FATAL: the licence has expired")
+    text = " ".join(run("show", tmp_path).output.split())
+    assert "May be down: web" in text
+    assert "--cluster test.example" in text
+    assert "licence" not in text
+    assert nodes(tmp_path) == ["oak"]
+    for name in ("test.example", "oak.test.example"):
+        assert ha_report.load(tmp_path, cluster=name).failed_operations.empty
+
+
+@pytest.mark.parametrize(("host", "pid"), [("oak.admin.example", 7), ("oak.localdomain", 8), ("oak", 8)])
+def test_one_host_may_log_under_two_names(tmp_path, host, pid):
+    text = run("show", namesakes(tmp_path, host, pid)).output
+    assert "--cluster" not in text
+    assert "May be down" not in text
+    assert nodes(tmp_path) == ["oak"]
+
+
+def test_the_nodes_of_one_cluster_may_differ_only_in_their_domains(tmp_path):
+    (tmp_path / "messages").write_text("".join(cluster("db.east.example", "db.west.example")).replace("[7]", "[8]", 2))
+    assert nodes(tmp_path) == ["db.east.example", "db.west.example"]

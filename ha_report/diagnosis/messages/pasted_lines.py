@@ -269,6 +269,8 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
         kernel = "kernel" if _DMESG_PREFIX.match(text) else None
         is_log_line = kernel or _LEADING_TIME.match(text)
         header = data.fields_of(text)
+        if header.node in data.other_hosts:
+            continue
         is_exit_reason = event is not None and event.kind == "output-by-hand"
         is_message = header.level or command or is_log_line or is_exit_reason or _FILE_AND_LINE.match(text)
         if (is_document or shows_settings) and not is_message:

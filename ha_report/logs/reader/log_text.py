@@ -83,8 +83,11 @@ class _Content(NamedTuple):
 class MessageParser:
     """Makes messages of the lines of a cluster's logs."""
 
-    def __init__(self, fields_of: Callable[[str], LineFields], nodes: Mapping[str, str]) -> None:
+    def __init__(
+        self, fields_of: Callable[[str], LineFields], nodes: Mapping[str, str], other_hosts: Container[str] = ()
+    ) -> None:
         self.fields_of = fields_of
+        self._other_hosts = other_hosts  # of other clusters; they may have the short name of a node
         self.nodes = nodes  # by `short_host`
         # Many questions are asked about one period.
         self._times_in = lru_cache(maxsize=1024)(LineTimes.written_times)
@@ -215,7 +218,7 @@ class MessageParser:
     def _node_of(self, log: LineTimes, host: str | None) -> str | None:
         if host in log.node_of_host:
             return log.node_of_host[host]
-        if host is None or host in self.nodes.values():
+        if host is None or host in self.nodes.values() or host in self._other_hosts:
             return host
         name = short_host(host)
         return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)

@@ -68,11 +68,12 @@ class LogReader:
         fields_of: Callable[[str], LineFields],
         nodes: Iterable[str],
         disorder_us: int | None = LINES_OUT_OF_ORDER,
+        other_hosts: Iterable[str] = (),
     ) -> None:
         """A line is found even if it is `disorder_us` earlier or later than those around it; with None, always."""
         self.partly_searched: set[str] = set()  # the logs in which a search has ended at its limit
         self.logs = {log.name: log for log in logs}
-        self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes})
+        self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes}, frozenset(other_hosts))
         self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
         self._whole_spans = WholeSpans()
@@ -214,20 +215,20 @@ def _first_messages(messages: Iterable[LogMessage], most: float, skipped: set[st
 @per_cluster
 def log_reader(data: ClusterData) -> LogReader:
     """Return the reader for reports."""
-    return LogReader(input_logs(data), data.fields_of, nodes_of(data), ONE_MOMENT)
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data), ONE_MOMENT, data.other_hosts)
 
 
 @per_cluster
 def thorough_log_reader(data: ClusterData) -> LogReader:
     """Return the reader that also finds lines that are up to a minute out of order."""
-    return LogReader(input_logs(data), data.fields_of, nodes_of(data))
+    return LogReader(input_logs(data), data.fields_of, nodes_of(data), other_hosts=data.other_hosts)
 
 
 @per_cluster
 def complete_log_reader(data: ClusterData) -> LogReader:
     """Return the reader that finds a line wherever it stands; for that, it skims all of each log in `data` once."""
     logs = [log._replace(span=None) for log in input_logs(data)]  # the ends of a log do not bound its stray lines
-    return LogReader(logs, data.fields_of, nodes_of(data), None)
+    return LogReader(logs, data.fields_of, nodes_of(data), None, data.other_hosts)
 
 
 def nodes_of(data: ClusterData) -> list[str]:
