@@ -38,6 +38,7 @@ from ha_report.results.step import Purpose, StepKind
 from ha_report.views.build_summary import build_summary
 from ha_report.views.incident_list.entries import incident_entries
 from ha_report.wording.statements import WordedFact
+from parsers.text.encodings import codec_named
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import seconds_entry
 from reports.findings.plan_references import FindingSteps, PlanReferences, paste_safe_lines
@@ -232,6 +233,7 @@ def load(
     end: str | None = None,
     knowledge: str | PathLike[str] | None = None,
     cluster: str | None = None,
+    encoding: str | None = None,
     secrets: str | Sequence[str] = (),
     redact: bool = True,
 ) -> Loaded:
@@ -239,7 +241,8 @@ def load(
 
     Times without a zone are in `timezone`.  `begin` and `end` work like --from and --to: "14:00", "2d", ISO 8601.
     `knowledge` is a directory of symptom files, like --knowledge.  `cluster` selects one of several clusters by its
-    name or a node, like --cluster.  Secrets are masked in all tables, unless `redact` is false; `secrets` has patterns
+    name or a node, like --cluster.  `encoding` works like --encoding.
+     Secrets are masked in all tables, unless `redact` is false; `secrets` has patterns
     for further names, like -p.  Raises ha_report.errors.UserError if the sources cannot be read.
     """
     if not sources:
@@ -247,6 +250,9 @@ def load(
     zone = named_zone(timezone) if timezone else None
     if timezone and zone is None:
         raise UserError(f"{timezone!r} is not a time zone; give one such as Asia/Tokyo, UTC or +09:00.")
+    codec = codec_named(encoding) if encoding else None
+    if encoding and codec is None:
+        raise UserError(f"{encoding!r} is not an encoding that can be named; give one such as euc-jp or cp1252.")
     window = AskedWindow(begin, end, zone)
     try:
         window.today()
@@ -257,7 +263,12 @@ def load(
     with (
         using_files(files),
         read_cluster_data(
-            [demo.resolve(str(source)) for source in sources], zone, lambda _line: None, window, cluster=cluster
+            [demo.resolve(str(source)) for source in sources],
+            zone,
+            lambda _line: None,
+            window,
+            cluster=cluster,
+            encoding=codec,
         ) as (data, problems),
     ):
         findings = findings_of(data)

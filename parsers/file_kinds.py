@@ -177,16 +177,19 @@ def recognise_files(found: Sequence[FoundFile], recognise: Callable[[FoundFile],
     return files
 
 
-def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals: bool = True) -> BundleFile:
+def recognise_file(
+    found: FoundFile, scratch: Path | None, *, converts_journals: bool = True, encoding: str | None = None
+) -> BundleFile:
     """Detect a file's format from its beginning, or record why it is skipped.
 
     Text that needs conversion (from UTF-16, mail, JSON and so on) is written to the directory `scratch`.
+    `encoding` is the user's choice for text that is not UTF-8.
     """
     file = BundleFile(found, InputFile(path=found.name))
     reason = found.unreadable
     if not reason and found.same_as:
         reason = f"{SAME_FILE_AS} {found.same_as}"
-    file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
+    file.input.skipped = reason or _read_head(file, scratch, encoding, converts_journals=converts_journals)
     if file.is_scheduler_input:
         _set_scheduler_input(file)
     elif file.input.skipped is None:
@@ -201,7 +204,7 @@ def _set_scheduler_input(file: BundleFile) -> None:
     file.head = file.head.partition("\n")[0]
 
 
-def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: bool) -> str | None:
+def _read_head(file: BundleFile, scratch: Path | None, encoding: str | None, *, converts_journals: bool) -> str | None:
     """Set the head of a file that has text; return the reason if it has none."""
     path = file.found.path
     head, reason = read_head(path)
@@ -221,7 +224,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         reason = WRITTEN_BY_HA_REPORT
     # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
     may_need_conversion = head and reason in (None, BINARY) and not head.startswith(TITLE) and file.found.kind != SAR
-    if scratch and may_need_conversion and (restored := restore(path, head, scratch, file.found.origin)):
+    if scratch and may_need_conversion and (restored := restore(path, head, scratch, file.found.origin, encoding)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
         if not head:

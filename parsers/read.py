@@ -21,6 +21,7 @@ from ha_report.files.rotation import file_order, unrotated
 from ha_report.knowledge.base import is_harmless
 from parsers.bundle_layouts import OUTPUT
 from parsers.choose_year_and_zone import BundleDates, DatedFile
+from parsers.encoding_notes import encoding_caveats, undecoded_notes
 from parsers.file_kinds import (
     BundleFile,
     add_original_size,
@@ -67,6 +68,7 @@ class ReadOptions(NamedTuple):
     converts_journals: bool = True  # convert binary journals with journalctl
     sift: Sift | None = None  # looks for secrets in large logs
     trusts_logs: bool = False  # do not work out the state in the scheduler inputs whose transitions the logs have
+    encoding: str | None = None  # of the text that is not UTF-8; None: it is guessed
 
 
 _DEFAULT_OPTIONS = ReadOptions()
@@ -129,6 +131,8 @@ def read(
             _add_content(dated, duplicates | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), readings)
             add_original_size(dated.file)
+    readings.caveats += encoding_caveats(files)
+    readings.notes += undecoded_notes(files)
     readings.changing_zone = _changing_zone(dates.files)
     readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
     _drop_needless_commands(readings)
@@ -146,7 +150,7 @@ def _recognise_files(sources: Sequence[tuple[Path, str]], options: ReadOptions) 
 
     def recognise(found: FoundFile) -> BundleFile:
         scratch = options.scratch and options.scratch / str(next(numbers))
-        return recognise_file(found, scratch, converts_journals=options.converts_journals)
+        return recognise_file(found, scratch, converts_journals=options.converts_journals, encoding=options.encoding)
 
     for source, name in sources:
         source_files = recognise_files(list(files_of(source, name)), recognise)

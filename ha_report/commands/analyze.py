@@ -48,6 +48,7 @@ _FILE_SUFFIXES = (
               help="Directory to write the report to. [default: SOURCE-report in the current directory]")  # fmt: skip
 @options.incident
 @options.reading
+@options.encoding
 @options.masking
 @click.option("--anonymize", is_flag=True,
               help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in DEST.map.json.")  # fmt: skip
@@ -62,6 +63,7 @@ def analyze(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -90,7 +92,7 @@ def analyze(
     dest = dest or Path(default_name(sources[0]))
     write_report(
         sources, dest, zone, force, quiet, window, language, limits, jobs,
-        redact=redact, secrets=secrets, anonymize=anonymize, cluster=cluster, choice=choice, logs=logs,
+        redact=redact, secrets=secrets, anonymize=anonymize, cluster=cluster, encoding=encoding, choice=choice, logs=logs,
     )  # fmt: skip
 
 
@@ -109,6 +111,7 @@ def write_report(
     secrets: Sequence[str] = (),
     anonymize: bool = False,
     cluster: str | None = None,
+    encoding: str | None = None,
     choice: str | None = None,
     logs: str = "incidents",
 ) -> None:
@@ -120,7 +123,15 @@ def write_report(
     with (
         progress_bar(quiet=quiet, prints_steps=True) as progress,
         read_cluster_data(
-            sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+            sources,
+            zone,
+            progress.opening,
+            window,
+            limits,
+            jobs,
+            cluster=cluster,
+            on_read=progress.reading,
+            encoding=encoding,
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)

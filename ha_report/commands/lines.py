@@ -54,6 +54,7 @@ def _pattern(_context: click.Context, _parameter: click.Parameter, text: str | N
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="With json, each line of the output is one object.")  # fmt: skip
 @options.reading
+@options.encoding
 @options.masking
 @options.pager
 def lines(
@@ -68,6 +69,7 @@ def lines(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -103,6 +105,7 @@ def lines(
                 jobs,
                 cluster=cluster,
                 on_read=progress.reading,
+                encoding=encoding,
                 trusts_logs=choice is None and around is None,  # only these tell the story between the lines
             )
             data, problems = files.enter_context(reading)

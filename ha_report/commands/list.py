@@ -55,6 +55,7 @@ _LIVE_PERIOD = "12H"  # as `collect` has by default
 @click.option("--format", "form", type=click.Choice(["text", "json", "markdown", "csv"]), default="text",
               show_default=True, help="Output format.")  # fmt: skip
 @options.reading
+@options.encoding
 @options.masking
 @options.pager
 @with_login
@@ -65,6 +66,7 @@ def list(  # noqa: A001 - a command is found by its name
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -97,7 +99,7 @@ def list(  # noqa: A001 - a command is found by its name
         else:
             progress = stack.enter_context(progress_bar())
             reading = read_cluster_data(
-                sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+                sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading, encoding=encoding
             )  # fmt: skip
             data, problems = stack.enter_context(reading)
         listing = _listing(data, window.for_logs(data.window_us, data.zone))

@@ -18,6 +18,8 @@ def source_arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
     arguments = [f"./{source}" if source.startswith("-") else as_typed(source) for source in sources]
     if zone_name := click.get_current_context().meta.get(options.ZONE_NAME):
         arguments.append(f"--timezone={zone_name}")
+    if encoding := click.get_current_context().params.get("encoding"):
+        arguments.append(f"--encoding={encoding}")
     if cluster:
         arguments.append(f"--cluster={cluster}")
     return arguments

@@ -17,6 +17,7 @@ from ha_report.errors import ReversedWindow
 from reports.text.language import LANGUAGES, language_of
 lazy from collectors.redaction.hidden_words import why_not_hidden
 lazy from ha_report.masking.site_patterns import secret_patterns
+lazy from parsers.text.encodings import codec_named
 lazy from reports.terminal.style import Terminal
 
 ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
@@ -69,6 +70,23 @@ def timezone(default: str, *, by_name: bool = False) -> Decorator:
         metavar="ZONE",
         help=f"Time zone to assume for timestamps without one. [default: {default}]",
     )
+
+
+def _codec_of(_context: click.Context, _parameter: click.Parameter, name: str | None) -> str | None:
+    codec = name and codec_named(name)
+    if name is not None and not codec:
+        raise click.BadParameter(
+            f"{name!r} is not an encoding that can be named; use one such as euc-jp, shift_jis or cp1252. UTF-16 is recognised."
+        )
+    return codec
+
+
+encoding = click.option(
+    "--encoding",
+    callback=_codec_of,
+    metavar="NAME",
+    help="Encoding of the files that are not UTF-8, such as euc-jp. [default: a guess]",
+)
 
 
 def _parse_unpack_limit(

@@ -119,6 +119,7 @@ class Printout(NamedTuple):
 @options.report_form
 @options.scripts
 @options.reading
+@options.encoding
 @options.masking
 @options.pager
 @options.check
@@ -134,6 +135,7 @@ def show(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -176,7 +178,15 @@ def show(
     with (
         progress_bar() as progress,
         read_cluster_data(
-            sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+            sources or (STDIN,),
+            zone,
+            progress.opening,
+            window,
+            limits,
+            jobs,
+            cluster=cluster,
+            on_read=progress.reading,
+            encoding=encoding,
         ) as (data, problems),
     ):
         chosen = None if choice is None else chosen_incident(data, choice, zone)

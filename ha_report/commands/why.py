@@ -81,6 +81,7 @@ _NEEDS_CIB = (
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="Output format.")  # fmt: skip
 @options.timezone(options.FROM_FILES)
+@options.encoding
 @options.cluster
 @options.language
 @options.unpack_limit
@@ -97,6 +98,7 @@ def why(
     moves: bool,
     form: str,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -138,7 +140,13 @@ def why(
             login.refuse_with_files()
             progress = stack.enter_context(progress_bar())
             reading = read_cluster_data(
-                [source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading
+                [source],
+                zone,
+                progress.opening,
+                limits=limits,
+                cluster=cluster,
+                on_read=progress.reading,
+                encoding=encoding,
             )
         data, problems = stack.enter_context(reading)
         mask = Mask(data, secrets=redact, patterns=secrets)

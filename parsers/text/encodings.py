@@ -1,6 +1,7 @@
 """Decodes text.  What is not UTF-8 is left to chardet."""
 
 import codecs
+import string
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
@@ -47,6 +48,30 @@ def encoding_of(head: bytes) -> str | None:
     # It scores pairs of bytes: the blank that ends a Latin word tells "it’s" from "it" with a kanji.
     sample = b" ".join(word + b" " if _LATIN_LETTERS.search(word) else word for word in not_utf_8)
     return _detect(sample, _CODE_PAGES)
+
+
+def is_guess(encoding: str | None) -> bool:
+    """Return whether an encoding that `encoding_of` returned rests on statistics, rather than on a mark or a signature."""
+    return encoding is not None and encoding != ISO_2022_JP and not encoding.startswith("utf-")
+
+
+def is_utf_8(blocks: Iterable[bytes]) -> bool:
+    """Return whether the blocks of a file are valid UTF-8."""
+    try:
+        for _ in codecs.iterdecode(blocks, "utf-8"):
+            pass
+    except UnicodeDecodeError:
+        return False
+    return True
+
+
+def codec_named(name: str) -> str | None:
+    """Return the codec for the encoding that a user names; None unless that is one which writes ASCII as it is."""
+    with suppress(LookupError, ValueError):
+        if string.printable.encode().decode(name, "replace") == string.printable:
+            codec = codecs.lookup(name).name
+            return "cp932" if codec == "shift_jis" else codec  # what people call Shift_JIS has Microsoft's additions
+    return None
 
 
 def _wide_encoding(head: bytes) -> str | None:

@@ -20,7 +20,7 @@ from ha_report.errors import UserError
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from parsers.recognise import HEAD_BYTES, MAX_PASTE_BYTES, is_binary
 from parsers.source_files import Origin
-from parsers.text.encodings import encoding_of, lines_of
+from parsers.text.encodings import encoding_of, is_guess, is_utf_8, lines_of
 from parsers.text.forms.characters import (
     BULLETS,
     ESCAPED_LINES,
@@ -68,6 +68,7 @@ class ReadProgress:
     bytes: int = 0
     lines: int = 0
     damage: str | None = None  # why it was not read to its end
+    undecoded: bool = False  # some bytes are no text in its encoding
 
 
 class RestoredText(NamedTuple):
@@ -78,22 +79,31 @@ class RestoredText(NamedTuple):
     forms: tuple[str, ...]  # the names of the forms that were undone
     size: ReadProgress
     export: ExportFacts
+    guessed_encoding: str | None = None
 
 
-def restore(path: Path, head: bytes, into: Path, origin: Origin = Origin.UNKNOWN) -> RestoredText | None:
-    """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already."""
+def restore(
+    path: Path, head: bytes, into: Path, origin: Origin = Origin.UNKNOWN, named_encoding: str | None = None
+) -> RestoredText | None:
+    """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already.
+
+    `named_encoding` takes the place of a guess, in a file that is not UTF-8.
+    """
     nuls = 0
     if head.startswith(_LEADING_NULS):
         nuls, head = _skip_leading_nuls(path)
     encoding = encoding_of(head)
     if encoding is None and is_binary(head):
         return None
+    guess = encoding if is_guess(encoding) else None
+    if named_encoding and encoding == guess and not _is_utf_8(path):
+        encoding, guess = named_encoding, None
     forms = forms_of(head, encoding, path.stat().st_size, origin)
     if not (encoding or nuls or forms):
         return None
     into.mkdir(parents=True)
     text = RestoredText(
-        into / path.name, LineMap(), tuple(form.name for form in forms), ReadProgress(nuls), ExportFacts()
+        into / path.name, LineMap(), tuple(form.name for form in forms), ReadProgress(nuls), ExportFacts(), guess
     )
     try:
         _write(path, encoding, forms, text)
@@ -107,6 +117,11 @@ def restore(path: Path, head: bytes, into: Path, origin: Origin = Origin.UNKNOWN
     with suppress(OSError):
         os.utime(text.path, (path.stat().st_atime, path.stat().st_mtime))  # it shows the year of a log
     return text
+
+
+def _is_utf_8(path: Path) -> bool:
+    with open_decompressed(path) as file:
+        return is_utf_8(_blocks(file, ReadProgress()))
 
 
 def _skip_leading_nuls(path: Path) -> tuple[int, bytes]:
@@ -169,6 +184,7 @@ def _blocks(file: BufferedIOBase, size: ReadProgress) -> Iterator[bytes]:
 def _numbered(lines: Iterator[str], size: ReadProgress) -> Iterator[NumberedLine]:
     for text in lines:
         size.lines += 1
+        size.undecoded |= "\N{REPLACEMENT CHARACTER}" in text
         yield size.lines, text
 
 
