@@ -3,11 +3,13 @@
 Sources: `log_operation()` (up to 2.0) and `log_async_result()` in daemons/fenced/fenced_commands.c of Pacemaker.
 """
 
+from collections.abc import Iterator
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import Event, base_name
-from ha_report.cluster.time_tolerances import LONGEST_OPERATION
+from ha_report.cluster.model.core import Event, OcfRc, base_name
+from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_MOMENT, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 
 AgentProcess = tuple[str | None, int]  # its node and its pid
@@ -29,7 +31,25 @@ def logged_devices(data: ClusterData) -> frozenset[str]:
     """Return the devices that the fencer registered, considered or ran."""
     listed = (event.value for event in events_of(data, "fence-device", "fence-eligible", "fence-ineligible"))
     run = (_named_device(lines[0]) for lines in _naming_lines(data).values())
-    return frozenset(base_name(name) for name in (*listed, *run) if name)
+    return frozenset(base_name(name) for name in (*listed, *run, *_failed_with_agent(data)) if name)
+
+
+def _failed_with_agent(data: ClusterData) -> Iterator[str]:
+    """Yield each resource that alone failed on a node just as a fence agent complained there, for no known device."""
+    outputs = [line for line in events_of(data, "fence-agent-output") if not device_of_line(data, line)]
+    if not outputs:
+        return
+    results = grouped(filter(_is_failed_check, events_of(data, "operation-result")), lambda result: result.writer)
+    for line in outputs:
+        if line.time_us is not None:
+            near = between(results.get(line.writer, []), line.time_us - ROUNDING, line.time_us + ONE_MOMENT)
+            if len(names := {result.resource for result in near}) == 1:
+                yield from filter(None, names)
+
+
+def _is_failed_check(result: Event) -> bool:
+    """Say whether a start or monitor failed as that of a fence device does: "not running" needs no agent."""
+    return result.operation in ("start", "monitor") and result.rc not in (OcfRc.OK, OcfRc.NOT_RUNNING)
 
 
 def device_of_line(data: ClusterData, line: Event) -> str | None:

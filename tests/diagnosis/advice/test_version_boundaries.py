@@ -27,10 +27,15 @@ def test_exports_are_listed_only_for_a_device_that_names_a_server(device, comman
 
 
 @pytest.mark.parametrize(
-    ("resource", "expected"), [("web", ["$ crm_resource --resource web --validate"]), ("stonith_red", [])]
+    ("device", "expected"), [("apc", ["$ crm_resource --resource power --validate"]), ("power", [])]
 )
-def test_an_unknown_resource_that_is_named_like_a_fence_device_is_not_run_by_hand(resource, expected):
-    assert command_lines(advice.validate(data_with("2.1.5", "pcs"), resource)) == expected
+def test_a_resource_that_the_fencer_runs_is_not_run_by_hand(tmp_path, device, expected):
+    (tmp_path / "messages").write_text(
+        "May  4 10:00:00 red pacemakerd[8]: notice: Starting Pacemaker 2.1.5\n"
+        f"May  4 10:00:01 red pacemaker-fenced[9]: notice: Added '{device}' to device list (1 active device)\n"
+    )
+    with data_of(tmp_path) as data:
+        assert command_lines(advice.validate(data, "power")) == expected
 
 
 @pytest.mark.parametrize(("verb", "effect"), [("standby", "interrupts"), ("unstandby", "changes")])

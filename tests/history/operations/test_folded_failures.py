@@ -44,11 +44,11 @@ def test_any_part_of_a_result_is_an_answer(known, text):
     [
         ("stonith:fence_apc", "power", True),
         ("ocf:heartbeat:IPaddr2", "fence_ip", False),
-        (None, "fence_red", True),
+        (None, "fence_red", False),
         (None, "ipmi_red", False),
     ],
 )
-def test_the_name_makes_a_fence_device_only_if_the_agent_is_not_known(agent, resource, is_device):
+def test_the_agent_makes_a_fence_device_and_the_name_does_not(agent, resource, is_device):
     assert failure(agent, resource=resource).is_fence_device is is_device
 
 
