@@ -10,7 +10,6 @@ from urllib.parse import unquote
 
 from collectors.redaction.vocabulary.numbers import is_blank, is_impersonal
 from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
-from ha_report.cluster.model.core import looks_like_fence_device
 from ha_report.common.safe_regex import lazy_compile
 
 _STEMS = {Kind.RESOURCE: "rsc", Kind.DIRECTORY: "dir", Kind.FILE: "file"}
@@ -186,8 +185,6 @@ def _of_words(kinds: dict[str, Kind], taken: set[str]) -> dict[str, str]:
 def _form_of(words: list[str], kind: Kind) -> str:
     if any(map(_SYSTEM_ID.fullmatch, words)):
         return "x{:02}"
-    if kind is Kind.RESOURCE and looks_like_fence_device(words[0]):
-        return "fence{}"
     if kind in _STEMS:
         return _STEMS[kind] + "{}"
     return "id{}" if re.search(r"\d", plain_form(words[0])) else "word{}"
