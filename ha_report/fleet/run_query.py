@@ -19,7 +19,14 @@ from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES
 
 QUERIES = Path(__file__).with_name("queries")
-SQL_TYPES = {str: "VARCHAR", int: "BIGINT", float: "DOUBLE", datetime: "TIMESTAMP", tuple[str, ...]: "VARCHAR[]"}
+SQL_TYPES = {
+    str: "VARCHAR",
+    bool: "BOOLEAN",
+    int: "BIGINT",
+    float: "DOUBLE",
+    datetime: "TIMESTAMP",
+    tuple[str, ...]: "VARCHAR[]",
+}
 
 
 class Filters(NamedTuple):

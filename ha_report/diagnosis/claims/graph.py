@@ -114,7 +114,9 @@ def covered_message_edges(claims: Claims) -> Iterator[Edge]:
 
 def _covers(error: Finding, message: Finding, symptom: Symptom) -> bool:
     is_quoted = message.evidence and any(_is_same_message(message.evidence[0], line) for line in error.evidence)
-    if is_quoted and (error.symptom == symptom.id or not symptom.is_site_specific):
+    # A site's remedy is lost unless the error has the same symptom.
+    loses_remedy = symptom.is_site_specific and error.symptom != symptom.id
+    if is_quoted and not loses_remedy:
         return True
     if not any(fnmatchcase(error.rule, pattern) for pattern in symptom.follows):
         return False
