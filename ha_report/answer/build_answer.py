@@ -133,7 +133,7 @@ def _is_going_on(finding: Finding | None) -> bool:
 
 def _risk_lines(data: ClusterData, choice: Choice, causes: Causes, state: ServiceState) -> tuple[StateLine, ...]:
     lines = remaining_risk_lines(data, state, choice.subject.incident)
-    return *lines, *spare_node_lines(data, state, causes.fault.finding, causes.services)
+    return *lines, *spare_node_lines(data, state, causes.services)
 
 
 def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:

@@ -16,7 +16,6 @@ from typing import NamedTuple
 from ha_report.answer.headline import finding_on_fault, headline_of, headline_on, related_troubles_of
 from ha_report.answer.healthy_headline import no_failure_headline
 from ha_report.answer.lost_writes import lost_writes_headline
-from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles, obstacles_of_services
 from ha_report.answer.present_obstacle import (
     does_fault_outrank,
     is_fault_over,
@@ -30,8 +29,10 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, order_of
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.service_records import ServiceRecord, service_record, with_findings
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
@@ -49,7 +50,7 @@ class Causes(NamedTuple):
     other_troubles: tuple[Finding, ...]
     findings: tuple[Finding, ...]  # the headline's finding, then the related troubles, then the other troubles
     data_loss: DataLoss | None
-    services: tuple[ServiceObstacles, ...]  # those of the incident, and all that are down
+    services: tuple[ServiceRecord, ...]  # those of the incident, and all that are down
     survived: frozenset[int | None]  # the numbers of the findings whose services have run since
 
     @property
@@ -75,7 +76,7 @@ class _Lead(NamedTuple):
 def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], state: ServiceState) -> Causes:
     """Decide the headline and the other causes to show for `choice`.  `findings` cover all incidents."""
     fault = headline_of(data, choice.subject) or no_failure_headline(data, choice.considered, findings, state)
-    services = obstacles_of_services(data, _services_of(data, choice), findings)
+    services = with_findings([service_record(data, service) for service in _services_of(data, choice)], findings)
     related = list(related_troubles_of(data, choice.subject, fault.finding))
     others = _other_troubles(data, choice, fault, related)
     # Findings from outside the incident may keep services down too.  Those on the subject's services count as related.
@@ -113,13 +114,13 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     )
 
 
-def _numbers_of_findings_behind(services: Sequence[ServiceObstacles]) -> set[int | None]:
+def _numbers_of_findings_behind(services: Sequence[ServiceRecord]) -> set[int | None]:
     """Return the numbers of the findings that explain an obstacle of any of the services."""
     numbers = set()
     for service in services:
-        for obstacle in service.obstacles:
-            if obstacle.finding:
-                numbers.add(obstacle.finding.number)
+        for hold in service.holds:
+            if hold.finding:
+                numbers.add(hold.finding.number)
     return numbers
 
 
@@ -220,7 +221,7 @@ def _later_disabling(
 
 
 def _earlier_obstacles(
-    data: ClusterData, choice: Choice, services: Sequence[ServiceObstacles], others: Sequence[Finding]
+    data: ClusterData, choice: Choice, services: Sequence[ServiceRecord], others: Sequence[Finding]
 ) -> list[Finding]:
     """Return the findings from outside the incident that keep one of `services` down, such as a leftover ban.
 
@@ -233,16 +234,16 @@ def _earlier_obstacles(
     return _without_duplicates(found, excluded=own)
 
 
-def _findings_behind_bans(services: Sequence[ServiceObstacles]) -> list[Finding]:
+def _findings_behind_bans(services: Sequence[ServiceRecord]) -> list[Finding]:
     """Return the findings on the failures for which a service that is down is banned from a node."""
     found = []
     for service in services:
-        for obstacle in service.obstacles:
-            is_blocking_ban = service.is_down and obstacle.kind is ObstacleKind.FAILURES
+        for hold in service.holds:
+            is_blocking_ban = service.is_down and hold.kind is HoldKind.FAILURES
             if not is_blocking_ban:
                 continue
-            if obstacle.finding and obstacle.finding.claim.outages:
-                found.append(obstacle.finding)
+            if hold.finding and hold.finding.claim.outages:
+                found.append(hold.finding)
     return found
 
 

@@ -17,7 +17,6 @@ from ha_report.answer.causes import Causes
 from ha_report.answer.failures_on_record import failures_with_steps, recent_failures_on_record
 from ha_report.answer.healthy_headline import has_dated_messages
 from ha_report.answer.incident_events import incident_events, unnoticed_events
-from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
 from ha_report.answer.planned_events import planned_events
 from ha_report.answer.subject import Choice
 from ha_report.answer.surrounding_events import (
@@ -41,7 +40,9 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, link_of, position_of
 from ha_report.incidents.account.of_transcripts import main_session_links, session_links
 from ha_report.incidents.account.trouble_links import links_for_failures
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident
+from ha_report.incidents.service_records import ServiceRecord
 from ha_report.wording.statements import describe_facts
 from reports.summary.answer_data import Block, StateLine
 
@@ -64,7 +65,7 @@ class _Need(IntEnum):
     ON_RECORD = 1  # a recorded failure that no step of the plan cleans up
     OF_INCIDENT = 2  # any other link of the answer's incident
     HAS_STEP = 3  # a failure that a step of the plan cleans up
-    ESSENTIAL = 4  # the fault, the outcome, the origin of an obstacle, the last stop or move
+    ESSENTIAL = 4  # the fault, the outcome, the origin of an hold, the last stop or move
 
 
 class _Row(NamedTuple):
@@ -171,9 +172,9 @@ def _failures_to_tell(data: ClusterData, choice: Choice, causes: Causes, blocks:
     for block in blocks:
         needs |= dict.fromkeys(failures_with_steps(data, block.steps), _Need.HAS_STEP)
     for own in causes.services:
-        for obstacle in own.obstacles:
-            if obstacle.origin.kind is FactKind.FAILED:
-                needs[obstacle.origin] = _Need.ESSENTIAL
+        for hold in own.holds:
+            if hold.origin.kind is FactKind.FAILED:
+                needs[hold.origin] = _Need.ESSENTIAL
     return needs
 
 
@@ -181,7 +182,7 @@ def _add_surroundings(
     data: ClusterData,
     table: _Table,
     incident: Incident | None,
-    services: Sequence[ServiceObstacles],
+    services: Sequence[ServiceRecord],
     failures: dict[Fact, _Need],
 ) -> None:
     """Add to `table` the `failures`, the origins of the obstacles, related events, and each last move or stop."""
@@ -189,17 +190,17 @@ def _add_surroundings(
     troubles.sort(key=order_of)
     table.add_failures(troubles, failures)
     for own in services:
-        for obstacle in own.obstacles:
-            if link := origin_link(data, own, obstacle):
+        for hold in own.holds:
+            if link := origin_link(data, own, hold):
                 table.add([link], _Need.ESSENTIAL)
-                troubles.append(obstacle.fact)
+                troubles.append(hold.fact)
     table.add(links_around(data, troubles[-MAX_ROWS:], _resources_of(services), incident), _Need.CONTEXT)
     if incident is not None and table.rows:
         _add_last_starts_and_stops(data, table, incident, services)
 
 
 def _add_last_starts_and_stops(
-    data: ClusterData, table: _Table, incident: Incident, services: Sequence[ServiceObstacles]
+    data: ClusterData, table: _Table, incident: Incident, services: Sequence[ServiceRecord]
 ) -> None:
     """Add to `table` the last start or move of each of `services`, and any later stop that still lasts."""
     main_service = incident.main_outage.service if incident.main_outage else None
@@ -213,7 +214,7 @@ def _add_last_starts_and_stops(
     table.add(stop_links(stops), _Need.ESSENTIAL)
 
 
-def _resources_of(services: Sequence[ServiceObstacles]) -> set[str]:
+def _resources_of(services: Sequence[ServiceRecord]) -> set[str]:
     resources: set[str] = set()
     for own in services:
         resources.update(own.service.resources)
@@ -306,7 +307,7 @@ class _Table:
         for link, need in new_rows[-MAX_ROWS:]:
             self._insert(link, need)
 
-    def final_return_us(self, own: ServiceObstacles) -> int | None:
+    def final_return_us(self, own: ServiceRecord) -> int | None:
         """Return the time of the last row in which the service of `own` came back.
 
         The result is None if there is no such row, or if a later row shows a fault that may have stopped the service
@@ -322,15 +323,15 @@ class _Table:
                 return None
         return None
 
-    def restate_bans(self, services: Sequence[ServiceObstacles], blocks: Sequence[Block]) -> None:
+    def restate_bans(self, services: Sequence[ServiceRecord], blocks: Sequence[Block]) -> None:
         """Rebuild the rows on the failure bans of `services`, omitting bans that the node lines of `blocks` explain."""
         on_nodes = _facts_in_node_lines(blocks)
         bans = {}
         for own in services:
-            for obstacle in own.obstacles:
-                is_told = obstacle.fact.id in on_nodes or self._shows_as_blocked(obstacle.fact)
-                if obstacle.kind is ObstacleKind.FAILURES and not is_told:
-                    bans[obstacle.fact.id] = obstacle.fact
+            for hold in own.holds:
+                is_told = hold.fact.id in on_nodes or self._shows_as_blocked(hold.fact)
+                if hold.kind is HoldKind.FAILURES and not is_told:
+                    bans[hold.fact.id] = hold.fact
         replaced = on_nodes | bans.keys()
         dated, states = [], []
         stated: set[str] = set()
@@ -380,7 +381,7 @@ class _Table:
         dropped = set(dispensable[:excess])
         return tuple(row.link for position, row in enumerate(self.rows) if position not in dropped)
 
-    def _ban_rows(self, bans: Sequence[Fact], services: Sequence[ServiceObstacles]) -> list[_Row]:
+    def _ban_rows(self, bans: Sequence[Fact], services: Sequence[ServiceRecord]) -> list[_Row]:
         """Return undated rows for `bans`: obstacles if the service is down, and otherwise aftermath."""
         down = _resources_of([own for own in services if own.is_down])
         rows = []

@@ -22,6 +22,8 @@ from ha_report.incidents.account.fault import fault_finding, is_about_fault, roo
 from ha_report.incidents.account.later_troubles import lasting_troubles
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.course import course_of
+from ha_report.incidents.holds.all_holds import holds_on_node
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.results.claim import Topic
@@ -127,7 +129,7 @@ def orderly_stop_text(data: ClusterData, account: IncidentAccount) -> Phrase | N
             if is_simultaneous and other not in stops:
                 stops.append(other)
     words = {"resources": abbreviated_list([str(stop.resource) for stop in stops]), "node": node}
-    if stops[0].lasts and present.facts_of_nodes([node], FactKind.STANDBY):
+    if stops[0].lasts and any(hold.kind is HoldKind.STANDBY for hold in holds_on_node(data, node)):
         return Phrase("The cluster stopped {resources} on {node}, which is in standby", **words)
     if all(facts_following(data, stop, FactKind.MOVED) for stop in stops):
         return Phrase("The cluster moved {resources} off {node}", **words)

@@ -3,29 +3,28 @@
 If all have the same reason, or the cause is cluster-wide, the headline gives it, and such lines would mislead.
 
 For example, under "Why no node runs web", one line says that node01 is offline, and another that web is banned from
-node02 after a failed start. `own` is always one service with its obstacles on each node, from `node_obstacles.py`.
+node02 after a failed start. `own` is always one service with its holds on each node.
 """
 
 from collections.abc import Hashable, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import FactKind, ids_of
+from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import migration_threshold
 from ha_report.facts.specifics import Operation
-from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.model import BanCause
-from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.fault import cause_key
 from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.service_records import ServiceRecord
 from ha_report.placement.cib_at_time import latest_answers
 from ha_report.placement.reasons.for_all_nodes import merge_across_nodes
 from ha_report.placement.reasons.reason import Reason, links_of, without_dependencies
@@ -37,8 +36,7 @@ from reports.summary.answer_data import NodeLine, NodeLines
 
 MAX_LINES = 4
 _MIN_REASONS = 2  # a single reason is already in the headline
-_NO_NEWS = (ObstacleKind.STANDBY, ObstacleKind.CONFIGURED_BAN)  # the state lines show a standby; such a ban is intended
-_HOLD_EVERYWHERE = (FactKind.NO_QUORUM, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.MAINTENANCE)
+_NO_NEWS = (HoldKind.STANDBY, HoldKind.CONFIGURED_BAN)  # the state lines show a standby; such a ban is intended
 _REASONS_EVERYWHERE = ("ticket", "stop-all", "starts", "waits-for-fencing", "waits-for-node")
 _REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health", "probe-failed")
 
@@ -46,13 +44,13 @@ _REASONS_OF_ONE_NODE = ("promotion-ban", "location", "left-by-move", "health", "
 class _Reasons(NamedTuple):
     """The nodes that could run a service, grouped by what is known to keep the service off each."""
 
-    with_obstacle: list[NodeObstacle]
+    with_hold: list[Hold]
     by_scheduler: list[Reason]  # no fact states these, such as a rule or a ban from promotion
     unexplained: list[str]
 
 
 def node_lines_of(
-    data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding], headline: Finding | None
+    data: ClusterData, own: ServiceRecord, state: ServiceState, findings: Sequence[Finding], headline: Finding | None
 ) -> NodeLines | None:
     """Return the lines on why each node does not run the service of `own`; None if no such lines are needed.
 
@@ -66,22 +64,22 @@ def node_lines_of(
     down = [name for name in own.service.resources if name in present.down and present.is_down(name)]
     if not (down or unpromoted):
         return None
-    if _has_cause_everywhere(data, own, state):
+    if own.is_held_everywhere or _has_reason_everywhere(data, own):
         return None
     if any(name in multi_node_resources(data) and not is_promotable(data, name) for name in down):
         return None
     reasons = _reasons_of(data, own, down, unpromoted)
     # The nodes of each group share a line.
-    obstacle_groups = list(grouped(reasons.with_obstacle, _reason_key).values())
+    hold_groups = list(grouped(reasons.with_hold, _reason_key).values())
     scheduler_groups = list(grouped(reasons.by_scheduler, attrgetter("kind", "element", "name", "value")).values())
-    reason_count = len(scheduler_groups) + sum(group[0].kind not in _NO_NEWS for group in obstacle_groups)
+    reason_count = len(scheduler_groups) + sum(group[0].kind not in _NO_NEWS for group in hold_groups)
     if reasons.unexplained:
         if unpromoted or not _is_beyond_the_files(data, own, state, findings):
             return None
         reason_count += 1
     if reason_count < _MIN_REASONS:
         return None
-    lines = [_obstacle_line(data, group, headline) for group in obstacle_groups]
+    lines = [_hold_line(data, group, headline) for group in hold_groups]
     lines += [_reason_line(data, group, findings, headline) for group in scheduler_groups]
     lines.sort(key=lambda line: not _is_of_headline(line, headline))
     if reasons.unexplained:
@@ -105,18 +103,9 @@ def _is_of_headline(line: NodeLine, headline: Finding | None) -> bool:
     return line.finding is headline
 
 
-def _has_cause_everywhere(data: ClusterData, own: ServiceObstacles, state: ServiceState) -> bool:
-    """Say whether a cluster-wide cause keeps the service of `own` off every node, or the cluster is still busy."""
-    present, resources = present_state(data), own.service.resources
-    if present.facts(*_HOLD_EVERYWHERE) or present.facts_of_services(resources, FactKind.HELD):
-        return True
-    if any(ban.node is None for ban in present.facts_of_services(resources, FactKind.BANNED)):
-        return True
-    is_node_unclean = any(not node.is_confirmed_down for node in state.members.down)
-    awaits_fencing = is_node_unclean and not was_fencing_off(data, None)
-    if awaits_fencing or operations_under_way(data):
-        return True
-    for name in present.unintended_outages.intersection(resources):
+def _has_reason_everywhere(data: ClusterData, own: ServiceRecord) -> bool:
+    """Say whether the scheduler has a reason that no hold states to keep the service of `own` off every node."""
+    for name in present_state(data).unintended_outages.intersection(own.service.resources):
         for reason in _scheduler_reasons(data, name):
             if any(link.kind in _REASONS_EVERYWHERE for link in links_of(reason)):
                 return True
@@ -131,8 +120,8 @@ def _scheduler_reasons(data: ClusterData, name: str) -> list[Reason]:
     return [answer.reasons[0] for answer in answers if answer.reasons]
 
 
-def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> _Reasons:
-    """Sort the nodes of `own` by what keeps the service off each: an obstacle, a scheduler's reason, or unknown.
+def _reasons_of(data: ClusterData, own: ServiceRecord, down: Sequence[str], unpromoted: Sequence[str]) -> _Reasons:
+    """Sort the nodes of `own` by what keeps the service off each: an hold, a scheduler's reason, or unknown.
 
     The scheduler is asked about the first of the `unpromoted` resources, or else the first that is `down`.
     """
@@ -143,8 +132,8 @@ def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], u
                 by_node.setdefault(root.node, root)
     reasons = _Reasons([], [], [])
     for node in own.nodes:
-        if obstacle := own.main_obstacle(node):
-            reasons.with_obstacle.append(obstacle)
+        if hold := own.main_hold(node):
+            reasons.with_hold.append(hold)
         elif node in by_node:
             reasons.by_scheduler.append(by_node[node])
         else:
@@ -153,21 +142,21 @@ def _reasons_of(data: ClusterData, own: ServiceObstacles, down: Sequence[str], u
 
 
 def _is_beyond_the_files(
-    data: ClusterData, own: ServiceObstacles, state: ServiceState, findings: Sequence[Finding]
+    data: ClusterData, own: ServiceRecord, state: ServiceState, findings: Sequence[Finding]
 ) -> bool:
-    """Say whether the files cannot tell what keeps the service of `own` off the nodes without a known obstacle.
+    """Say whether the files cannot tell what keeps the service of `own` off the nodes without a known hold.
 
     That is so if another node has a ban and a status lists the fail counts, but neither the scheduler nor a further
     finding gives a reason.
     """
-    has_ban = any(obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.MANUAL_BAN) for obstacle in own.obstacles)
+    has_ban = any(hold.kind in (HoldKind.FAILURES, HoldKind.MANUAL_BAN) for hold in own.holds)
     lists_fail_counts = state.has_status and bool(data.fail_counts)
     if not (has_ban and lists_fail_counts):
         return False
     resources = set(own.service.resources)
     if any(_scheduler_reasons(data, name) for name in resources):
         return False
-    explained = {obstacle.finding.number for obstacle in own.obstacles if obstacle.finding}
+    explained = {hold.finding.number for hold in own.holds if hold.finding}
     for finding in findings:
         if resources.isdisjoint(finding.claim.outages) or finding.claim.scope.lacks_obstacle:
             continue
@@ -176,35 +165,39 @@ def _is_beyond_the_files(
     return True
 
 
-def _reason_key(obstacle: NodeObstacle) -> Hashable:
+def _reason_key(hold: Hold) -> Hashable:
     """Return a key that is equal for the nodes that can share a line."""
-    cause = cause_key(obstacle.finding) if obstacle.finding else None
-    if obstacle.kind is ObstacleKind.FAILURES:
-        return obstacle.kind, obstacle.fact.resource, obstacle.origin.operation, cause
-    if obstacle.kind is ObstacleKind.AWAY:
-        return obstacle.kind, cause
-    return obstacle.kind, obstacle.fact.resource
+    cause = cause_key(hold.finding) if hold.finding else None
+    if hold.kind is HoldKind.FAILURES:
+        return hold.kind, hold.fact.resource, hold.origin.operation, cause
+    if hold.kind is HoldKind.AWAY:
+        return hold.kind, cause
+    return hold.kind, hold.fact.resource
 
 
-def _obstacle_line(data: ClusterData, alike: Sequence[NodeObstacle], headline: Finding | None) -> NodeLine:
+def _hold_line(data: ClusterData, alike: Sequence[Hold], headline: Finding | None) -> NodeLine:
     """Return one line for the nodes that share the obstacles `alike`, with the cause unless `headline` gives that."""
-    first, nodes = alike[0], [obstacle.node for obstacle in alike]
-    facts = [obstacle.fact for obstacle in alike]
-    if first.kind is ObstacleKind.FAILURES:
+    first, nodes = alike[0], [str(hold.node) for hold in alike]
+    facts = [hold.fact for hold in alike]
+    if first.kind is HoldKind.FAILURES:
         text: str = _ban_sentence(data, first, nodes)
-    elif first.kind is ObstacleKind.AWAY:
+    elif first.kind is HoldKind.AWAY:
         text = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(nodes), nodes=listed(nodes))
+    elif first.kind is HoldKind.MANUAL_BAN and first.user and len({hold.user for hold in alike}) == 1:
+        text = Phrase(
+            "{user} banned {resource} from {nodes}", user=first.user, resource=first.resource, nodes=listed(nodes)
+        )
     else:
         text = Phrase.joined([statement.text for statement in describe_facts(facts, None)], "; ")
-    finding = first.finding if first.kind in (ObstacleKind.FAILURES, ObstacleKind.AWAY) else None
+    finding = first.finding if first.kind in (HoldKind.FAILURES, HoldKind.AWAY, HoldKind.MANUAL_BAN) else None
     if finding is None:
         return NodeLine(tuple(nodes), text, ids_of(*facts))
     if headline is not None and finding.number == headline.number:
         return NodeLine(tuple(nodes), text, ids_of(*facts), headline)
     is_loss_of_one_node = finding.claim.topic is Topic.LOST_NODE and nodes == [finding.node]
-    if first.kind is ObstacleKind.AWAY and is_loss_of_one_node:
+    if first.kind is HoldKind.AWAY and is_loss_of_one_node:
         text = finding.headline  # the state says that the node is down
-    elif finding.claim.chosen_clauses:
+    elif finding.claim.chosen_clauses and first.kind is not HoldKind.MANUAL_BAN:
         text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
     return NodeLine(tuple(nodes), text, ids_of(*facts), finding, tells_cause=True)
 
@@ -227,19 +220,19 @@ def _reason_line(
     return NodeLine(nodes, Phrase.joined([reason.text for reason in merge_across_nodes(same)], "; "))
 
 
-def _ban_sentence(data: ClusterData, obstacle: NodeObstacle, nodes: Sequence[str]) -> Phrase:
-    """Return the sentence that failures have banned the resource of `obstacle` from `nodes`."""
-    resource = str(obstacle.fact.resource)
+def _ban_sentence(data: ClusterData, hold: Hold, nodes: Sequence[str]) -> Phrase:
+    """Return the sentence that failures have banned the resource of `hold` from `nodes`."""
+    resource = str(hold.fact.resource)
     words = {"resource": resource, "nodes": listed(nodes)}
-    if obstacle.origin.operation is Operation.START:
+    if hold.origin.operation is Operation.START:
         return Phrase("{resource} is banned from {nodes} after a failed start", **words)
-    is_by_count = obstacle.origin.operation is Operation.MONITOR and obstacle.fact.ban_cause is BanCause.FAILURES
+    is_by_count = hold.origin.operation is Operation.MONITOR and hold.fact.ban_cause is BanCause.FAILURES
     if is_by_count and migration_threshold(data, resource) == 1:
         return Phrase("{resource} is banned from {nodes} after failing there (migration-threshold=1)", **words)
     return Phrase("{resource} is banned from {nodes} after failing there", **words)
 
 
-def _heading(own: ServiceObstacles, down: Sequence[str], unpromoted: Sequence[str]) -> Phrase:
+def _heading(own: ServiceRecord, down: Sequence[str], unpromoted: Sequence[str]) -> Phrase:
     if unpromoted:
         return Phrase("Why {resource} is promoted on no node", resource=unpromoted[0])
     is_whole_service = len(down) == len(own.service.resources)

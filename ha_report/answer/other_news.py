@@ -14,7 +14,6 @@ from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import ended_outages, outage_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
@@ -22,13 +21,13 @@ from ha_report.cluster.time_tolerances import JUST_NOW
 from ha_report.common.phrases import abbreviated_list, format_time
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.model import BanCause
+from ha_report.facts.model import Fact, ids_of
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.holds.all_holds import is_hidden_by_standby, lasting_holds
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
@@ -204,16 +203,16 @@ def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
     texts = []
     listed_bans: list[Fact] = []
     for service, all_bans in by_service.items():
-        bans = [ban for ban in all_bans if service not in down or _is_hidden_by_node(data, ban)]
+        bans = [ban for ban in all_bans if service not in down or is_hidden_by_standby(data, ban)]
         if bans:
             nodes = sorted({str(ban.node) for ban in bans})
             texts.append(Phrase("{service} from {nodes}", service=service, nodes=list_text(nodes)))
-            listed_bans += bans
+            listed_bans += [ban.fact for ban in bans]
     if texts:
         yield StateLine("doubtful", Phrase("Still banned"), abbreviated_list(texts), ids_of(*listed_bans))
 
 
-def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
+def _untold_bans(data: ClusterData, told: Told) -> list[Hold]:
     """Return the leftover bans that neither an event nor a finding of the answer accounts for."""
     told_ids: set[str] = set()
     for link in told.events:
@@ -224,26 +223,15 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Fact]:
         for name in (finding.resource, *finding.claim.resources):
             failed.add((name, finding.node))
     bans = []
-    for ban in present_state(data).facts(FactKind.BANNED):
-        is_told = ban.id in told_ids or (ban.resource, ban.node) in failed
-        is_left_behind = not is_told and _is_left_behind(data, ban)
-        is_hidden = ban.id not in told_ids and _is_hidden_by_node(data, ban)
-        if is_left_behind or is_hidden:
+    for ban in (hold for hold in lasting_holds(data) if hold.resource and hold.fact.id not in told_ids):
+        is_left_behind = (ban.resource, ban.node) not in failed and _is_left_behind(data, ban)
+        if is_left_behind or is_hidden_by_standby(data, ban):
             bans.append(ban)
     return bans
 
 
-def _is_hidden_by_node(data: ClusterData, ban: Fact) -> bool:
-    """Say whether `ban` is a manual one from a node in standby: the reasons for an outage then name only that state."""
-    is_manual = (ban.constraint or "").startswith(MANUAL_BAN_PREFIXES)
-    is_down = not present_state(data).down.isdisjoint(lineage_of(data).primitives(str(ban.resource)))
-    return is_manual and is_down and any(node.name == ban.node and node.is_in_standby for node in data.nodes)
-
-
-def _is_left_behind(data: ClusterData, ban: Fact) -> bool:
+def _is_left_behind(data: ClusterData, ban: Hold) -> bool:
     """Say whether a running service is still banned from a node, after failures or by a manual ban."""
-    if ban.resource is None or ban.node is None:
+    if ban.resource is None or ban.node is None or ban.kind is HoldKind.CONFIGURED_BAN:
         return False
-    is_by_design = ban.ban_cause is BanCause.CONSTRAINT and not (ban.constraint or "").startswith(MANUAL_BAN_PREFIXES)
-    is_running_service = is_user_service(data, ban.resource) and present_state(data).location(ban.resource).runs
-    return is_running_service and not is_by_design
+    return is_user_service(data, ban.resource) and present_state(data).location(ban.resource).runs

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from ha_report.answer.hana_takeover import takeover_lines
-from ha_report.answer.node_obstacles import ObstacleKind, ServiceObstacles
 from ha_report.answer.outage_names import service_name
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
@@ -16,7 +15,6 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.drbd_status import drbd_connections
-from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.service_names import has_hana
 from ha_report.common.translation import Phrase
 from ha_report.copies.copy_sentences import gap_clause
@@ -24,14 +22,13 @@ from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
-from ha_report.history.last_state import is_node_up
 from ha_report.history.service_state_model import ServiceState
 from ha_report.history.transcripts import ends_with_interruption, nodes_being_started
 from ha_report.history.unlogged_operations import last_witness_left_us
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.service_records import ServiceRecord, service_records
 from ha_report.incidents.undated_outputs import are_of_unknown_age
-from ha_report.results.finding import Finding
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
@@ -53,35 +50,18 @@ def remaining_risk_lines(
     return tuple(lines)
 
 
-def spare_node_lines(
-    data: ClusterData, state: ServiceState, finding: Finding | None, services: Sequence[ServiceObstacles]
-) -> Iterator[StateLine]:
-    """Yield the line on services that have no node left to fail over to.
+def spare_node_lines(data: ClusterData, state: ServiceState, of_answer: Sequence[ServiceRecord]) -> Iterator[StateLine]:
+    """Yield the line on all services that have no node left to fail over to, if one of those `of_answer` is among them.
 
-    That is so if every other node has failed to start the service, is offline or in standby, or has a ban.
-    1. There is no line if a pasted session is starting nodes or ends with an interruption, as the state is changing.
-    2. If the headline's `finding` already says that its resource has no spare, that resource alone is named.
-    3. Otherwise, the obstacles of each of `services` decide. That takes a status, and a cluster that is not split.
+    There is none without a status, for a cluster that is split, or while
+    a pasted session is starting nodes or ends with an interruption.
     """
-    if nodes_being_started(data) or ends_with_interruption(data):
+    if nodes_being_started(data) or ends_with_interruption(data) or state.members.is_split or not state.has_status:
+        return
+    if not any(own.last_node for own in of_answer):
         return
     label = Phrase("No node left to fail over to")
-    resource = None
-    if finding and any(part.lacks_spare for part in finding.wording.parts):
-        resource = finding.resource
-    if resource:
-        clause = Phrase("{resource} has no node left to fail over to", resource=resource)
-        yield StateLine("doubtful", label, resource, clause=clause)
-        return
-    if not state.has_status or state.members.is_split:
-        return
-    last_nodes = {}
-    for own in services:
-        node = _last_node(data, own)
-        if node:
-            last_nodes[own.service.name] = node
-    if not last_nodes:
-        return
+    last_nodes = {own.service.name: own.last_node for own in service_records(data) if own.last_node}
     names, nodes = list_text(list(last_nodes)), list_text(sorted(set(last_nodes.values())))
     text = Phrase("{names}, running on {nodes}", names=names, nodes=nodes)
     clause = Phrase.counted(
@@ -92,37 +72,6 @@ def spare_node_lines(
         nodes=nodes,
     )
     yield StateLine("doubtful", label, text, clause=clause)
-
-
-def _last_node(data: ClusterData, own: ServiceObstacles) -> str | None:
-    """Return the one node that runs all of the service of `own`, if no other node could take over; else None.
-
-    Every other node must have an obstacle. If all of these are configured bans, the lack of a spare is intended, and
-    None is returned too.
-    """
-    present, resources = present_state(data), own.service.resources
-    if own.is_down or not multi_node_resources(data).isdisjoint(resources):
-        return None
-    may_move_to_remote_node = any(is_node_up(data, node) is not False for node in remote_nodes(data))
-    if may_move_to_remote_node:
-        return None
-    locations = {frozenset(present.location(name).running) for name in resources}
-    if len(locations) != 1 or not present.unreachable.isdisjoint(resources):
-        return None
-    running = locations.pop()
-    if len(running) != 1:
-        return None
-    [last_node] = running
-    is_only_by_design = True
-    for node in own.nodes:
-        if node == last_node:
-            continue
-        obstacle = own.main_obstacle(node)
-        if obstacle is None:
-            return None
-        if obstacle.kind is not ObstacleKind.CONFIGURED_BAN:
-            is_only_by_design = False
-    return None if is_only_by_design else last_node
 
 
 def resources_without_replica(data: ClusterData) -> list[str]:

@@ -19,6 +19,7 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import HoldCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.service_state_model import ServiceState
+from ha_report.incidents.account.fault import is_harmless_hold
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -95,7 +96,8 @@ def _most_urgent(
     if _is_only_absence(subject):
         subject = next(candidates.disabled_in_session(), subject)
     if subject.incident and not subject.findings:
-        subject = next(candidates.possible_causes_of(subject.incident), subject)
+        causes = candidates.possible_causes_of(subject.incident)
+        subject = next((each for each in causes if not all(map(is_harmless_hold, each.findings))), subject)
     ongoing = chain(
         urgent, candidates.errors_outside_incidents(), candidates.stopped_nodes(), candidates.broken_links()
     )

@@ -9,7 +9,6 @@ back.
 
 from collections.abc import Collection, Iterator, Sequence
 
-from ha_report.answer.node_obstacles import NodeObstacle, ObstacleKind, ServiceObstacles
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.translation import Phrase
@@ -22,9 +21,10 @@ from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
-from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.service_downtime import service_outages
+from ha_report.incidents.service_records import ServiceRecord
 from ha_report.wording.statements import Statement, describe_start, group_similar, statement_of
 from ha_report.wording.times import for_how_long
 
@@ -32,18 +32,18 @@ RETURNS = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS)
 _RESPONSES_ON_NODES = (FactKind.FENCED, FactKind.ABSENT)
 
 
-def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle) -> AccountLink | None:
-    """Return the link on how `obstacle` arose; None if that is not known, or not worth a row.
+def origin_link(data: ClusterData, own: ServiceRecord, hold: Hold) -> AccountLink | None:
+    """Return the link on how `hold` arose; None if that is not known, or not worth a row.
 
     - An absent node gets a link on its departure. If the service of `own` still runs, the departure must be recent, and
       not requested.
     - A standby or a manual ban gets a link on the change that set it, but only if the service is down.
     - A ban after failures gets none, as the failures have their own rows. Nor does a configured ban.
     """
-    fact = obstacle.fact
-    if fact.time_us is None or obstacle.kind in (ObstacleKind.FAILURES, ObstacleKind.CONFIGURED_BAN):
+    fact = hold.fact
+    if fact.time_us is None or hold.kind in (HoldKind.FAILURES, HoldKind.CONFIGURED_BAN):
         return None
-    if obstacle.kind is ObstacleKind.AWAY:
+    if hold.kind is HoldKind.AWAY:
         is_recent = fact.time_us >= (data.window_us[1] or 0) - RECENT_PAST
         is_recent_loss = is_recent and fact.onset is not Onset.REQUEST
         is_worth_a_row = own.is_down or is_recent_loss
@@ -52,9 +52,9 @@ def origin_link(data: ClusterData, own: ServiceObstacles, obstacle: NodeObstacle
         return link_of(LinkRole.FAULT, fact.begin, describe_start([fact], None), [fact])
     if not own.is_down or fact.begin.earliest_us is None:
         return None
-    change = change_at(data, fact.time_us, fact.constraint) or fact
+    change = hold.origin if hold.is_by_hand else fact
     statement = statement_of(describe_start([change], None).text, list(dict.fromkeys([change, fact])))
-    return link_of(LinkRole.TRIGGER, fact.begin, statement, [fact])
+    return link_of(LinkRole.TRIGGER, hold.begin, statement, [fact])
 
 
 def links_around(
@@ -74,7 +74,7 @@ def links_around(
     return [link for link in links if link.time.time_us]
 
 
-def last_turn_links(data: ClusterData, own: ServiceObstacles, subject: Incident) -> list[AccountLink]:
+def last_turn_links(data: ClusterData, own: ServiceRecord, subject: Incident) -> list[AccountLink]:
     """Return the links on how the service of `own` came back from the last outage.
 
     - If that outage began before the incident `subject`, there are none.
@@ -105,9 +105,7 @@ def _has_outage(incident: Incident, outage: ServiceOutage) -> bool:
     return any(own is outage for own in incident.outages)
 
 
-def _last_return(
-    data: ClusterData, own: ServiceObstacles, incident: Incident, outage: ServiceOutage
-) -> list[AccountLink]:
+def _last_return(data: ClusterData, own: ServiceRecord, incident: Incident, outage: ServiceOutage) -> list[AccountLink]:
     """Return the link on the last start, promotion or move of the service in `incident`; none if `outage` lasts."""
     if not outage.end:
         return []
@@ -121,7 +119,7 @@ def _with_pause(arrival: AccountLink, outage: ServiceOutage) -> AccountLink:
     return arrival._replace(statement=arrival.statement._replace(text=text))
 
 
-def lasting_stops(data: ClusterData, own: ServiceObstacles, after_us: int) -> list[Fact]:
+def lasting_stops(data: ClusterData, own: ServiceRecord, after_us: int) -> list[Fact]:
     """Return the earliest group of similar stops after `after_us` that still keep the service of `own` down."""
     outage = _last_outages(data).get(own.service.name)
     if outage is None:

@@ -10,10 +10,11 @@ from ha_report.diagnosis.engine import diagnosis_of, findings_of
 from ha_report.diagnosis.findings.postponed_failures import failures_apart_from
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import affected_resources
+from ha_report.knowledge.actions import Action
 from ha_report.plan.planner import plan_of
 from ha_report.plan.procedures import procedure_for
 from ha_report.plan.request import PlanRequest
-from ha_report.plan.spares import FailureBan, findings_behind, lifts
+from ha_report.plan.spares import findings_behind, lifts
 from ha_report.results.audit import Problem
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps
@@ -57,13 +58,13 @@ def _findings_for(data: ClusterData, problems: Sequence[Problem]) -> list[Findin
 
 
 def _is_left_by_trouble(problem: Problem) -> bool:
-    return bool(_bans_of(problem) or _nodes_in_trouble(problem))
+    return bool(_clean_ups_of(problem) or _nodes_in_trouble(problem))
 
 
-def _bans_of(problem: Problem) -> list[FailureBan]:
-    """Return the bans that the clean-ups of `problem` lift."""
+def _clean_ups_of(problem: Problem) -> list[Action]:
+    """Return the clean-ups of `problem` that are for one resource on one node."""
     actions = (action for step in problem.fix if step.is_clean_up for action in step.actions)
-    return [FailureBan(action.resource, action.node) for action in actions if action.resource and action.node]
+    return [action for action in actions if action.resource and action.node]
 
 
 def _nodes_in_trouble(problem: Problem) -> set[str]:
@@ -71,13 +72,13 @@ def _nodes_in_trouble(problem: Problem) -> set[str]:
 
 
 def _resources_of(data: ClusterData, problem: Problem) -> set[str]:
-    names = [ban.resource for ban in _bans_of(problem)] + list(problem.resources)
+    names = [str(action.resource) for action in _clean_ups_of(problem)] + list(problem.resources)
     return {*names, *(member for name in names for member in primitives_in(data, name))}
 
 
 def _findings_behind(data: ClusterData, problem: Problem, findings: Sequence[Finding]) -> list[Finding]:
     """Return the lasting troubles among `findings` that have led to `problem`."""
-    behind = findings_behind(data, _bans_of(problem), findings)
+    behind = findings_behind(data, _clean_ups_of(problem), findings)
     if nodes := _nodes_in_trouble(problem):
         resources = _resources_of(data, problem)
         for finding in findings:
@@ -103,7 +104,7 @@ def _with_own_steps(data: ClusterData, plan: Steps, problem: Problem) -> Steps:
     steps = [step for step in plan if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY)]
     actions = [*step.actions for step in steps]
     for step in problem.fix:
-        bans = _bans_of(problem._replace(fix=(step,)))
+        bans = _clean_ups_of(problem._replace(fix=(step,)))
         is_done = all(lifts(data, actions, ban) for ban in bans) if bans else set(step.actions) <= set(actions)
         if not (is_done and step.actions) and step not in steps:
             steps.append(step)

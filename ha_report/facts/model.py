@@ -89,6 +89,7 @@ class Fact(NamedTuple):
     follows: str | None = None  # the id of the failure, absence or other fact that it belongs to
     sources: tuple[Source, ...] = ()
     stopwatch: Stopwatch = STEADY  # allows for steps of the clocks that date an outage or a move
+    is_requested: bool = False  # of a standby or a ban: sudo logged the command, but nothing shows its result
     id: str = ""  # "down-3": the third of its kind
 
     @property

@@ -34,9 +34,8 @@ def _bans_by_constraints(data: ClusterData) -> Iterator[Fact]:
             constraint = period.first.constraint
             if not (constraint and is_for_promoted_role(constraint)):
                 ban = NodeBan(BanCause.CONSTRAINT, name or None)
-                yield Fact(
-                    FactKind.BANNED, period.begin, period.end, resource, node, specifics=ban, sources=period.sources
-                )
+                fact = Fact(FactKind.BANNED, period.begin, period.end, resource, node, specifics=ban)
+                yield fact._replace(sources=period.sources, is_requested=period.is_requested)
 
 
 def hold_facts(data: ClusterData) -> list[Fact]:

@@ -282,6 +282,5 @@ def shows_beginning(data: ClusterData, period: Fact) -> bool:
 def _mode_facts(data: ClusterData, kind: FactKind, mode: Kind) -> Iterator[Fact]:
     for key, periods in fold_of(data, mode).periods.items():
         for period in periods if key.node else ():
-            yield Fact(
-                kind, period.begin, period.end, node=key.node, specifics=ModeCause.REQUEST, sources=period.sources
-            )
+            fact = Fact(kind, period.begin, period.end, node=key.node, specifics=ModeCause.REQUEST)
+            yield fact._replace(sources=period.sources, is_requested=period.is_requested)

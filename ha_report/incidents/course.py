@@ -24,8 +24,9 @@ from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.fence_races import (
     race_statements,
 )
+from ha_report.incidents.holds.changes_behind import change_that_ended
 from ha_report.incidents.model import Incident, ServiceOutage, of_kind
-from ha_report.incidents.nowhere_to_run import change_at, obstacles_during, why_nowhere
+from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere
 from ha_report.incidents.outage_phases import (
     OutagePhase,
     PhaseStretch,
@@ -162,7 +163,7 @@ def _ending(
         return None
     lifted = _lifted_obstacle(data, outage, wait)
     if lifted and lifted.follows is None:
-        change = change_at(data, lifted.span[1], lifted.constraint)
+        change = change_that_ended(data, lifted)
         if change:
             return describe_start([change], clock)
         return describe_end([lifted], clock)

@@ -4,23 +4,23 @@ There are three sources, tried in this order: facts such as bans and standbys th
 *obstacles*); our model of the scheduler, run on the CIB of that time; and, without such a CIB, the DC's log.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
 from ha_report.cluster.config.lookups import known_nodes, properties_of
 from ha_report.cluster.event_lookups import between, events_of
-from ha_report.cluster.model.changes import CONFIGURATION_KINDS
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
-from ha_report.facts.of_changes_and_jobs import change_facts, change_of
+from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.changes.earlier_settings import was_quorum_ignored
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.partitions import ignores_quorum
+from ha_report.incidents.holds.changes_behind import change_that_began
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.present_state import present_state
@@ -51,11 +51,8 @@ def why_nowhere(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[S
     return list(_reasons_of_scheduler(data, outage, span))[:_MAX_REASONS]
 
 
-def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span, closed: Sequence[str] = ()) -> list[Fact]:
-    """Return the bans, standbys and the like that left `outage` no node in the middle of `span`; else nothing.
-
-    The `closed` nodes are known to be unavailable for another reason.
-    """
+def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span) -> list[Fact]:
+    """Return the bans, standbys and the like that left `outage` no node in the middle of `span`; else nothing."""
     time_us = sum(span) // 2
     names: set[str] = set()
     for part in _down_at(outage, time_us):
@@ -63,7 +60,7 @@ def obstacles_during(data: ClusterData, outage: ServiceOutage, span: _Span, clos
     kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
     is_now = outage.end is None and time_us == data.window_us[1]
     candidates = present_state(data).facts(*kinds) if is_now else facts_during(data, (time_us, time_us), *kinds)
-    open_nodes = set(known_nodes(data)).difference(closed)
+    open_nodes = set(known_nodes(data))
     obstacles = []
     for fact in candidates:
         is_for_other_resource = bool(fact.resource) and fact.resource not in names
@@ -91,24 +88,10 @@ def _needed_quorum(data: ClusterData, time_us: int) -> bool:
 
 def _had_begun(obstacle: Fact, time_us: int) -> bool:
     """Say whether `obstacle` was already in force at `time_us`."""
-    # Somebody banned the resource before the logs begin, so they show only the removal of the constraint.
-    is_old_ban = obstacle.ban_cause is BanCause.CONSTRAINT and obstacle.time_us is None and not obstacle.lasts
-    return is_old_ban or order_of(obstacle) <= time_us
-
-
-def change_at(data: ClusterData, time_us: int | None, constraint: str | None = None) -> Fact | None:
-    """Return the configuration change made exactly at `time_us`; of several, the one to `constraint`.
-
-    This finds the edit with which a standby or a ban began or ended.
-    """
-    if not time_us:
-        return None
-    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)
-    edits = [fact for fact in changes if fact.change_kind in CONFIGURATION_KINDS]
-    exact = [fact for fact in edits if fact.time_us == time_us]
-    if len(exact) > 1:  # one command can clear several bans
-        exact = [fact for fact in exact if change_of(data, fact).subject == constraint]
-    return exact[0] if len(exact) == 1 else None
+    # Somebody set it before the logs begin, so they show only its end.
+    is_by_hand = obstacle.ban_cause is BanCause.CONSTRAINT or obstacle.kind is FactKind.STANDBY
+    is_older_than_logs = is_by_hand and obstacle.time_us is None and not obstacle.lasts
+    return is_older_than_logs or order_of(obstacle) <= time_us
 
 
 def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
@@ -131,7 +114,7 @@ def _obstacle_statement(data: ClusterData, fact: Fact, outage: ServiceOutage) ->
             "The cluster treated the error of {resource} as fatal, and tried no other node", resource=fact.resource
         )
         return statement_of(text, [fact])
-    change = change_at(data, fact.time_us, fact.constraint) if fact.follows is None else None
+    change = change_that_began(data, fact) if fact.follows is None else None
     made = describe_start([change or fact], time_formatter(data))
     is_past_standby = fact.kind is FactKind.STANDBY and not fact.lasts
     if is_past_standby and fact.id not in made.facts:  # the sentence is on the edit, and does not mention the standby

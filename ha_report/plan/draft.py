@@ -15,8 +15,10 @@ from ha_report.diagnosis import advice
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService, service_of, services_of, top_of
+from ha_report.incidents.holds.model import Hold
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import was_survived
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.effects import end_of_maintenance
 from ha_report.plan.lasting_causes import (
     is_given_up,
@@ -39,7 +41,6 @@ from ha_report.plan.procedures import (
 from ha_report.plan.request import PlanRequest
 from ha_report.plan.restoration import Restoration
 from ha_report.plan.spares import (
-    FailureBan,
     failure_bans,
     findings_behind,
     for_service,
@@ -124,7 +125,7 @@ class _Planner:
         self._down = sorted(services, key=lambda service: leading.isdisjoint(service.resources))
         self._findings = distinct([*findings, *self._shown])
         # The failure that still bans a node may belong to an incident that is over.
-        standing = findings_behind(data, failure_bans(data, self._down), self._findings)
+        standing = findings_behind(data, (ban.release for ban in failure_bans(data, self._down)), self._findings)
         self._ways = Restoration(data, Removals(data, self._findings, undoing), distinct([*self._shown, *standing]))
         # A service that runs but cannot be reached needs no way: the finding on its path has the steps.
         self._path_repairs: list[Step] = []
@@ -192,7 +193,7 @@ class _Planner:
                 absences.append(finding)
         return absences
 
-    def _remaining_bans(self, services: Sequence[ClientService]) -> list[FailureBan]:
+    def _remaining_bans(self, services: Sequence[ClientService]) -> list[Hold]:
         """Return the bans after failures that the plan leaves, for the `services` that will be running by then."""
         still_down: set[str] = set()
         for service in self._down:
@@ -201,7 +202,7 @@ class _Planner:
         running = [service for service in services if still_down.isdisjoint(service.resources)]
         cleared = scopes_cleared_by(action for step in self._ways.steps for action in step.actions)
         bans = failure_bans(self._data, running)
-        return [ban for ban in bans if cleared.isdisjoint(scopes_covering(self._data, ban))]
+        return [ban for ban in bans if cleared.isdisjoint(scopes_covering(self._data, ban.release))]
 
     def spares(self, services: Sequence[ClientService]) -> Steps:
         """Return a repair and a clean-up for each node that failures would still keep closed to one of `services`.
@@ -211,8 +212,8 @@ class _Planner:
         """
         bans = self._remaining_bans(services)
         steps = list(self._after_own_bans())
-        for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: ban.node).items():
-            causes = findings_behind(self._data, local, self._findings)
+        for node, local in grouped(bans[:_MAX_FINDINGS_TO_REPAIR], lambda ban: str(ban.node)).items():
+            causes = findings_behind(self._data, (ban.release for ban in local), self._findings)
             is_leading = bool(self._own) and any(each.number == self._own[0].number for each in causes)
             if is_leading and not self._down:  # its repair is what the answer is about
                 continue
@@ -241,8 +242,9 @@ class _Planner:
         `holder` of such a ban is the failed resource or its group.
         """
         for holder, node in self._ways.own_bans:
-            failed = [FailureBan(name, node) for name in self._ways.restored if top_of(self._data, name) == holder]
-            causes = findings_behind(self._data, failed, self._findings)
+            failed = [name for name in self._ways.restored if top_of(self._data, name) == holder]
+            clean_ups = [Action(Verb.CLEAR_FAILURES, name, node) for name in failed]
+            causes = findings_behind(self._data, clean_ups, self._findings)
             self._reopened |= {each.number: each for each in causes}
             repairs = (step for step in procedure_for(causes, self._findings).preparing if not step.is_clean_up)
             yield from for_spares([*repairs, step_to_lift_own_ban(self._data, holder, node)], Purpose.REPAIR, [node])

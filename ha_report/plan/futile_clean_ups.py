@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.procedures import resumes
-from ha_report.plan.spares import FailureBan, scopes_cleared_by, scopes_covering
+from ha_report.plan.spares import scopes_cleared_by, scopes_covering
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps
 
@@ -32,11 +33,11 @@ def with_repairs_demanded(data: ClusterData, steps: Steps, findings: Sequence[Fi
         is_repairing |= step.kind is StepKind.TASK and not resumes(step)
 
 
-def _lasting_failed_starts(data: ClusterData, findings: Sequence[Finding]) -> list[FailureBan]:
-    """Return the resource and node of each failed start in the `findings` that are not over."""
+def _lasting_failed_starts(data: ClusterData, findings: Sequence[Finding]) -> list[Action]:
+    """Return the clean-up of each failed start in the `findings` that are not over."""
     starts = []
     for finding in findings:
         for failure in explained_failures(data, finding) if finding.claim.over_us is None else ():
             if failure.knows_operation and failure.operation == "start" and failure.node:
-                starts.append(FailureBan(failure.resource, failure.node))
+                starts.append(Action(Verb.CLEAR_FAILURES, failure.resource, failure.node))
     return starts

@@ -17,16 +17,14 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
-from ha_report.history.last_state import is_node_up
-from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.history.run_intervals import next_start
 from ha_report.history.unobserved_runs import unobserved_times
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
+from ha_report.incidents.holds.all_holds import failure_bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
 from ha_report.results.claim import Topic
@@ -139,15 +137,6 @@ def is_outdated_stop(data: ClusterData, failure: Failure) -> bool:
     return is_cleaned_up(data, failure) and any(last_us - first_us > SETTLED for first_us, last_us in unobserved)
 
 
-def nodes_banned_by_failures(data: ClusterData, resource: str) -> list[str]:
-    """Return the nodes not known to be down on which `resource` may not run until the failures are cleared."""
-    nodes = set()
-    for ban in present_state(data).facts_of_resource(resource, FactKind.BANNED):
-        if ban.node and ban.ban_cause is not BanCause.CONSTRAINT and is_node_up(data, ban.node) is not False:
-            nodes.add(ban.node)
-    return sorted(nodes)
-
-
 def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
     """Say whether `finding` is only on failed monitors, with nothing known that would fail the next start."""
     failures = explained_failures(data, finding)
@@ -163,7 +152,7 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
     if not needs_no_repair(data, finding):
         return False
     for failure in explained_failures(data, finding):
-        if failure.node in nodes_banned_by_failures(data, failure.resource):
+        if any(ban.node == failure.node for ban in failure_bans_of(data, failure.resource)):
             return False
         last = failure.operations[-1].time
         if last is None or next_start(data, failure.resource, failure.node, microseconds(last)) is None:

@@ -8,12 +8,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import constraints, constraints_on
+from ha_report.cluster.config.constraint_graph import constraints_on
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
 from ha_report.incidents.client_services import ClientService
+from ha_report.incidents.holds.all_holds import bans_of
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.spares import failure_bans, lifts
 from ha_report.results.step import Purpose, Step
@@ -54,7 +56,7 @@ def _first_opening(data: ClusterData, steps: Sequence[Step], service: ClientServ
     for index, step in enumerate(steps):
         if step.purpose is Purpose.REJOIN and node in step.spares:
             return index
-        if step.purpose is Purpose.REPAIR and any(lifts(data, step.actions, ban) for ban in bans):
+        if step.purpose is Purpose.REPAIR and any(lifts(data, step.actions, ban.release) for ban in bans):
             return index
     return None
 
@@ -72,9 +74,8 @@ def _removal(data: ClusterData, preference: Constraint, done: set[Action]) -> St
     """
     resource = preference.resources[0]
     commands = [advice.clear_bans(data, resource)]
-    for other in constraints(data, "location"):
-        is_ban = str(other.id).startswith(("cli-ban-", "cli-standby-")) and resource in other.resources
-        if is_ban and Action(Verb.CLEAR_BANS, resource, other.node) not in done:
+    for ban in bans_of(data, resource):
+        if ban.kind is HoldKind.MANUAL_BAN and ban.release not in done:
             commands = [*advice.remove_constraint(data, str(preference.id))]
     sentence = Phrase(
         "Remove {constraint}, which a move left behind, or it will pull {resource} to {node}:",

@@ -9,9 +9,9 @@ from ha_report.common.translation import Phrase
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.incidents.client_services import family_of, service_of, services_of
+from ha_report.incidents.holds.all_holds import failure_bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
-from ha_report.plan.lasting_causes import nodes_banned_by_failures
 from ha_report.results.command import MAY_INTERRUPT, Command, Interruption
 from ha_report.results.step import Step
 
@@ -68,7 +68,7 @@ def _interruption(data: ClusterData, action: Action, restored: Restored) -> Inte
     name = action.resource or ""
     service = service_of(data, name) if action.verb is Verb.CLEAR_FAILURES else None
     runs = service is not None and (name in restored.names or present_state(data).location(name).running)
-    nodes = [node for node in nodes_banned_by_failures(data, name) if action.node in (None, node)] if runs else []
+    nodes = [str(ban.node) for ban in failure_bans_of(data, name) if action.node in (None, ban.node)] if runs else []
     if not (service and nodes):
         return Interruption(Phrase("This may interrupt a service."), MAY_INTERRUPT, is_certain=False)
     words = {"service": service.name, "nodes": listed(nodes)}

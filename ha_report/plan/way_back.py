@@ -1,7 +1,7 @@
 """Finds the way back: the node on which a service ran well until somebody closed that node with a standby or a ban.
 
 For example, web ran on node01 until an administrator put node01 in standby, and then failed to start on node02. Ending
-the standby is surer than repairing node02. Such a standby or ban is a `Closing`.
+the standby is surer than repairing node02. Such a standby or ban is called a closing here.
 """
 
 from collections.abc import Sequence
@@ -24,14 +24,16 @@ from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.changes.all_changes import changes_of
+from ha_report.history.changes.sudo_commands import actions_asked_by
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import next_start
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import family_of, service_of, top_of
+from ha_report.incidents.holds.all_holds import holds_of
+from ha_report.incidents.holds.model import Hold
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
 from ha_report.knowledge.error_classes import Error
-from ha_report.plan.closings import Closing, closings_of, requested_actions
 from ha_report.plan.procedures import repairs_of, resumes
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
@@ -49,7 +51,7 @@ class ClosedNodes:
     ) -> None:
         """`causes` keep `resources` down.  Any of the `findings` may show that a node is broken."""
         self._data, self._resources, self._causes, self._findings = data, resources, causes, findings
-        self._closings = closings_of(data, resources)
+        self._closings = [hold for hold in holds_of(data, resources) if hold.is_by_hand]
         self._after_good_runs = [each for each in self._closings if self._ended_good_run(each)]
 
     def ways_back(self) -> list[str]:
@@ -65,8 +67,8 @@ class ClosedNodes:
         if any(map(self._moves_with_service, self._causes)):
             return []
         closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
-        closings.sort(key=lambda closing: closing.time.latest_us or 0, reverse=True)
-        return list(dict.fromkeys(closing.node for closing in closings))
+        closings.sort(key=lambda closing: closing.begin.latest_us or 0, reverse=True)
+        return list(dict.fromkeys(str(closing.node) for closing in closings))
 
     def reopens_broken_node(self, steps: Steps) -> bool:
         """Say whether `steps` end a standby or ban that followed a fault of the node."""
@@ -78,26 +80,26 @@ class ClosedNodes:
         left = [cause for cause in self._causes if cause.number not in numbers]
         return any(self._holds_on(cause, closing) for closing in self._ended_by(steps) for cause in left)
 
-    def _ended_by(self, steps: Steps) -> list[Closing]:
-        return [each for each in self._closings for step in steps if any(map(each.is_ended_by, step.actions))]
+    def _ended_by(self, steps: Steps) -> list[Hold]:
+        return [each for each in self._closings for step in steps if any(map(each.is_lifted_by, step.actions))]
 
-    def _holds_on(self, cause: Finding, closing: Closing) -> bool:
+    def _holds_on(self, cause: Finding, closing: Hold) -> bool:
         """Say whether `cause` lies on a shared file system, or in a change that has also reached the closed node."""
         return self._is_on_shared_volume(cause) or self._is_affected_by(closing, self._triggers_of(cause))
 
     def attributed(self, step: Step) -> Step:
         """Return `step`, saying who set the standby or ban that the step ends, and whether the service ran until then."""
-        closing = next((each for each in self._closings if any(map(each.is_ended_by, step.actions))), None)
-        if closing is None or not resumes(step) or len(step.actions) > 1 or is_vague(closing.time):
+        closing = next((each for each in self._closings if any(map(each.is_lifted_by, step.actions))), None)
+        if closing is None or not resumes(step) or len(step.actions) > 1 or is_vague(closing.begin):
             return step
         words = {
-            "node": closing.node if closing.is_node_known else None,
-            "resource": closing.banned,
+            "node": closing.node,
+            "resource": closing.resource,
             "user": closing.user,
-            "when": when_phrase(closing.time, time_formatter(self._data)),
+            "when": when_phrase(closing.begin, time_formatter(self._data)),
         }
-        if closing.banned:
-            request = Phrase("Unless {resource} must still stay off {node|its last node}, lift that ban.", **words)
+        if closing.resource:
+            request = Phrase("Unless {resource} must still stay off {node}, lift that ban.", **words)
             origin = Phrase("{user|Someone} set the ban {when}", **words)
         else:
             request = Phrase("Take {node} out of standby when it is ready.", **words)
@@ -107,9 +109,9 @@ class ClosedNodes:
             origin = Phrase("{origin}; until then, {service} ran there", origin=origin, service=service)
         return replace(step, sentence=Phrase("{request} {origin}:", request=request, origin=origin))
 
-    def _ended_good_run(self, closing: Closing) -> bool:
+    def _ended_good_run(self, closing: Hold) -> bool:
         """Say whether all of the service ran on the node until `closing`, with no recent failure on record."""
-        if closing.time.earliest_us is None or self._follows_fault(closing):
+        if closing.begin.earliest_us is None or self._follows_fault(closing):
             return False
         for name in self._resources:
             run = self._last_run(name, closing.node)
@@ -117,13 +119,13 @@ class ClosedNodes:
                 return False
         return not self._recent_failure_times(closing)
 
-    def _last_run(self, resource: str, node: str) -> Fact | None:
+    def _last_run(self, resource: str, node: str | None) -> Fact | None:
         runs = [run for run in facts_of_resource(self._data, resource, FactKind.RAN) if run.node == node]
         return runs[-1] if runs else None
 
-    def _recent_failure_times(self, closing: Closing) -> list[tuple[str, int]]:
+    def _recent_failure_times(self, closing: Hold) -> list[tuple[str, int]]:
         """Return the service's failures on the node that are on record, from shortly before `closing` on."""
-        since_us = (closing.time.earliest_us or closing.time.latest_us or 0) - CAUSE_TO_EFFECT
+        since_us = (closing.begin.earliest_us or closing.begin.latest_us or 0) - CAUSE_TO_EFFECT
         services = filter(None, (service_of(self._data, name) for name in self._resources))
         times = []
         for name in {*service.resources for service in services}:
@@ -132,7 +134,7 @@ class ClosedNodes:
                     times += [(name, microseconds(each.time)) for each in failure.operations if each.time]
         return [(name, time_us) for name, time_us in times if time_us >= since_us]
 
-    def _follows_fault(self, closing: Closing) -> bool:
+    def _follows_fault(self, closing: Hold) -> bool:
         """Say whether `closing` looks like a reaction to a fault of the node, so that reopening the node is risky.
 
         The time of the closing must be known well. Within `CAUSE_TO_EFFECT` before it, one of these must have happened
@@ -140,8 +142,8 @@ class ClosedNodes:
         - The service failed more than once, or failed and did not start there again. Only failures on record count.
         - The machine had a lasting fault, a disk error or a kernel bug.
         """
-        closed_us = closing.time.latest_us
-        if closed_us is None or is_vague(closing.time):
+        closed_us = closing.begin.latest_us
+        if closed_us is None or is_vague(closing.begin):
             return False
         failures = [(name, time_us) for name, time_us in self._recent_failure_times(closing) if time_us <= closed_us]
         if len(failures) > 1 or any(next_start(self._data, name, closing.node, us) is None for name, us in failures):
@@ -178,23 +180,23 @@ class ClosedNodes:
         volume = shared_volume_of(self._data, path)
         return bool(cause.claim.failures) and cause.basis.names_cause and volume not in (None, path.rstrip("/"))
 
-    def _has_changed_since_start(self, closing: Closing) -> bool:
+    def _has_changed_since_start(self, closing: Hold) -> bool:
         """Say whether a parameter has changed since `closing`, or the node has got the change that broke another."""
         if any(self._is_later_parameter(change, closing) for change in changes_of(self._data)):
             return True
         return any(self._is_affected_by(closing, self._triggers_of(cause)) for cause in self._causes)
 
-    def _is_later_parameter(self, change: Change, closing: Closing) -> bool:
+    def _is_later_parameter(self, change: Change, closing: Hold) -> bool:
         """Say whether `change` has set a parameter with which the service has not run on the node of `closing`."""
-        if change.time_us < (closing.time.latest_us or 0):
+        if change.time_us < (closing.begin.latest_us or 0):
             return False
         if change.kind == SETTING and change.name_text.startswith("params "):
             return change.subject in self._resources
         return any(
-            each.verb is Verb.SET_PARAMETER and each.resource in self._resources for each in requested_actions(change)
+            each.verb is Verb.SET_PARAMETER and each.resource in self._resources for each in actions_asked_by(change)
         )
 
-    def _is_affected_by(self, closing: Closing, triggers: Sequence[Change]) -> bool:
+    def _is_affected_by(self, closing: Hold, triggers: Sequence[Change]) -> bool:
         """Say whether `triggers`, the changes that broke the service elsewhere, also affect the node of `closing`.
 
         A parameter that was set after the closing does, as the CIB is shared. A change to a machine does if the same
@@ -213,10 +215,10 @@ class ClosedNodes:
         return [change_of(self._data, fact) for fact in facts if fact.kind is FactKind.CHANGED]
 
 
-def _lasted_until(run: Fact, closing: Closing) -> bool:
+def _lasted_until(run: Fact, closing: Hold) -> bool:
     """Say whether `run` had begun, and had not ended, at the time of `closing`."""
     ended_us = run.end and (run.end.earliest_us or run.end.latest_us)
-    earliest_us, latest_us = closing.time
+    earliest_us, latest_us = closing.begin
     if ended_us is None or earliest_us is None or latest_us is None:
         return False
     return run.span[0] <= latest_us and ended_us >= earliest_us - CLOCK_SKEW

@@ -23,18 +23,17 @@ from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import family_of
+from ha_report.incidents.holds.all_holds import failure_bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.reasons.reason import Reason, roots_of_reason
 from ha_report.placement.reasons.without_cib import obstacles_without_cib
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
-from ha_report.plan.closings import reasons_of_requested_bans
 from ha_report.plan.lasting_causes import (
     damaged_data_warnings,
     is_fault_of_other_nodes,
     is_given_up,
     needs_no_repair,
-    nodes_banned_by_failures,
     spares_node,
     was_restarted_in_place,
 )
@@ -71,10 +70,7 @@ class WayFinder:
             nodes = [node.name for node in start.nodes if not node.is_in_bundle]
             self._obstacles = {node: obstacles_on(start, resources, node) for node in nodes}
         else:
-            self._obstacles = {
-                node: reasons or list(reasons_of_requested_bans(data, resources, node))
-                for node, reasons in obstacles_without_cib(data, resources).items()
-            }
+            self._obstacles = obstacles_without_cib(data, resources)
         self._nearest = sorted(self._obstacles, key=lambda node: len(self._obstacles[node]))[:_MAX_NODES]
         self._closed = ClosedNodes(data, resources, causes, removals.findings)
 
@@ -277,8 +273,8 @@ class WayFinder:
     def _banned_nodes(self) -> set[str]:
         families_by_node: dict[str, set[str]] = {}
         for name in self._resources:
-            for node in nodes_banned_by_failures(self._data, name):
-                families_by_node.setdefault(node, set()).add(family_of(self._data, name))
+            for ban in failure_bans_of(self._data, name):
+                families_by_node.setdefault(str(ban.node), set()).add(family_of(self._data, name))
         families = {family_of(self._data, name) for name in self._resources}
         return {node for node, banned in families_by_node.items() if banned == families}
 

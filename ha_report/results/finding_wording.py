@@ -44,6 +44,7 @@ class Part(NamedTuple):
     needs_context: bool = False  # it makes sense only beside the finding's headline, steps and quoted lines
     is_details: bool = False  # the text that came with the cause, which may be true of any cluster
     restates_message: bool = False  # beside the headline and the program's own message, it adds nothing
+    states_hold: bool = False  # it says what keeps the resource off another node
     lacks_spare: bool = False  # it says that the resource has no node left to fail over to
     change: DatedChange | None = None  # what it states, if that is one
 

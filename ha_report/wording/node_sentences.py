@@ -88,6 +88,8 @@ def _describe_standby(slots: Slots) -> Phrase:
 def _describe_ongoing_standby(slots: Slots) -> Phrase:
     if slots.fact.mode_cause is ModeCause.ON_FAIL:
         return Phrase("on-fail=standby keeps {node} in standby until the failure is cleared", **slots.words)
+    if slots.fact.is_requested:
+        return Phrase("A command asked for the standby of {node}", **slots.words)
     if slots.since:
         return Phrase.counted(
             "{node} has been in standby {since}", "{node} have been in standby {since}", len(slots.nodes), **slots.words

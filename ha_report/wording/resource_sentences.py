@@ -220,6 +220,8 @@ def _describe_ban_end(slots: Slots) -> Phrase:
 
 def _describe_ongoing_ban(slots: Slots) -> Phrase:
     words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
+    if slots.fact.is_requested:
+        return Phrase("A command asked to ban {resources} from {node}", **words)
     what = Phrase.counted(
         "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
     )

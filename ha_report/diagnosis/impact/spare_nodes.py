@@ -37,7 +37,7 @@ def failover_limit_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
     yield from (Part(Aspect.MEANING, sentence, lacks_spare=True) for sentence in no_spare_warning(data, failure))
     if blocking := obstacles(data).get(failure.resource):
         for reason in why_no_failover(blocking):
-            yield Part(Aspect.MEANING, reason.text + ".", quotes(data, blocking.sources([reason])))
+            yield Part(Aspect.MEANING, reason.text + ".", quotes(data, blocking.sources([reason])), states_hold=True)
 
 
 def no_spare_warning(data: ClusterData, failure: Failure) -> Iterator[str]:

@@ -15,7 +15,7 @@ from ha_report.cluster.model.transcript import ShownStatus
 from ha_report.history.settings.constraints import keys_of_constraint
 from ha_report.history.settings.failures import key_of_count
 from ha_report.history.settings.folds import was_on
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Certainty, Kind, Position, SettingKey
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Certainty, Kind, Position, Setting, SettingKey
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
 from ha_report.history.settings.open_requests import may_have_left_on_fail_standby, may_have_started
 from ha_report.history.settings.order import placed_statuses, position_in_session
@@ -42,7 +42,7 @@ def _state_of(data: ClusterData, node: NodeState) -> str | None:
     kinds = Kind.STANDBY, Kind.MAINTENANCE
     settings = {kind.value: settings_of(data).setting(SettingKey(kind, node=node.name)) for kind in kinds}
     has_record = any(setting.last for setting in settings.values())
-    mode = next((name for name, setting in settings.items() if setting.value), None)
+    mode = next((name for name, setting in settings.items() if _is_surely_on(setting)), None)
     if node.name in nodes_being_started(data):
         return mode
     if node.is_on_fail_standby or not has_record:
@@ -52,6 +52,10 @@ def _state_of(data: ClusterData, node: NodeState) -> str | None:
     if node.lowercase_state.startswith("offline ("):
         return f"offline ({mode})" if mode else "offline"
     return node.state
+
+
+def _is_surely_on(setting: Setting) -> bool:
+    return bool(setting.value) and not (setting.last and setting.last.is_from_sudo)
 
 
 def after_clean_ups(data: ClusterData) -> list[NodeState]:

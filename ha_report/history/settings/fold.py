@@ -72,6 +72,8 @@ class Fold:
             self._open_keys[key.resource][key] = None
         if after.value != before.value:
             self._note_switch(before, after, record)
+        elif after.value and after.certainty is Certainty.SHOWN and before.certainty is Certainty.REQUESTED:
+            self.periods[key][-1] = self.periods[key][-1]._replace(is_requested=False)
 
     def _note_switch(self, before: Setting, after: Setting, record: SettingRecord) -> None:
         """Update the periods of a setting whose value `record` has changed from `before` to `after`.
@@ -97,7 +99,7 @@ class Fold:
         if after.value and periods and (was_in_vain or was_interrupted):  # the last period goes on after all
             periods[-1] = periods[-1]._replace(end=None, ended_at=None, sources=periods[-1].sources[:1] or sources)
         elif after.value:
-            periods.append(Period(after.since, None, sources, record))
+            periods.append(Period(after.since, None, sources, record, is_requested=record.is_from_sudo))
         elif before.value and was_in_vain:  # it was never on
             periods.pop()
         elif before.value or was_interrupted:

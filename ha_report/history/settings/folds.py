@@ -17,6 +17,7 @@ from ha_report.history.settings import from_configuration, from_logs, from_statu
 from ha_report.history.settings.constraints import constraint_records
 from ha_report.history.settings.fold import Fold
 from ha_report.history.settings.from_commands import requests_of
+from ha_report.history.settings.from_sudo import sudo_records
 from ha_report.history.settings.model import (
     CLUSTER_MAINTENANCE,
     UNMANAGED_BY_DEFAULT,
@@ -40,6 +41,8 @@ def fold_of(data: ClusterData, kind: Kind) -> Fold:
         # Pacemaker 2 still converts the property in a CIB of an older schema, but its own schemas refuse it.
         return Fold(reported)
     records = [*requests_of(data, kind), *reported]
+    if kind in (Kind.STANDBY, Kind.BAN):
+        records += (record for record in sudo_records(data) if record.key.kind is kind)
     if kind in (Kind.STANDBY, Kind.MAINTENANCE, Kind.DISABLED):
         records += from_logs.signs_in_starts(data, {record.key for record in records if record.value})
     fold = Fold(records)

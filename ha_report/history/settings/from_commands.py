@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.configuration import Constraint
-from ha_report.cluster.model.core import PROMOTED, Snapshot, base_name
+from ha_report.cluster.model.core import PROMOTED, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
 from ha_report.common.times import microseconds
 from ha_report.history.settings.clean_ups import keys_erased_with_history, keys_spared_by
@@ -81,14 +81,14 @@ def _requests(
         record = request._replace(position=position, time=time, source=command.source, command=command)
         record = record._replace(spared=record.spared | spared)
         if record.value and record.key.kind in CONSTRAINT_KINDS:
-            record = record._replace(constraint=_constraint(record, action, command))
+            record = record._replace(constraint=requested_constraint(record, action, command.source))
         yield record
 
 
-def _constraint(record: SettingRecord, action: Action, command: TypedCommand) -> Constraint:
-    """Return the constraint that `command` creates by `action`, in the crm shell's syntax."""
+def requested_constraint(record: SettingRecord, action: Action, source: Source) -> Constraint:
+    """Return the constraint that the command at `source` creates by `action`, in the crm shell's syntax."""
     kind, resource, node, name = record.key
     role = "role=Promoted " if action.name == "Promoted" else ""
     score, short_score = ("-INFINITY", "-inf") if kind is Kind.BAN else ("INFINITY", "inf")
     text = f"location {name} {resource} {role}{short_score}: {node}"
-    return Constraint(name or None, "location", score, text, (str(resource),), node or None, command.source, not node)
+    return Constraint(name or None, "location", score, text, (str(resource),), node or None, source, not node)

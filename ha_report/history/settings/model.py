@@ -106,6 +106,11 @@ class SettingRecord(NamedTuple):
     constraint: Constraint | None = None
     ban_cause: BanCause | None = None
 
+    @property
+    def is_from_sudo(self) -> bool:
+        """Whether it is a command in sudo's log, which unlike a pasted one may have failed without a trace."""
+        return self.origin is Origin.REQUEST and self.command is None and self.source is not None
+
 
 class Certainty(Enum):
     """How well the value of a setting is known."""
@@ -148,3 +153,4 @@ class Period(NamedTuple):
     first: SettingRecord  # that turned it on; if nothing shows the beginning, the one that turned it off
     ended_at: Position | None = None
     is_begin_inferred: bool = False  # no record bounds its beginning from below, only what the cluster did before
+    is_requested: bool = False  # only a command in sudo's log tells of it

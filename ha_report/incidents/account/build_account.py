@@ -38,8 +38,8 @@ from ha_report.incidents.account.recovery import recovery_of, response_of
 from ha_report.incidents.account.trouble_links import stop_link, trouble_links
 from ha_report.incidents.course import with_trigger
 from ha_report.incidents.course_model import RecoveryCourse
+from ha_report.incidents.holds.changes_behind import change_at
 from ha_report.incidents.model import Incident
-from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, statement_of

@@ -128,6 +128,11 @@ def _is_explanatory(finding: Finding) -> bool:
     return finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
 
 
+def is_harmless_hold(finding: Finding) -> bool:
+    """Say whether `finding` only notes a setting, such as a standby or a ban, that keeps nothing down."""
+    return finding.severity == "notice" and finding.claim.topic is Topic.HELD_BACK and not finding.claim.outages
+
+
 class _Weakness(NamedTuple):
     """The sort key of explanations: the lowest is the best, and an earlier field counts for more."""
 
@@ -163,7 +168,8 @@ def fault_finding(data: ClusterData, incident: Incident, findings: Sequence[Find
     The best has the lowest `_weakness`.  Among equals, one that involves the loss of a node wins, and then the
     earliest.
     """
-    candidates = [each for each in explanatory_findings(findings) if is_about_fault(data, incident, each)]
+    explanatory = (each for each in explanatory_findings(findings) if not is_harmless_hold(each))
+    candidates = [each for each in explanatory if is_about_fault(data, incident, each)]
     if not candidates:
         return None
     best = _weakness(candidates[0])

@@ -2,22 +2,21 @@
 
 Each such reason is a *hindrance*. It is a state that had already taken a spare node away, a maintenance that kept the
 cluster from reacting, or a second failure during the recovery.  The *main service* is the one with the incident's main
-outage. "Typed" means known only from a command in sudo's log.
+outage.
 """
 
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_and_parent_names
-from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.nodes.fence_devices import candidate_devices
-from ha_report.cluster.time_tolerances import QUICK_RECOVERY, ROUNDING, SETTLED, SLOW_COMMAND
+from ha_report.cluster.time_tolerances import QUICK_RECOVERY, ROUNDING, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
 from ha_report.common.translation import Phrase, values_in
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import OUTAGES
-from ha_report.facts.model import Fact, FactKind, ids_of, order_of
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.changes.last_edits import edits_in_statuses
 from ha_report.history.coverage.sources import coverage_of
@@ -28,11 +27,13 @@ from ha_report.incidents.account.circumstances import DatedStatement, Hindrance,
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.model import IncidentAccount, LinkRole
 from ha_report.incidents.account.responses import run_after
-from ha_report.incidents.account.typed_releases import TypedRelease, last_standby_command, typed_release
+from ha_report.incidents.holds.all_holds import HOLDING_FACTS, hold_of
+from ha_report.incidents.holds.changes_behind import change_at, change_that_began
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident, ServiceOutage
-from ha_report.incidents.nowhere_to_run import change_at, obstacles_during
+from ha_report.incidents.nowhere_to_run import obstacles_during
 from ha_report.incidents.outage_phases import maintenance_before, noticed_trouble
-from ha_report.incidents.typed_requests import bans_resource, moves_off, node_put_in_standby
+from ha_report.incidents.typed_requests import bans_resource, node_put_in_standby
 from ha_report.results.claim import Topic
 
 _MAX_STATES = 2  # that a title has room for
@@ -45,8 +46,7 @@ def hindrances_of(
     """Return what kept the main service of `incident` from recovering by itself, as `account` records it.
 
     Only maintenance counts if the cluster recovered unaided, or if a start failed after a change (`follows_change`), as
-    it would probably have failed on a spare, too.  Otherwise the states come from the first source that has any: the
-    facts, the command that ended the outage, the standbys in sudo's log, or the scheduler's reasons.
+    it would probably have failed on a spare, too.  Otherwise the holds count, or else the scheduler's reasons.
     """
     outage, fault = incident.main_outage, account.fault.finding
     if outage is None:
@@ -58,24 +58,17 @@ def hindrances_of(
     recovered_unaided = account.recovery and not account.recovery.is_by_hand
     if failed_after_change or recovered_unaided:
         return maintenance
-    states = [_state_hindrance(data, fact, outage) for fact in _earlier_states(data, incident, outage, account)]
-    if not states and (release := typed_release(data, incident)):
-        states = list(_typed_hindrances(release, outage))
-    states = states or _typed_standbys(data, incident, outage)
+    states = [_hold_hindrance(data, hold, outage) for hold in _earlier_holds(data, incident, outage, account)]
     states = states or list(_scheduler_hindrances(data, incident, outage, account))
     return *states[:_MAX_STATES], *maintenance, *_second_failures(data, account)
 
 
-def _obstacles(data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount) -> list[Fact]:
+def _obstacles(data: ClusterData, outage: ServiceOutage, account: IncidentAccount) -> list[Fact]:
     """Return what left `outage` no node during its longest wait, or else at the end of the files."""
     if account.course.obstacles:
         return [fact_with_id(data, fact_id) for fact_id in account.course.obstacle_facts]
-    node, end_us = outage.facts[0].node, data.window_us[1]
-    # A standby or ban that only sudo's log shows is no fact, but it closes the node just the same.
-    closed = [str(node)] if incident.request and moves_off(data, incident.request, node) else []
-    if outage.end is None and end_us:
-        return obstacles_during(data, outage, (end_us, end_us), closed)
-    return obstacles_during(data, outage, outage.span, closed) if closed else []
+    end_us = data.window_us[1]
+    return obstacles_during(data, outage, (end_us, end_us)) if outage.end is None and end_us else []
 
 
 def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAccount) -> str | None:
@@ -86,7 +79,7 @@ def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAcco
     node = outage.facts[0].node
     if node is None:
         return None
-    for fact in (*_obstacles(data, incident, outage, account), *filter(None, [incident.request])):
+    for fact in (*_obstacles(data, outage, account), *filter(None, [incident.request])):
         is_there = fact.node == node
         if is_there and fact.onset is Onset.REQUEST:
             return Phrase("the cluster was stopped on {node}", node=node)
@@ -99,9 +92,9 @@ def planned_stop_of(data: ClusterData, incident: Incident, account: IncidentAcco
     return None
 
 
-def _earlier_states(
+def _earlier_holds(
     data: ClusterData, incident: Incident, outage: ServiceOutage, account: IncidentAccount
-) -> list[Fact]:
+) -> list[Hold]:
     """Return the bans, standbys and absences that had already taken away the spares when `outage` began.
 
     If the service later came up on one of these nodes, only the states of that node are returned.  If it did not, all
@@ -109,16 +102,16 @@ def _earlier_states(
     """
     begin_us = outage.begin.time_us or END_OF_TIME
     spares = []
-    for fact in _obstacles(data, incident, outage, account):
+    for fact in _obstacles(data, outage, account):
         is_of_spare = fact.node not in (None, outage.facts[0].node)
-        is_state = fact.kind in (FactKind.BANNED, FactKind.STANDBY, FactKind.ABSENT)
+        is_state = fact.kind in HOLDING_FACTS
         is_older = fact.begin.earliest_us is None or order_of(fact) < begin_us - SLOW_COMMAND
         # The spare was already closed, as by a forgotten standby, and not by this incident's own failures.
         was_already_closed = is_of_spare and is_state and is_older and not _is_effect(fact, incident)
         if was_already_closed and not _may_have_begun_later(data, fact, incident):
-            spares.append(fact)
+            spares.append(hold_of(data, fact))
     arrival = run_after(data, outage.facts[-1])
-    released = [fact for fact in spares if arrival and fact.node == arrival.node]
+    released = [hold for hold in spares if arrival and hold.node == arrival.node]
     if _began_with_start(incident):
         return released
     return released or spares
@@ -145,36 +138,28 @@ def _is_effect(state: Fact, incident: Incident) -> bool:
     return any(trouble.id in (state.id, state.follows) for trouble in incident.troubles)
 
 
-def _state_hindrance(data: ClusterData, state: Fact, outage: ServiceOutage) -> Hindrance:
-    """Return the hindrance for `state`, a standby, absence or ban that kept the service of `outage` off a spare."""
-    if state.kind is FactKind.STANDBY:
-        kind = HindranceKind.STANDBY
-    elif state.kind is FactKind.ABSENT:
-        kind = HindranceKind.ABSENCE
-    elif state.ban_cause is not BanCause.CONSTRAINT:
-        kind = HindranceKind.OLD_FAILURE
-    elif (state.constraint or "").startswith(MANUAL_BAN_PREFIXES):
-        kind = HindranceKind.BAN
-    else:
-        kind = HindranceKind.CONSTRAINT
-    clause = _state_clause(kind, outage.service, state.node, state.constraint)
-    if kind is HindranceKind.STANDBY and order_of(state) > (outage.begin.time_us or 0):  # only a later status shows it
-        clause = Phrase("{node} was in standby", node=state.node)
+def _hold_hindrance(data: ClusterData, hold: Hold, outage: ServiceOutage) -> Hindrance:
+    """Return the hindrance for `hold`, which kept the service of `outage` off a spare."""
+    state, words = hold.fact, {"service": outage.service, "node": hold.node}
+    match hold.kind:
+        case HoldKind.STANDBY:
+            kind, clause = HindranceKind.STANDBY, Phrase("{node} was still in standby", node=hold.node)
+            if state.time_us and state.time_us > (outage.begin.time_us or 0):  # only a later status shows it
+                clause = Phrase("{node} was in standby", node=hold.node)
+        case HoldKind.AWAY:
+            kind, clause = HindranceKind.ABSENCE, Phrase("{node} was still out of the cluster", node=hold.node)
+        case HoldKind.FAILURES:
+            kind = HindranceKind.OLD_FAILURE
+            clause = Phrase("an earlier failure that had not been cleaned up kept {service} off {node}", **words)
+        case HoldKind.MANUAL_BAN:
+            kind, clause = HindranceKind.BAN, Phrase("a leftover ban kept {service} off {node}", **words)
+        case HoldKind.CONFIGURED_BAN:
+            kind = HindranceKind.CONSTRAINT
+            clause = Phrase(
+                "the constraint {constraint|} kept {service} off {node}", constraint=state.constraint, **words
+            )
     end_us = state.end.latest_us if state.end else None
     return Hindrance(kind, clause, (state.id,), _origin_of(data, state), state.lasts, end_us)
-
-
-def _state_clause(kind: HindranceKind, service: str, node: str | None, constraint: str | None) -> str:
-    if kind is HindranceKind.STANDBY:
-        return Phrase("{node} was still in standby", node=node)
-    if kind is HindranceKind.ABSENCE:
-        return Phrase("{node} was still out of the cluster", node=node)
-    words = {"service": service, "node": node}
-    if kind is HindranceKind.OLD_FAILURE:
-        return Phrase("an earlier failure that had not been cleaned up kept {service} off {node}", **words)
-    if kind is HindranceKind.BAN:
-        return Phrase("a leftover ban kept {service} off {node}", **words)
-    return Phrase("the constraint {constraint|} kept {service} off {node}", constraint=constraint, **words)
 
 
 def _origin_of(data: ClusterData, state: Fact) -> DatedStatement | None:
@@ -185,46 +170,8 @@ def _origin_of(data: ClusterData, state: Fact) -> DatedStatement | None:
         origin = fact_with_id(data, state.follows)
     else:
         # If the files show neither a command nor a change behind the state, its own beginning has to do.
-        origin = leaving_command(data, state) or change_at(data, state.time_us, state.constraint) or state
+        origin = leaving_command(data, state) or change_that_began(data, state) or state
     return dated(origin)
-
-
-def _typed_hindrances(release: TypedRelease, outage: ServiceOutage) -> Iterator[Hindrance]:
-    """Yield the standby or ban that `release` ended, unless that is what had taken the service off its node."""
-    if release.node == outage.facts[0].node:
-        return
-    if release.origin and order_of(release.origin) >= (outage.begin.time_us or 0) - SLOW_COMMAND:
-        return
-    clause = _state_clause(release.kind, outage.service, release.node, release.constraint)
-    origin = dated(release.origin) if release.origin else None
-    yield Hindrance(
-        release.kind, clause, ids_of(release.origin or release.command), origin, end_us=release.command.time_us
-    )
-
-
-def _typed_standbys(data: ClusterData, incident: Incident, outage: ServiceOutage) -> list[Hindrance]:
-    """Return a hindrance for each spare's standby in sudo's log, if these explain why `outage` found no node.
-
-    That needs a standby command for every other node from before the outage, and no sign that a resource ran or failed
-    on such a node afterwards.  Nothing is returned for an outage shorter than SETTLED, or if `incident` began with a
-    failed start.
-    """
-    node, begin_us = outage.facts[0].node, outage.begin.latest_us
-    if node is None or begin_us is None:
-        return []
-    if (outage.elapsed.earliest_us or 0) < SETTLED or _began_with_start(incident):
-        return []
-    hindrances = []
-    for spare in sorted(set(known_nodes(data)) - {node}):
-        command = last_standby_command(data, spare, begin_us - SLOW_COMMAND)
-        if command is None:
-            return []
-        idle = order_of(command) + SETTLED, outage.span[1]
-        if any(fact.node == spare for fact in facts_during(data, idle, FactKind.RAN, FactKind.FAILED)):
-            return []
-        clause = _state_clause(HindranceKind.STANDBY, outage.service, spare, None)
-        hindrances.append(Hindrance(HindranceKind.STANDBY, clause, (command.id,), dated(command)))
-    return hindrances
 
 
 def _began_with_start(incident: Incident) -> bool:

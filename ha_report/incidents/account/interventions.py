@@ -36,10 +36,9 @@ from ha_report.incidents.account.commands import (
 )
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of
 from ha_report.incidents.account.repairing_changes import edits_after_recovery, repairing_changes, with_commands_before
-from ha_report.incidents.account.typed_releases import typed_release
 from ha_report.incidents.course_model import RecoveryCourse
+from ha_report.incidents.holds.changes_behind import change_that_began
 from ha_report.incidents.model import Incident, first_of_kind, of_kind
-from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start, group_similar, statement_of
 
@@ -169,8 +168,8 @@ def _request_link(data: ClusterData, incident: Incident, request: Fact) -> Accou
     if failed_while_leaving:
         statement = statement_of(Phrase("{node} began to leave the cluster", node=request.node), [request])
         return link_of(LinkRole.TRIGGER, Bounds(None, begin_us), statement, [request])
-    change = change_at(data, request.time_us) or request
-    return link_of(LinkRole.TRIGGER, request.begin, describe_start([change], None), [request])
+    change = change_that_began(data, request) or request
+    return link_of(LinkRole.TRIGGER, change.begin, describe_start([change], None), [request])
 
 
 def repair_links(
@@ -181,8 +180,6 @@ def repair_links(
     main = incident.main_outage
     if ending:
         yield from _ending_links(data, ending)
-    elif release := typed_release(data, incident):
-        yield _action_link(data, LinkRole.REPAIR, [release.command])._replace(is_decisive=True)
     recovered_us = main.end.latest_us if main and main.end else None
     if course.obstacles and recovered_us:
         changes = repairing_changes(data, incident, findings, recovered_us)

@@ -17,8 +17,8 @@ from ha_report.incidents.account.circumstances import Circumstances, HindranceKi
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
 from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.holds.changes_behind import change_at
 from ha_report.incidents.model import Incident
-from ha_report.incidents.nowhere_to_run import change_at
 from ha_report.incidents.service_labels import service_labels
 from ha_report.results.finding import Finding
 from ha_report.views.postmortem.downtimes import Downtime, downtimes_of, unnoticed_downtime

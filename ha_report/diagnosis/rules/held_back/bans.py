@@ -54,13 +54,14 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.model import ids_of
 from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots
-from ha_report.incidents.nowhere_to_run import change_at
+from ha_report.incidents.client_services import has_configuration
+from ha_report.incidents.holds.all_holds import bans_of, lasting_holds
+from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -115,7 +116,7 @@ def finding_on_obstacles(data: ClusterData, names: list[str], blocking: Obstacle
         sources.append(property_source(data, "node-health-strategy"))
         if not properties_of(data):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), LIKELY
-    if _rests_on_assumed_score(data, blocking):
+    if _rests_on_assumed_score(data, blocking) or _rests_on_request(data, blocking):
         confidence = LIKELY
     finding = not_started_finding(
         data,
@@ -142,6 +143,12 @@ def _rests_on_assumed_score(data: ClusterData, blocking: Obstacles) -> bool:
     """Say whether one of the bans may be a mere preference."""
     assumed = {row.source for row in constraints(data, "location") if row.is_score_assumed}
     return any((root.file, root.line) in assumed for root in blocking.roots)
+
+
+def _rests_on_request(data: ClusterData, blocking: Obstacles) -> bool:
+    """Say whether one of the bans is known only from a command, which may have failed."""
+    requested = {*hold.proof for hold in lasting_holds(data) if not hold.is_certain}
+    return any((root.file, root.line) in requested for root in blocking.roots)
 
 
 def _reasons_clause(data: ClusterData, blocking: Obstacles) -> str:
@@ -177,22 +184,28 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
-        bans = [ban for ban in present_state(data).facts_of_resource(name, FactKind.BANNED) if ban.constraint]
-        trouble = trouble_of_refusal(data, [name], context=ids_of(*bans))
-        title = _ban_by_user(data, name, bans) or Phrase(
+        bans = [ban for ban in bans_of(data, name) if ban.is_constraint]
+        stated = ids_of(*(ban.fact for ban in bans))
+        trouble = trouble_of_refusal(data, [name], context=stated)
+        by_user = _ban_by_user(data, name, bans)
+        proof = [*ban.proof for ban in bans] if by_user else [constraint.source for constraint in move_constraints]
+        title = by_user or Phrase(
             "{name} {what}, because of constraints that an earlier move or ban left behind",
             name=name,
             what=listed(clauses),
         )
-        offer = state_cause(title, CERTAIN, _effect_sentence(name, move_constraints, is_banned=bool(banned_from)))
+        confidence = CERTAIN if all(ban.is_certain for ban in bans) else LIKELY
+        offer = state_cause(title, confidence, _effect_sentence(name, move_constraints, is_banned=bool(banned_from)))
+        # Without a configuration, there may be other bans, which somebody still needs.
+        is_only_known_ban = len(bans) == len(move_constraints) == 1 and not has_configuration(data)
         removal = Step.run(
             Phrase("Remove the constraint that the move of {name} left behind, unless you still need it:", name=name),
-            clear_bans(data, name),
+            clear_bans(data, name, bans[0].node if is_only_known_ban else None),
         )
         draft = Finding(
             severity="warning" if bans_current_node else "notice",
-            claim=Claim(stated=ids_of(*bans), scope=ClaimScope(is_mere_preference=not banned_from)),
-            evidence=quotes(data, [constraint.source for constraint in move_constraints]),
+            claim=Claim(stated=stated, scope=ClaimScope(is_mere_preference=not banned_from)),
+            evidence=quotes(data, proof),
             steps=(replace(removal, only_tidies=not banned_from),),
             checks=(Step.run(Phrase("The constraint must no longer be listed:"), constraints_of(data, name)),),
         )
@@ -230,14 +243,11 @@ def _move_constraints_by_resource(data: ClusterData, explained: set[str | None])
     return leftovers
 
 
-def _ban_by_user(data: ClusterData, name: str, bans: Sequence[Fact]) -> Phrase | None:
+def _ban_by_user(data: ClusterData, name: str, bans: Sequence[Hold]) -> Phrase | None:
     """Return who banned a resource that is now down, if one user made all its bans."""
     if present_state(data).unintended_outages.isdisjoint(primitives_in(data, name)):
         return None
-    users = set()
-    for ban in bans:
-        change = change_at(data, ban.time_us, ban.constraint)
-        users.add(change_of(data, change).user if change else None)
+    users = {ban.user for ban in bans}
     if len(users) != 1 or None in users:
         return None
     nodes = listed(dict.fromkeys(str(ban.node) for ban in bans))
@@ -273,7 +283,7 @@ def failure_ban_findings(data: ClusterData) -> Iterator[Finding]:
     explained = failed | {holder.id for name in failed for holder in parents_of(data, name)}
     if not events_of(data, "banned-by-failures"):
         return
-    for ban in present_state(data).facts(FactKind.BANNED):
+    for ban in (hold.fact for hold in lasting_holds(data) if hold.kind is HoldKind.FAILURES):
         name = ban.resource
         if name is None or ban.ban_cause is not BanCause.FAILURES:
             continue

@@ -44,6 +44,8 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, is_quo
 from ha_report.history.operations.folded_failures import failures, failures_of_resource
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import outside_cluster
+from ha_report.incidents.holds.all_holds import bans_of, holds_on_node
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import status_line_of
@@ -185,7 +187,7 @@ def _may_ignore_quorum(data: ClusterData, down: Sequence[str]) -> bool:
         return False
     online = {node for node in known_nodes(data) if is_node_up(data, node)}
     for name in down:
-        banned = {ban.node for ban in present_state(data).facts_of_resource(name, FactKind.BANNED)}
+        banned = {ban.node for ban in bans_of(data, name)}
         banned |= {failure.node for failure in failures_of_resource(data, name) if failure.operation == "start"}
         is_banned_everywhere = None in banned  # a ban without a node
         if online and (online <= banned or is_banned_everywhere):
@@ -278,14 +280,14 @@ def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
         node=standby[0],
     )
     stated = (
-        *_lasting_ids(data, FactKind.STANDBY, standby),
-        *_lasting_ids(data, FactKind.ABSENT, offline_nodes),
+        *_lasting_ids(data, HoldKind.STANDBY, standby),
+        *_lasting_ids(data, HoldKind.AWAY, offline_nodes),
     )
     yield finding._replace(claim=finding.claim._replace(nodes=tuple(outside), stated=stated))
 
 
-def _lasting_ids(data: ClusterData, kind: FactKind, nodes: Sequence[str]) -> list[str]:
-    return [fact.id for fact in present_state(data).facts_of_nodes(nodes, kind)]
+def _lasting_ids(data: ClusterData, kind: HoldKind, nodes: Sequence[str]) -> list[str]:
+    return [hold.fact.id for node in nodes for hold in holds_on_node(data, node) if hold.kind is kind]
 
 
 def stop_all_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:

@@ -70,7 +70,6 @@ from ha_report.diagnosis.rules.held_back.unexplained_outages import stop_by_edit
 from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
-from ha_report.facts.model import FactKind
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.history.conflicting_memberships import lacks_quorum_by_split
 from ha_report.history.last_state import has_stopped_cluster, is_node_up
@@ -84,6 +83,7 @@ from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import end_of_failures
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.history.waiting_resources import blocking_roots, waiting_for_disabled
+from ha_report.incidents.holds.all_holds import bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.logs.reader.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
@@ -204,7 +204,7 @@ def _fences_last_node(data: ClusterData, name: str) -> bool:
     is_one_node_left = len(online) == 1 and len(data.nodes) > 1
     if not is_one_node_left or name not in present.fence_devices_down or len(fence_devices(data)) <= 1:
         return False
-    banned_from = [ban.node for ban in present.facts_of_resource(name, FactKind.BANNED) if ban.constraint]
+    banned_from = [ban.node for ban in bans_of(data, name) if ban.is_constraint]
     return banned_from == online
 
 

@@ -25,6 +25,8 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.unwatched_stops import lasting_unwatched_stops
 from ha_report.history.settings.model import UNMANAGED_BY_DEFAULT, Kind, SettingKey
+from ha_report.incidents.holds.all_holds import holds_on_node
+from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.reader.status_lines import status_line_of
@@ -43,7 +45,7 @@ def standby_findings(data: ClusterData) -> Iterator[Finding]:
 
 
 def _standby_finding(data: ClusterData, node: str, *, by_failure: bool) -> Finding:
-    facts = present_state(data).facts_of_nodes([node], FactKind.STANDBY)
+    facts = [hold.fact for hold in holds_on_node(data, node) if hold.kind is HoldKind.STANDBY]
     statement = describe_state(facts) if facts else None
     state = statement.text if statement else standby_clause(data, [node])
     sources = statement.sources if statement else ()

@@ -20,6 +20,7 @@ from ha_report.history.changes.last_edits import edits_in_statuses
 from ha_report.history.pending_operations import pending_operations
 from ha_report.history.waiting_resources import blocking_roots
 from ha_report.incidents.client_services import service_of
+from ha_report.incidents.holds.all_holds import lasting_holds
 from ha_report.incidents.planned_work import request_before
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import LIKELY
@@ -102,9 +103,7 @@ def _has_known_obstacle(data: ClusterData, resource: str, node: str) -> bool:
     present = present_state(data)
     if present.facts(FactKind.NO_QUORUM, FactKind.MAINTENANCE) or present.facts_of_resource(resource, FactKind.HELD):
         return True
-    if present.facts_of_nodes([node], FactKind.STANDBY, FactKind.ABSENT):
-        return True
-    return any(ban.node in (node, None) for ban in present.facts(FactKind.BANNED))
+    return any(hold.node in (node, None) for hold in lasting_holds(data))
 
 
 def _stopped_by_edit_finding(data: ClusterData, edit: Change, node: str, stops: Sequence[Fact]) -> Finding:
