@@ -96,12 +96,13 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
 def plan_request(data: ClusterData, choice: Choice, causes: Causes, findings: Sequence[Finding]) -> PlanRequest:
     """Return the planner's input for `choice`.  `findings` cover all incidents."""
     subject, incident = choice.subject, choice.subject.incident
+    own_numbers = {finding.number for finding in subject.findings}
     return PlanRequest(
         data=data,
         account=account_of(data, incident, subject.findings, course_of(data, incident)) if incident else None,
         own=_findings_with_steps(causes, subject),
         others=causes.other_troubles,
-        findings=findings,
+        findings=[each for each in findings if each.is_current or each.number in own_numbers],
         only=subject.down_resources if choice.is_chosen else None,
         warnings=data_at_risk.warnings_for(data, incident) if replicated_resources(data) else [],
     )

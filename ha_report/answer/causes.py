@@ -310,16 +310,16 @@ def _repeats_shown_proof(finding: Finding, shown: set[Evidence]) -> bool:
 def _main_causes(data: ClusterData, subject: Subject) -> list[Finding]:
     """Return the findings that stand for `subject` when the answer is about another subject.
 
-    Of the subject's fault and related troubles, only those that are not over count. All that keep a service down are
+    Of the subject's fault and related troubles, only the current ones count. All that keep a service down are
     returned, the present obstacle first. If none does, only the first is returned.
     """
     fault = finding_on_fault(data, subject)
     findings = [fault] if fault else []
     findings += [related.finding for related in related_troubles_of(data, subject, fault)]
-    unresolved = [finding for finding in findings if finding.claim.over_us is None]
-    with_outages = [finding for finding in unresolved if finding.claim.outages]
+    current = [finding for finding in findings if finding.is_current]
+    with_outages = [finding for finding in current if finding.claim.outages]
     if not with_outages:
-        return unresolved[:1]
+        return current[:1]
     obstacle = present_obstacle(data, Choice(subject))
     with_outages.sort(key=lambda finding: finding is not obstacle)  # the obstacle first
     return with_outages

@@ -5,25 +5,25 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.time_tolerances import RECENT_PAST
-from ha_report.facts.model import Fact
-from ha_report.facts.of_failures import failed_facts
-from ha_report.history.operations.folded_failures import failures_of_resource
-from ha_report.history.remaining_effects import is_cleaned_up, is_unattended
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.specifics import FailureMode, Operation
+from ha_report.incidents.failure_records import failure_record, failure_records
 from ha_report.knowledge.actions import Verb
 from ha_report.results.step import Step
 
 
 def failures_with_steps(data: ClusterData, steps: Iterable[Step]) -> list[Fact]:
     """Return the failures that `steps` clean up: on each node, the latest of each operation."""
-    latest: dict[tuple[str, str | None, str], Fact] = {}
+    latest: dict[tuple[str, str | None, Operation | None], Fact] = {}
     for step in steps:
         for action in step.actions:
             if action.verb is not Verb.CLEAR_FAILURES or action.resource is None:
                 continue
             for resource in primitives_in(data, action.resource):
-                for failure in failures_of_resource(data, resource):
-                    if action.node in (None, failure.node) and not is_cleaned_up(data, failure):
-                        latest[resource, failure.node, failure.operation] = failed_facts(data)[failure]
+                for record in failure_records(data, resource, action.node):
+                    if record.is_on_record and record.is_current:
+                        latest[resource, record.fact.node, record.fact.operation] = record.fact
     return list(latest.values())
 
 
@@ -35,11 +35,11 @@ def recent_failures_on_record(data: ClusterData) -> list[Fact]:
     """
     since_us = (data.window_us[1] or 0) - RECENT_PAST
     facts = []
-    for failure, fact in failed_facts(data).items():
-        is_harmless = failure.is_probe or not failure.has_result
+    for fact in facts_of(data, FactKind.FAILED):
+        is_harmless = fact.operation is Operation.PROBE or fact.failure_mode is FailureMode.REPORTED
         if is_harmless or fact.span[1] < since_us:
             continue
         is_asked_for = fact.time_us is None or data.asked.meets(*fact.span)
-        if is_asked_for and is_unattended(data, failure):
+        if is_asked_for and (record := failure_record(data, fact.id)) and record.is_unattended:
             facts.append(fact)
     return facts

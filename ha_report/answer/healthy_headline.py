@@ -15,13 +15,11 @@ from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.coverage.collected_period import covered_period
-from ha_report.history.periods import history_of
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.settings.open_requests import may_have_started
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.end_record import end_record
 from ha_report.incidents.present_state import present_state
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
@@ -167,17 +165,21 @@ def _reminder(data: ClusterData, held: Sequence[Finding], state: ServiceState) -
         if finding.node in state.members.standby:
             return finding
     for finding in held:
-        if finding.resource and not history_of(data).disabled_or_removed(finding.resource):
+        if finding.resource and not _is_disabled(data, finding.resource):
             return finding
     return None
 
 
+def _is_disabled(data: ClusterData, resource: str) -> bool:
+    return any(hold.is_intended for hold in present_state(data).facts_of_resource(resource, FactKind.HELD))
+
+
 def _session_sentence(data: ClusterData) -> str:
     """Return the headline of a pasted session that ends without a problem."""
-    if may_have_started(data):
+    if released := end_record(data).released:
         return Phrase(
             "Nothing that the paste shows keeps {resources} stopped any longer",
-            resources=listed(sorted(may_have_started(data)), 3),
+            resources=listed(released, 3),
         )
     if any(link.role is LinkRole.FAULT for link in session_links(data)):
         return Phrase("The cluster reports no problem at the end of the paste")
@@ -244,7 +246,7 @@ def has_logs(data: ClusterData) -> bool:
 
 def coverage_sentences(data: ClusterData, files_read: Sequence[InputFile]) -> Iterator[str]:
     """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
-    begin, end = covered_period(data, data.asked) or data.window_us
+    begin, end = end_record(data).covered_period or data.window_us
     names = {entry.node for entry in files_read if entry.node}
     known_nodes = names & {node.name for node in data.nodes}  # the other names may be those of archives
     nodes = sorted(known_nodes or names)
@@ -314,7 +316,7 @@ def down_and_disabled_resources(data: ClusterData) -> tuple[list[str], list[str]
     for name in present.stopped:
         if name in present.stopped_as_configured:
             continue
-        if history_of(data).disabled_or_removed(name):
+        if _is_disabled(data, name):
             disabled.append(name)
         elif present.is_down(name):
             down.append(name)

@@ -10,18 +10,15 @@ from collections.abc import Sequence
 from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.times import microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import Fact, order_of
-from ha_report.history.operations.address_failures import monitor_found_stopped
-from ha_report.history.operations.repeats import is_repeat
-from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
-from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import is_later, last_of
-from ha_report.history.waiting_resources import waiting_for_disabled
+from ha_report.facts.specifics import FailureMode, Operation
+from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
-from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.failure_records import explained_records
 from ha_report.incidents.model import Incident
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.claim import Basis, Depth, Topic
@@ -52,7 +49,7 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
         for finding in own:
             if _keeps_replica_out(data, finding):
                 return None if finding is fault else finding
-        if disabling := _disabling_in_the_way(data, choice.considered, fault):
+        if disabling := _disabling_in_the_way(choice.considered, fault):
             return disabling
         if choice.is_about_present:
             return _trouble_after_repair(data, fault, own)
@@ -67,11 +64,9 @@ def present_obstacle(data: ClusterData, choice: Choice) -> Finding | None:
     return _obstacle_of_outage(data, choice, incident, fault)
 
 
-def _disabling_in_the_way(data: ClusterData, findings: Sequence[Finding], fault: Finding | None) -> Finding | None:
+def _disabling_in_the_way(findings: Sequence[Finding], fault: Finding | None) -> Finding | None:
     """Return the one of `findings` that says that the resource of `fault` is down only as another is disabled."""
     if fault is None or fault.claim.outages:
-        return None
-    if fault.resource not in waiting_for_disabled(data):
         return None
     held_back = (each for each in findings if each.claim.topic is Topic.HELD_BACK)
     return next((each for each in held_back if fault.resource in each.claim.outages), None)
@@ -146,42 +141,15 @@ def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
 
 def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:
     """Return the latest trouble among `findings` that followed the repair of `fault`, and is still on record."""
-    if fault is None:
+    if fault is None or fault.is_current:
         return None
-    repaired_us = _repaired_us(data, fault)
-    if repaired_us is None:
-        return None
-    latest, latest_us = None, repaired_us
+    latest, latest_us = None, fault.claim.over_us or (microseconds(fault.time) if fault.time else END_OF_TIME)
     for finding in explanatory_findings(findings):
-        for failure in explained_failures(data, finding):
-            if failure.time_us is None or failure.time_us <= latest_us:
-                continue
-            if is_cleaned_up(data, failure):
-                continue
-            root = root_of(finding, findings)
-            if cause_key(root) != cause_key(fault):
-                latest, latest_us = root, failure.time_us
+        root = root_of(finding, findings)
+        for record in explained_records(data, finding):
+            if record.is_on_record and is_later(record.fact.time_us, latest_us) and cause_key(root) != cause_key(fault):
+                latest, latest_us = root, order_of(record.fact)
     return latest
-
-
-def _repaired_us(data: ClusterData, fault: Finding) -> int | None:
-    """Return the time at which `fault` was repaired; None if the files show no repair.
-
-    That is the time at which the finding was over, if known. But a failed start on node02 is usually over only once the
-    resource has started on node02 again, which the cluster may never try. So if each failure was cleaned up or followed
-    by a change of parameters, the first later run on any node also counts as the repair.
-    """
-    failures = explained_failures(data, fault)
-    if fault.claim.over_us or not failures:
-        return fault.claim.over_us
-    if not all(is_cleaned_up(data, each) or was_reconfigured(data, each) for each in failures):
-        return None
-    failed_us = last_of(*(failure.time_us for failure in failures))
-    if not failed_us:
-        return None
-    runs = run_intervals_of(data, failures[0].resource)
-    later_starts_us = [run.begin_us for run in runs if run.begin_us > failed_us]
-    return min(later_starts_us, default=None)
 
 
 def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
@@ -191,52 +159,38 @@ def _follows_from_setup(obstacle: Finding, fault: Finding | None) -> bool:
 
 def _keeps_replica_out(data: ClusterData, finding: Finding) -> bool:
     """Say whether `finding` is on a replica that cannot start for a known cause, leaving the service no spare."""
-    is_known_and_lasts = finding.basis.names_cause and finding.claim.over_us is None
+    is_known_and_lasts = finding.basis.names_cause and finding.is_current
     if not is_known_and_lasts or finding.resource not in replicated_resources(data):
         return False
-    failures = explained_failures(data, finding)
-    return any(each.operation == "start" and not is_cleaned_up(data, each) for each in failures)
+    return any(
+        each.fact.operation is Operation.START and each.is_on_record for each in explained_records(data, finding)
+    )
 
 
 def _is_standing_cause(finding: Finding) -> bool:
     """Say whether a finding is on something that is still set up wrongly, such as a node's address."""
-    return finding.time is None and finding.claim.over_us is None
+    return finding.time is None and finding.is_current
 
 
 def _is_other_trouble(data: ClusterData, later: Finding, fault: Finding) -> bool:
     """Say whether `later` is a separate trouble, rather than a repeat or a vaguer view of the lasting `fault`.
 
     The first case that applies decides:
-    1. `later` is a new failed start after a repair: separate.
-    2. Both have the same cause: not separate.
-    3. `later` is on another resource, or names a cause of its own: separate.
-    4. `later` has not even a message to quote: separate only if `fault` has none either.
-    5. `later` only quotes a message: separate if `fault` names no cause, or if a monitor in `fault` found the resource
+    1. Both have the same cause: not separate.
+    2. `later` is on another resource, or names a cause of its own: separate.
+    3. `later` has not even a message to quote: separate only if `fault` has none either.
+    4. `later` only quotes a message: separate if `fault` names no cause, or if a monitor in `fault` found the resource
        stopped. What killed a process, such as a signal, does not explain why the next start fails. Any other named
        cause, such as a full disk, is assumed to have failed `later`, too.
     """
-    if _is_new_attempt(data, later, fault):
-        return True
     if cause_key(later) == cause_key(fault):
         return False
     if later.resource != fault.resource or later.basis.names_cause:
         return True
     if later.basis is Basis.NONE:
         return fault.basis is Basis.NONE
-    return not fault.basis.names_cause or any(map(monitor_found_stopped, explained_failures(data, fault)))
-
-
-def _is_new_attempt(data: ClusterData, later: Finding, fault: Finding) -> bool:
-    """Say whether `later` is a new failed start after the failed start in `fault` was repaired.
-
-    The old error then says nothing about the new failure.
-    """
-    old_failures, new_failures = explained_failures(data, fault), explained_failures(data, later)
-    if not (old_failures and new_failures):
-        return False
-    last_old, first_new = old_failures[-1], new_failures[0]
-    are_starts = all((each.resource, each.operation) == (fault.resource, "start") for each in (last_old, first_new))
-    return are_starts and not is_repeat(data, last_old.operations[-1], first_new.first)
+    results = {(each.fact.operation, each.fact.failure_mode) for each in explained_records(data, fault)}
+    return not fault.basis.names_cause or (Operation.MONITOR, FailureMode.NOT_RUNNING) in results
 
 
 def is_fault_over(data: ClusterData, incident: Incident, obstacle: Finding) -> bool:
@@ -271,23 +225,14 @@ def is_unrelated_past_failure(data: ClusterData, finding: Finding, obstacle: Fin
     - All failures in `finding` are monitors.
     - Their resource began a new run after the last of them, and before the first failure in `obstacle`.
     """
-    failures, blocking = explained_failures(data, finding), explained_failures(data, obstacle)
+    failures, blocking = explained_records(data, finding), explained_records(data, obstacle)
     is_linked = finding.resource == obstacle.resource or obstacle.links.caused_by == finding.number
     may_explain_outage = is_linked or not obstacle.basis.names_cause
     if may_explain_outage or finding.claim.outages:
         return False
-    if not blocking or {each.operation for each in failures} != {"monitor"}:
+    if not blocking or {each.fact.operation for each in failures} != {Operation.MONITOR}:
         return False
-    failed_times_us = []
-    for failure in failures:
-        last_time = failure.operations[-1].time
-        if last_time:
-            failed_times_us.append(microseconds(last_time))
-    failed_us = last_of(*failed_times_us)
-    for run in run_intervals_of(data, failures[0].resource):
-        if is_later(run.begin_us, failed_us) and is_later(blocking[0].time_us, run.begin_us):
-            return True
-    return False
+    return all(is_later(blocking[0].fact.time_us, each.ran_again_us) for each in failures)
 
 
 def does_fault_outrank(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
@@ -300,7 +245,7 @@ def does_fault_outrank(fault: Finding | None, obstacle: Finding, related: Sequen
     """
     if fault is None or fault.resource is not None:
         return False
-    is_certain_and_lasts = fault.is_cause_certain and fault.claim.over_us is None
+    is_certain_and_lasts = fault.is_cause_certain and fault.is_current
     is_listed = any(each.finding is obstacle for each in related)
     only_describes = is_listed and obstacle.claim.topic is Topic.HELD_BACK
     return is_certain_and_lasts and only_describes

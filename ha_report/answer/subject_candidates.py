@@ -8,6 +8,7 @@ from ha_report.answer.healthy_headline import is_healthy, signs_of_trouble
 from ha_report.answer.remaining_risks import resources_without_replica
 from ha_report.answer.subject import Question, Subject
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import FailedOperation, base_name
 from ha_report.cluster.time_tolerances import PERIODIC_REPORT, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.times import microseconds
@@ -15,13 +16,13 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failures_by_fact
-from ha_report.history.last_state import is_node_up
 from ha_report.history.nodes.absences import Onset
-from ha_report.history.remaining_effects import is_unattended
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.settings.folds import is_disabled_by_command
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.failure_records import failure_record
 from ha_report.incidents.model import Incident
+from ha_report.incidents.node_records import node_record
+from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.survived_troubles import was_survived
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
@@ -52,14 +53,14 @@ class Candidates:
         self._latest_first = sorted(incidents, key=time_order, reverse=True)
         self._outside: dict[int | None, Subject] = {}  # the findings that belong to no incident
         for finding in by_number.get(None, ()):
-            if asked_us is None or _is_current(finding, asked_us):
+            if asked_us is None or _was_going_on(finding, asked_us):
                 self._outside[finding.number] = Subject(None, [finding])
         self._all_findings = findings
         self.findings: list[Finding] = []
         for finding in findings:
             if self._subject_of(finding) and not is_outdated(data, finding):
                 self.findings.append(finding)
-        self._unresolved = [finding for finding in self.findings if finding.claim.over_us is None]
+        self._current = [finding for finding in self.findings if finding.is_current]
 
     def lasting(self) -> Iterator[Subject]:
         """Yield the subjects whose harm lasts at the end of the files.
@@ -94,26 +95,31 @@ class Candidates:
                 failing -= failed
                 yield self._incidents[incident.number]
         without_replica = resources_without_replica(self._data)
-        for finding in self._unresolved:
+        for finding in self._current:
             has_cost_replica = finding.severity == "error" and base_name(finding.resource or "") in without_replica
             if has_cost_replica or _harms_service(finding):
                 yield from self._of([finding])
         has_trouble_outside_incidents = any(
-            finding.number in self._outside and _is_understood_trouble(finding) for finding in self._unresolved
+            finding.number in self._outside and _is_understood_trouble(finding) for finding in self._current
         )
         if not has_trouble_outside_incidents:  # a locked copy outranks only trouble that is over
-            yield from self._of(filter(_hides_locked_copy, self._unresolved))
+            yield from self._of(filter(_hides_locked_copy, self._current))
 
     def past_interruptions(self) -> Iterator[Subject]:
-        """The incidents that interrupted a service or lost a node."""
+        """The incidents that interrupted a service or lost a node, unless they ended a day before a later trouble."""
+        since_us = 0
         for incident in self._past_incidents():
             subject = self._incidents[incident.number]
+            if _last_sign_us(incident) < since_us:
+                continue
             if was_disruptive(self._data, incident) and not _may_be_harmless(subject):
                 yield subject
+            elif _is_trouble(subject) and incident.begin.time_us:
+                since_us = max(since_us, incident.begin.time_us - RECENT_PAST)
 
     def other_present_troubles(self) -> Iterator[Subject]:
         """The other errors and warnings that are not over, such as a broken fence device or maintenance mode."""
-        troubles = [finding for finding in self._unresolved if _is_understood_trouble(finding)]
+        troubles = [finding for finding in self._current if _is_understood_trouble(finding)]
         troubles.sort(key=lambda finding: is_recovered_fence_device(self._data, finding))
         return self._of(troubles)
 
@@ -121,7 +127,7 @@ class Candidates:
         """The other incidents, and the errors and warnings that belong to none."""
         for incident in self._past_incidents():
             subject = self._incidents[incident.number]
-            if incident.troubles and not _are_only_notices(subject.findings):
+            if _is_trouble(subject):
                 yield subject
         for finding in self.findings:
             if finding.severity != "notice" and finding.claim.depth is not Depth.ADVICE:
@@ -140,7 +146,7 @@ class Candidates:
             return
         data, state = self._data, self._state
         is_on_absent_node = first.node in {node.name for node in state.members.down}
-        is_listed_failure = first.claim.topic is Topic.OLD_RECORD and first.claim.over_us is None
+        is_listed_failure = first.claim.topic is Topic.OLD_RECORD and first.is_current
         has_other_news = is_healthy(state, self.findings) or signs_of_trouble(data, self._all_findings)
         explains_status = is_on_absent_node or is_listed_failure
         is_only_news = not (has_other_news or _is_old_notice(data, first))
@@ -149,26 +155,26 @@ class Candidates:
 
     def disabled_in_session(self) -> Iterator[Subject]:
         """The resources that a command of a pasted session has stopped."""
-        for finding in self._unresolved:
-            is_typed = any(is_disabled_by_command(self._data, name) for name in finding.claim.resources)
+        for finding in self._current:
+            is_typed = any(map(present_state(self._data).settings.is_disabled_by_command, finding.claim.resources))
             if is_typed and finding.claim.topic is Topic.HELD_BACK:
                 yield from self._of([finding])
 
     def errors_outside_incidents(self) -> Iterator[Subject]:
         """The errors that are not over, and that no incident explains."""
-        for finding in self._unresolved:
+        for finding in self._current:
             if finding.severity == "error" and finding.number in self._outside:
                 yield from self._of([finding])
 
     def stopped_nodes(self) -> Iterator[Subject]:
         """The nodes that are out of the cluster, and that a step would bring back."""
-        for finding in self._unresolved:
+        for finding in self._current:
             if finding.restores_only_nodes:
                 yield from self._of([finding])
 
     def broken_links(self) -> Iterator[Subject]:
         """The faults of the cluster's network that are not over."""
-        for finding in self._unresolved:
+        for finding in self._current:
             if finding.claim.topic is not Topic.NETWORK or finding.severity == "notice":
                 continue
             for fact_id in (*finding.claim.facts, *finding.claim.stated):
@@ -188,7 +194,7 @@ class Candidates:
         """
         yield from self.errors_outside_incidents()
         if unexplained.lasts and not unexplained.troubles:
-            for finding in self._unresolved:
+            for finding in self._current:
                 if finding.claim.outages and not was_survived(self._data, finding):
                     yield from self._of([finding])
         if all(fact.onset is Onset.UNKNOWN for fact in unexplained.troubles):
@@ -260,19 +266,13 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
     for fact in incident.troubles:
         if fact.kind is FactKind.ABSENT and fact.span[1] >= asked_us:
             return True
-    for finding in findings:
-        if finding.claim.over_us is not None:
-            continue
-        if _harms_service(finding) or _endangers_data(finding):
-            return True
-    for fact in incident.troubles:
-        failure = failures_by_fact(data).get(fact.id)
-        if failure and is_unattended(data, failure):
-            return True
-    return False
+    if any(each.is_current and (_harms_service(each) or _endangers_data(each)) for each in findings):
+        return True
+    records = (failure_record(data, fact.id) for fact in incident.troubles)
+    return any(record and record.is_unattended for record in records)
 
 
-def _is_current(finding: Finding, asked_us: int) -> bool:
+def _was_going_on(finding: Finding, asked_us: int) -> bool:
     """Say whether the trouble in `finding` was still going on at `asked_us`.
 
     It was unless it is known to have ended earlier. A finding that only quotes a message of unknown meaning has no
@@ -293,6 +293,12 @@ def time_order(incident: Incident) -> _TimeOrder:
     times_us = [order_of(fact) for fact in incident.troubles if fact.time_us]
     last_trouble_us = max(times_us, default=incident.begin.time_us or 0)
     return _TimeOrder(last_trouble_us, negated_number=-(incident.number or 0))
+
+
+def _last_sign_us(incident: Incident) -> int:
+    """Return until when `incident` certainly went on.  Its end may be bounded only by a status of days later."""
+    ends_us = (outage.end.earliest_us or 0 for outage in incident.outages if outage.end)
+    return max([time_order(incident).last_trouble_us, *ends_us]) or END_OF_TIME
 
 
 def _is_outage_unconfirmed(incident: Incident) -> bool:
@@ -332,7 +338,7 @@ def _has_lost_node(data: ClusterData, incident: Incident) -> bool:
         if fact.kind is not FactKind.ABSENT or not fact.node:
             continue
         is_lasting_loss = fact.lasts and _is_loss(fact)
-        if is_lasting_loss and is_node_up(data, fact.node) is not True:
+        if is_lasting_loss and not node_record(data, fact.node).is_up:
             return True
     return False
 
@@ -379,13 +385,15 @@ def is_recovered_fence_device(data: ClusterData, finding: Finding) -> bool:
     return bool(facts) and all(is_lapse_of_fence_device(data, fact) for fact in facts)
 
 
-def _are_only_notices(findings: Sequence[Finding]) -> bool:
-    return bool(findings) and all(finding.severity == "notice" for finding in findings)
+def _is_trouble(subject: Subject) -> bool:
+    """Say whether something went wrong in the incident of `subject` that is worth more than a notice."""
+    has_only_notices = subject.findings and all(finding.severity == "notice" for finding in subject.findings)
+    return bool(subject.incident and subject.incident.troubles and not has_only_notices)
 
 
 def _is_old_notice(data: ClusterData, notice: Finding) -> bool:
     """Say whether a notice is on a node that is up, and from long before the end of the files."""
-    if notice.node is None or not is_node_up(data, notice.node):
+    if notice.node is None or not node_record(data, notice.node).is_up:
         return False
     end_us = data.window_us[1]
     if notice.time is None or end_us is None:

@@ -8,7 +8,8 @@ from ha_report.cluster.model.core import Evidence, Source, base_name
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.history.operations.folded_failures import failures
+from ha_report.facts.all_facts import facts_of
+from ha_report.facts.model import FactKind
 from reports.summary.answer_data import StateLine
 
 NOT_UNDERSTOOD = Phrase("Listed as failed, but not understood")
@@ -47,7 +48,7 @@ def unread_log_failures(data: ClusterData, shown: Iterable[Evidence]) -> str | N
         for entry in data.inputs:
             if entry.is_log:
                 lines += entry.undecoded
-    failed = {failure.resource for failure in failures(data)}
+    failed = {fact.resource for fact in facts_of(data, FactKind.FAILED) if fact.resource}
     distinct_texts = {line.text for line in lines}
     texts = {text for text in distinct_texts if _reports_other_failure(text, failed)}
     unread = {Source(line.file, line.line) for line in lines if line.text in texts}

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.diagnosis.claims import graph
+from ha_report.diagnosis.claims.current import with_currency
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
 from ha_report.diagnosis.claims.graph import Edge, Relation
@@ -196,9 +197,10 @@ class _ClaimGraph:
 
 
 def _with_outcome(data: ClusterData, draft: Finding) -> Finding:
-    """Add to a rule's finding whether it is over, and what it keeps down."""
+    """Add to a rule's finding whether it is over, whether it is current, and what it keeps down."""
     finding = without_needless_repair(data, with_recovery_time(data, draft))
-    return with_outages(data, with_unknown_age(data, adjust_if_over(data, finding)))
+    finding = with_unknown_age(data, adjust_if_over(data, finding))
+    return with_outages(data, with_currency(data, finding))
 
 
 def _focused(whole: ClusterData, chosen: Incident | None) -> ClusterData:

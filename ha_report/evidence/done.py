@@ -34,6 +34,8 @@ from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 from ha_report.history.operations.folded_failures import failures_between
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.knowledge.actions import Verb
+from ha_report.knowledge.typed_commands import meaning_of
 from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
@@ -106,8 +108,16 @@ def concerning(
         if not is_about_it and trouble.resource and _is_of_other_failure(data, _words_of(change), period):
             continue
         look_back_us = CAUSE_TO_EFFECT if change.kind in NODE_KINDS else 0
-        if is_about_it or change.time_us >= period.begin_us - look_back_us:
+        if change.time_us >= period.begin_us - look_back_us or (is_about_it and not _only_steers(change)):
             yield change
+
+
+def _only_steers(change: Change) -> bool:
+    """Say whether `change` is a command that only says where or whether a resource may run, such as a clean-up."""
+    meaning = meaning_of(*change.command_text.split())
+    if meaning is None or not meaning.actions:
+        return False
+    return all(action.resumes or action.verb in (Verb.BAN, Verb.PREFER) for action in meaning.actions)
 
 
 def _clue_of(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedThings, change: Change) -> Clue:

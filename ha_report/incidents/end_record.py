@@ -13,6 +13,7 @@ from ha_report.cluster.requested_window import misses_files
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.of_changes_and_jobs import change_facts
+from ha_report.history.coverage.collected_period import covered_period
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_status import last_status
 from ha_report.history.pending_operations import operations_under_way
@@ -34,6 +35,7 @@ class StatusGap(Enum):
 class EndRecord(NamedTuple):
     """The end of the files."""
 
+    covered_period: tuple[int, int] | None  # the part of the requested period from the first line of the logs on
     status_gap: StatusGap | None
     is_undated: bool  # a paste ends with a status without a time, which is later than any time that the paste shows
     fresh_failure_age_us: int | None  # at the last status, if the recovery from an outage may still have been under way
@@ -51,6 +53,7 @@ def end_record(data: ClusterData) -> EndRecord:
     commands, released, status_gap = tuple(open_commands(data)), _released(data), _status_gap(data)
     stops = (request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop")
     return EndRecord(
+        covered_period=covered_period(data, data.asked),
         status_gap=status_gap,
         is_undated=ends_without_time(data),
         fresh_failure_age_us=age_of_unanswered_failure_us(data) if present_state(data).undated_outages else None,

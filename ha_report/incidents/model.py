@@ -70,6 +70,11 @@ class Incident(NamedTuple):
         return self.number is None
 
     @property
+    def is_open(self) -> bool:
+        """Whether it lasts, or one of its troubles does, such as the absence of a node whose services have moved."""
+        return self.lasts or any(fact.lasts for fact in self.troubles)
+
+    @property
     def may_be_planned(self) -> bool:
         """Whether services stopped and came back, and the intent is not known: a system log lacks most requests."""
         if self.is_planned or self.lasts:

@@ -21,9 +21,8 @@ from ha_report.diagnosis.probes.can_start import inquiry_into
 from ha_report.diagnosis.probes.failed_tasks import ENLARGE_DISK
 from ha_report.diagnosis.probes.file_systems import probe_file_system
 from ha_report.evidence.rejected_settings import rejected_lines
-from ha_report.facts.of_failures import failure_ids
-from ha_report.history.last_state import cluster_nodes
-from ha_report.history.operations.folded_failures import failures_at
+from ha_report.incidents.failure_records import failure_records
+from ha_report.incidents.node_records import node_records
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.plan.procedures import repairs_of
 from ha_report.results.finding import Finding
@@ -78,9 +77,9 @@ def repairs_of_copy(data: ClusterData, resource: str, node: str, findings: Seque
 
     That failure may belong to an earlier incident.
     """
-    last = set(failure_ids(data, failures_at(data, resource, node)[-1:]))
+    last = {record.fact.id for record in failure_records(data, resource, node)[-1:]}
     for finding in findings:
-        if finding.claim.over_us is None and finding.basis.names_cause and last & set(finding.claim.failures):
+        if finding.is_current and finding.basis.names_cause and last & set(finding.claim.failures):
             # Take only the steps before the first command that affects placement.  Later ones may rely on that
             # command, as a repair relies on a stop.
             first = takewhile(lambda step: not any(map(affects_placement, step.actions)), repairs_of(finding))
@@ -95,7 +94,7 @@ def _repairs_node(step: Step, resource: str, node: str) -> bool:
 
 def _stopped_copies(data: ClusterData) -> list[tuple[str, str]]:
     """Return the (resource, node) pair of each copy whose database server is not running."""
-    copies = ((resource, node) for resource in replicated_resources(data) for node in cluster_nodes(data))
+    copies = ((resource, node) for resource in replicated_resources(data) for node in node_records(data))
     return [copy for copy in copies if not has_server(data, *copy)]
 
 

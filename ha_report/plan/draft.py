@@ -24,7 +24,6 @@ from ha_report.plan.lasting_causes import (
     is_given_up,
     lost_nodes_of,
     needs_no_repair,
-    steps_against_failed_stop,
     with_shared_causes,
 )
 from ha_report.plan.lost_nodes import is_down_unfenced, steps_to_bring_back, with_unfenced_nodes_checked
@@ -300,7 +299,6 @@ class _Planner:
         earlier = [each for each in cleaned_up if needs_no_repair(self._data, each)]
         for finding in distinct([*self._own[:_MAX_FINDINGS_TO_REPAIR], *earlier]):
             yield from (step for step in finding.steps if step.purpose is Purpose.PREVENT)
-            yield from steps_against_failed_stop(self._data, finding)
 
 
 def _fenced_nodes(steps: Iterable[Step]) -> set[str]:

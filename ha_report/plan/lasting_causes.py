@@ -1,6 +1,6 @@
 """Says which findings keep a service down, which explain others, and whether another node would escape them.
 
-A finding "lasts" unless it is known to be over (`claim.over_us`). It is "explained" if it names a cause
+A finding "lasts" if it is current (`is_current`), and is "explained" if it names a cause
 (`basis.names_cause`). `claim.outages` are the resources that are still down because of it. The topic HELD_BACK means
 that nothing failed, but the cluster does not start or manage a resource, as under a ban.
 """
@@ -10,26 +10,19 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
-from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.specifics import Operation
-from ha_report.history.operations.folded_failures import failures_at
-from ha_report.history.operations.model import Failure
-from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
-from ha_report.history.run_intervals import next_start
-from ha_report.history.unobserved_runs import unobserved_times
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
+from ha_report.incidents.failure_records import explained_records, failure_records
 from ha_report.incidents.holds.all_holds import failure_bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.procedures import clean_ups_of, distinct, repairs_of, resumes, without_searches
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Step, StepKind
+from ha_report.results.step import StepKind
 
 _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
@@ -53,7 +46,7 @@ def is_obstacle(finding: Finding) -> bool:
     """Say whether `finding` lasts and has steps that restore a service.  A mere notice of a setting does not count."""
     claim = finding.claim
     is_notice = claim.topic is Topic.HELD_BACK and finding.severity != "error"
-    if claim.over_us is not None or (is_notice and not claim.outages):
+    if not finding.is_current or (is_notice and not claim.outages):
         return False
     return finding.restores_service
 
@@ -61,7 +54,7 @@ def is_obstacle(finding: Finding) -> bool:
 def with_same_clean_ups(causes: Sequence[Finding], findings: Iterable[Finding]) -> list[Finding]:
     """Return `causes` and the lasting `findings` that share a clean-up with one, and so need repair first."""
     clean_ups = {*clean_ups_of(finding) for finding in causes}
-    lasting = (each for each in findings if each.claim.over_us is None)
+    lasting = (each for each in findings if each.is_current)
     return distinct([*causes, *(each for each in lasting if not clean_ups.isdisjoint(clean_ups_of(each)))])
 
 
@@ -103,7 +96,7 @@ def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
     """Say whether the failures of `finding` have left the resource stopped, but free to start on `node`.
 
     Unlike `is_fault_of_other_nodes`, this looks at the present state: the resource must be proved to run nowhere, and
-    must have no remaining failure on `node`, even one of another finding.
+    must have no current failure on `node`, even one of another finding.
     """
     failures = explained_failures(data, finding)
     if not failures or node in finding.claim.repair.faulty_nodes:
@@ -112,29 +105,8 @@ def spares_node(data: ClusterData, finding: Finding, node: str) -> bool:
     is_fatal = first.rc == OcfRc.NOT_CONFIGURED  # this bans the resource from all nodes
     if is_fatal or first.operation in ("demote", "promote"):
         return False
-    return present_state(data).location(first.resource).nowhere and not _has_failed_on(data, first.resource, node)
-
-
-def _has_failed_on(data: ClusterData, resource: str, node: str) -> bool:
-    """Say whether `resource` has a failure on `node` that speaks against starting there.
-
-    Any failure does until it is cleaned up. One that is not a monitor, such as a failed start, also does so after a
-    clean-up while its trouble lasts, since the operation would fail again. But see `is_outdated_stop`.
-    """
-    for failure in failures_at(data, resource, node):
-        would_recur = failure.operation != "monitor" and trouble_of_failure(data, failure).lasts
-        if not is_cleaned_up(data, failure) or (would_recur and not is_outdated_stop(data, failure)):
-            return True
-    return False
-
-
-def is_outdated_stop(data: ClusterData, failure: Failure) -> bool:
-    """Say whether `failure` is a failed stop that is off the record, and no log would show a later run on that node."""
-    end_us = data.window_us[1]
-    if failure.operation != "stop" or not (failure.node and failure.time_us and end_us):
-        return False
-    unobserved = unobserved_times(data, failure.resource, failure.node, failure.time_us, end_us)
-    return is_cleaned_up(data, failure) and any(last_us - first_us > SETTLED for first_us, last_us in unobserved)
+    has_failed_there = any(record.is_current for record in failure_records(data, first.resource, node))
+    return present_state(data).location(first.resource).nowhere and not has_failed_there
 
 
 def needs_no_repair(data: ClusterData, finding: Finding) -> bool:
@@ -151,11 +123,9 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
     """Say whether the cluster restarted the resource on the same node after each failure in `finding`, with no ban."""
     if not needs_no_repair(data, finding):
         return False
-    for failure in explained_failures(data, finding):
-        if any(ban.node == failure.node for ban in failure_bans_of(data, failure.resource)):
-            return False
-        last = failure.operations[-1].time
-        if last is None or next_start(data, failure.resource, failure.node, microseconds(last)) is None:
+    for record in explained_records(data, finding):
+        is_banned = any(ban.node == record.fact.node for ban in failure_bans_of(data, str(record.fact.resource)))
+        if is_banned or not record.was_restarted:
             return False
     return True
 
@@ -178,7 +148,7 @@ def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> b
 
 def is_lasting_loss(finding: Finding) -> bool:
     """Say whether a finding is about nodes that have left, and are not back."""
-    return finding.claim.topic is Topic.LOST_NODE and finding.claim.over_us is None
+    return finding.claim.topic is Topic.LOST_NODE and finding.is_current
 
 
 def lost_nodes_of(finding: Finding) -> list[str]:
@@ -194,25 +164,6 @@ def is_given_up(data: ClusterData, finding: Finding) -> bool:
     offline = {node.name for node in data.nodes if node.is_offline and not node.is_unclean}
     nodes = lost_nodes_of(finding)
     return bool(nodes) and offline.issuperset(nodes)
-
-
-def steps_against_failed_stop(data: ClusterData, finding: Finding) -> Iterator[Step]:
-    """Yield a reminder if `finding` is on a failed stop that was only cleaned up, as the cause may remain."""
-    if finding.claim.over_us is None or any(step.purpose is Purpose.PREVENT for step in finding.steps):
-        return
-    failures = explained_failures(data, finding)
-    if not failures:
-        return
-    failure = failures[0]
-    if failure.operation == "stop" and is_cleaned_up(data, failure) and not was_reconfigured(data, failure):
-        yield Step(
-            Phrase(
-                "Make sure that {resource} can stop on {node}. By default, a failed stop gets the node fenced or,"
-                " without fencing, blocks the resource until a clean-up.",
-                resource=failure.resource,
-                node=failure.node or Phrase("its node"),
-            )
-        )
 
 
 def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> list[str]:

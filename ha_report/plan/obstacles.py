@@ -24,13 +24,12 @@ from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import constraint_removal, is_after_failure, remedies
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.knowledge.actions import Verb
 from ha_report.placement.reasons.reason import Reason, without_dependencies
 from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
-from ha_report.plan.lasting_causes import is_lasting_loss, is_outdated_stop, needs_no_repair, with_shared_causes
+from ha_report.plan.lasting_causes import is_lasting_loss, needs_no_repair, with_shared_causes
 from ha_report.plan.procedures import (
     Procedure,
     cause_key,
@@ -196,7 +195,7 @@ class Removals:
         """
         known = []
         for finding in self.findings:
-            is_lasting = finding.resource == resource and finding.claim.over_us is None
+            is_lasting = finding.resource == resource and finding.is_current
             if is_lasting and node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node):
                 known.append(finding)
         for finding in known:
@@ -221,14 +220,10 @@ class Removals:
     def _is_outdated(self, finding: Finding, node: str) -> bool:
         """Say whether `finding` no longer shows that a start on `node` would fail.
 
-        That is so in three cases:
+        That is so in two cases:
         - The finding names no cause, and another finding stands for the resource's latest failure on `node`.
         - Since the finding's last failure, the resource has begun a run on `node`, or on a node where it had failed.
-        - Only stops had failed, and the resource may have run on `node` since, unseen.
         """
-        explained = explained_failures(self._data, finding)
-        if explained and all(is_outdated_stop(self._data, failure) for failure in explained):
-            return True
         latest = self._by_failure.get((finding.resource, node), finding)
         if latest is not finding and not finding.basis.names_cause:
             return True

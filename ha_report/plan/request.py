@@ -16,6 +16,6 @@ class PlanRequest(NamedTuple):
     account: IncidentAccount | None
     own: Sequence[Finding]  # those of the incident, the leading one first
     others: Sequence[Finding]  # the answer's other troubles, which only get their services and nodes back
-    findings: Sequence[Finding]  # of all incidents: any may know what still stands against a node
+    findings: Sequence[Finding]  # those of the incident, and the current ones of all others
     only: Collection[str] | None = None  # no service is restored that has none of these primitives
     warnings: Sequence[DataWarning] = ()  # on the incident's data

@@ -6,9 +6,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, primitives_in, properties_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.history.last_state import cluster_nodes
-from ha_report.history.operations.folded_failures import failures_at
 from ha_report.incidents.client_services import family_of, service_of, services_of
+from ha_report.incidents.failure_records import failure_records
 from ha_report.incidents.holds.all_holds import failure_bans_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
@@ -99,7 +98,8 @@ def _only_forgets_failures(data: ClusterData, action: Action) -> bool:
     if action.verb is not Verb.CLEAR_FAILURES or action.resource is None:
         return False
     name, present = action.resource, present_state(data)
-    nodes = {action.node} if action.node else {node for node in cluster_nodes(data) if failures_at(data, name, node)}
+    failed = (record.fact.node for record in failure_records(data, name) if record.is_on_record)
+    nodes = {action.node} if action.node else set(filter(None, failed))
     return bool(nodes) and nodes.issubset(present.location(name).running)
 
 

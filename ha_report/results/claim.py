@@ -125,6 +125,7 @@ class Claim(NamedTuple):
     failures: tuple[str, ...] = ()  # ids of the failed operations that it explains, including their consequences
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
+    is_past: bool = False  # it explains nothing that holds at the end of the files; no rule sets this
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     at_end: StateAtEnd = StateAtEnd()
     scope: ClaimScope = ClaimScope()

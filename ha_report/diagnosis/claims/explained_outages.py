@@ -4,7 +4,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.times import microseconds
-from ha_report.diagnosis.claims.resolved import is_lifted_lock, is_outdated_attempt, is_reconfigured_since
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
@@ -62,10 +61,7 @@ def _affected_and_waiting_resources(data: ClusterData, finding: Finding) -> set[
 def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is about something that can still keep a resource from running."""
     claim = finding.claim
-    if claim.over_us is not None or claim.depth >= Depth.QUOTATION:
-        return False
-    is_superseded = is_outdated_attempt(data, finding) or is_reconfigured_since(data, finding)
-    if is_lifted_lock(data, finding) or is_superseded:
+    if not finding.is_current or claim.depth >= Depth.QUOTATION:
         return False
     if claim.topic == Topic.HELD_BACK:  # even a notice, as of a resource that somebody disabled
         return not claim.scope.is_mere_preference

@@ -9,8 +9,7 @@ from ha_report.cluster.model.core import base_name
 from ha_report.diagnosis.advice import for_this_cluster, status_check
 from ha_report.diagnosis.advice.command_template import CommandTemplate
 from ha_report.diagnosis.advice.shared_volumes import where_mounted
-from ha_report.facts.all_facts import fact_with_id
-from ha_report.facts.model import FactKind
+from ha_report.incidents.failure_records import failure_record
 from ha_report.knowledge.actions import Verb
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
@@ -58,8 +57,12 @@ def _default_nodes(data: ClusterData, finding: Finding) -> list[str]:
     if finding.claim.topic is Topic.FENCING:
         return []
     resource = finding.resource and base_name(finding.resource)
-    facts = (fact_with_id(data, fact_id) for fact_id in finding.claim.facts)
-    failed = {fact.node for fact in facts if fact.kind is FactKind.FAILED and fact.resource == resource}
+    failed = set()
+    for record in filter(None, (failure_record(data, fact_id) for fact_id in finding.claim.facts)):
+        # A finding on a recurring fault also has the facts of earlier incidents.
+        is_due = record.is_current or record.fact.id in finding.claim.failures
+        if is_due and record.fact.resource == resource:
+            failed.add(record.fact.node)
     failed_nodes = sorted(node for node in failed if node)
     if failed_nodes:
         return failed_nodes

@@ -111,9 +111,11 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
         note = Phrase("")
     quoted = earlier if nodes else earlier[:1]
     proof = tuple(line for finding in quoted for line in finding.evidence[:1])
-    faulty = (node for finding in (latest, *earlier) for node in finding.claim.repair.faulty_nodes)
+    current = [finding for finding in earlier if finding.is_current]
+    faulty = (node for finding in (latest, *current) for node in finding.claim.repair.faulty_nodes)
     repair = claim.repair._replace(faulty_nodes=tuple(dict.fromkeys(faulty)))
-    claim = claim._replace(nodes=(*claim.nodes, *nodes), repair=repair)
+    is_past = claim.is_past and not current
+    claim = claim._replace(nodes=(*claim.nodes, *nodes), is_past=is_past, repair=repair)
     merged = latest._replace(evidence=(*latest.evidence, *proof), claim=claim)
     return merged.reworded(parts=(*latest.wording.parts, Part(Aspect.CAUSE, note, needs_context=True)))
 

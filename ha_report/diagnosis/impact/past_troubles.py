@@ -12,12 +12,14 @@ from ha_report.diagnosis.impact.edited_files import with_check_of_edited_file
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
+from ha_report.history.remaining_effects import is_cleaned_up, was_reconfigured
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import ServiceOutage
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
-from ha_report.results.step import Step, Steps
+from ha_report.results.step import Purpose, Step, Steps
 
 
 def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
@@ -32,8 +34,26 @@ def adjust_if_over(data: ClusterData, finding: Finding) -> Finding:
     if outage and outage.end and _is_ended_by(data, finding, outage):
         back_us = outage.end.latest_us
     outcome = Phrase("resolved by {time}", time=format_time(back_us or _in_service_us(data, finding, end_us)))
-    past = finding._replace(steps=_harmless_steps(data, finding))
-    return past.reworded(outcome=outcome)
+    steps = _harmless_steps(data, finding)
+    if not any(step.purpose is Purpose.PREVENT for step in steps):
+        steps += _steps_against_failed_stop(data, finding)
+    return finding._replace(steps=steps).reworded(outcome=outcome)
+
+
+def _steps_against_failed_stop(data: ClusterData, finding: Finding) -> Steps:
+    """Return a reminder if `finding` is on a failed stop that was only cleaned up, as the cause may remain."""
+    failure = next(iter(explained_failures(data, finding)), None)
+    if failure is None or failure.operation != "stop":
+        return ()
+    if not is_cleaned_up(data, failure) or was_reconfigured(data, failure):
+        return ()
+    sentence = Phrase(
+        "Make sure that {resource} can stop on {node}. By default, a failed stop gets the node fenced or,"
+        " without fencing, blocks the resource until a clean-up.",
+        resource=failure.resource,
+        node=failure.node or Phrase("its node"),
+    )
+    return (Step(sentence, purpose=Purpose.PREVENT),)
 
 
 def _last_outage_of_service(data: ClusterData, finding: Finding) -> ServiceOutage | None:

@@ -126,10 +126,18 @@ def _lasting_starts(data: ClusterData, resource: str) -> list[int]:
 
 
 def _series(data: ClusterData, resource: str) -> Iterator[tuple[int, int]]:
-    """Yield the times of the first and the last failure of each quick series of like failures of `resource`."""
+    """Yield the times of the first and the last failure of each quick series of like failures of `resource`.
+
+    A clean-up ends a series, unless the resource fails again before the cluster has settled.
+    """
+
+    def continues(quick: list[int], time_us: int) -> bool:
+        is_repaired = any_between(_clean_ups(data, resource), quick[-1], time_us - SETTLED)
+        return time_us - quick[-1] <= RESTART_LOOP and not is_repaired
+
     for operation, runs in _runs_of_one_cause(data, resource).items():
         for times in runs:
-            for quick in in_runs(times, lambda quick, time_us: time_us - quick[-1] <= RESTART_LOOP):
+            for quick in in_runs(times, continues):
                 # A start is tried on each node in turn, and the instances of a clone can fail together.
                 pause_us = ROUNDING if operation == "monitor" else SETTLED
                 if 1 + sum(after - before > pause_us for before, after in pairwise(quick)) >= MIN_SERIES:

@@ -114,12 +114,6 @@ def is_disabled(data: ClusterData, name: str) -> bool:
     return _is_on(data, SettingKey(Kind.DISABLED, name))
 
 
-def is_disabled_by_command(data: ClusterData, name: str) -> bool:
-    """Say whether a command of a pasted session has disabled the primitive `name`, and nothing has enabled it since."""
-    setting = fold_of(data, Kind.DISABLED).settings.get(SettingKey(Kind.DISABLED, name), Setting())
-    return bool(setting.value and setting.record and setting.record.command)
-
-
 def is_unmanaged(data: ClusterData, name: str) -> bool:
     """Say whether is-managed or maintenance is set for the primitive `name` at the end of the files."""
     return _is_on(data, SettingKey(Kind.UNMANAGED, name))

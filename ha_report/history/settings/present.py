@@ -57,6 +57,11 @@ class Settings:
         """Say whether `key` is shown to be on, or was last requested to be."""
         return self.setting(key).value is True
 
+    def is_disabled_by_command(self, name: str) -> bool:
+        """Say whether a command of a pasted session has disabled the primitive `name`, and nothing has enabled it since."""
+        setting = self.setting(SettingKey(Kind.DISABLED, name))
+        return bool(setting.value and setting.record and setting.record.command)
+
     def matching(self, pattern: SettingKey) -> dict[SettingKey, Setting]:
         """Return the settings that have any record, and whose keys fit `pattern`."""
         groups = self._changed.values() if pattern.resource is None else [self._changed.get(pattern.resource, {})]

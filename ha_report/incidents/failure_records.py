@@ -1,0 +1,118 @@
+"""One record for each failed operation: what has become of it by the end of the files, as plain data.
+
+Whether a failure is *current* is decided here, and nowhere else.  `diagnosis/claims/current.py` concludes from that
+whether a finding is.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.evidence.troubles.from_failures import trouble_of_failure
+from ha_report.facts.model import Fact
+from ha_report.facts.of_failures import failed_facts, failures_by_fact
+from ha_report.history.operations.folded_failures import failures_at, failures_of_resource
+from ha_report.history.operations.model import Failure
+from ha_report.history.operations.repeats import is_repeat
+from ha_report.history.remaining_effects import end_of_failures, is_cleaned_up, is_unattended
+from ha_report.history.run_intervals import next_start, run_intervals_of
+from ha_report.history.unobserved_runs import unobserved_times
+from ha_report.incidents.all_incidents import are_of_one_incident, incidents_of
+from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.results.finding import Finding
+
+
+class FailureRecord(NamedTuple):
+    """A failed operation at the end of the files."""
+
+    fact: Fact  # has the resource, node, operation and times
+    is_on_record: bool  # the cluster still lists it, so a clean-up would remove it
+    is_unattended: bool  # it is on record, or its record vanished only because the node left
+    is_current: bool  # it explains something that holds now
+    was_restarted: bool  # the resource has since started on that node
+    ran_again_us: int | None  # when it next began to run, on any node
+
+
+def failure_record(data: ClusterData, fact_id: str) -> FailureRecord | None:
+    """Return the record of the failure with this fact; None for any other fact."""
+    failure = failures_by_fact(data).get(fact_id)
+    return _record_of(data, failure) if failure else None
+
+
+def failure_records(data: ClusterData, resource: str, node: str | None = None) -> list[FailureRecord]:
+    """Return the records of `resource` on `node`, or on all nodes, in order of time."""
+    return _records_of(data, failures_at(data, resource, node) if node else failures_of_resource(data, resource))
+
+
+def explained_records(data: ClusterData, finding: Finding) -> list[FailureRecord]:
+    """Return the records of the failures that `finding` explains, in order of time."""
+    return _records_of(data, explained_failures(data, finding))
+
+
+def _records_of(data: ClusterData, failures: Iterable[Failure]) -> list[FailureRecord]:
+    return [_record_of(data, failure) for failure in failures]
+
+
+@per_cluster
+def _record_of(data: ClusterData, failure: Failure) -> FailureRecord:
+    fact, unattended = failed_facts(data)[failure], is_unattended(data, failure)
+    was_restarted = next_start(data, failure.resource, failure.node, fact.span[1]) is not None
+    is_current = not (was_restarted and _has_successor(data, failure)) if unattended else _may_recur(data, failure)
+    run_begins_us = _run_begins_us(data, failure.resource)
+    later = bisect_right(run_begins_us, fact.span[1])
+    return FailureRecord(
+        fact=fact,
+        is_on_record=not is_cleaned_up(data, failure),
+        is_unattended=unattended,
+        is_current=is_current,
+        was_restarted=was_restarted,
+        ran_again_us=run_begins_us[later] if later < len(run_begins_us) else None,
+    )
+
+
+@per_cluster
+def _run_begins_us(data: ClusterData, resource: str) -> list[int]:
+    return sorted(run.begin_us for run in run_intervals_of(data, resource))
+
+
+def _has_successor(data: ClusterData, failure: Failure) -> bool:
+    """Say whether the resource has failed on that node in a later incident, too, which is on record as well.
+
+    The earlier failure still adds to the fail count, but the later ones are what there is to explain.
+    """
+    latest = failures_at(data, failure.resource, failure.node)[-1]
+    return not are_of_one_incident(data, failure, latest) and is_unattended(data, latest)
+
+
+def _may_recur(data: ClusterData, failure: Failure) -> bool:
+    """Say whether `failure`, which was cleaned up, may still be why the resource does not run on that node.
+
+    Once its incident is over, the clean-up counts as the repair, even if the resource has not been tried there again.
+    But a clone is meant to run on each node.
+    """
+    is_missed = failure.resource in multi_node_resources(data) or failed_facts(data)[failure].id in _open_troubles(data)
+    if not is_missed or end_of_failures(data, [failure]) or not trouble_of_failure(data, failure).lasts:
+        return False
+    if failure.operation == "start":  # a later attempt that was no mere repeat shows what is wrong now
+        latest = failures_at(data, failure.resource, failure.node)[-1]
+        is_replaced = latest is not failure and latest.operation == "start"
+        return not is_replaced or is_repeat(data, failure.operations[-1], latest.first)
+    return not (failure.operation == "stop" and _may_have_run_unseen(data, failure))
+
+
+@per_cluster
+def _open_troubles(data: ClusterData) -> set[str]:
+    """Return the ids of the troubles of the incidents that are open."""
+    return {fact.id for incident in incidents_of(data) if incident.is_open for fact in incident.troubles}
+
+
+def _may_have_run_unseen(data: ClusterData, failure: Failure) -> bool:
+    """Say whether no log would show a later run on the node of `failure`."""
+    end_us = data.window_us[1]
+    if not (failure.node and failure.time_us and end_us):
+        return False
+    unobserved = unobserved_times(data, failure.resource, failure.node, failure.time_us, end_us)
+    return any(last_us - first_us > SETTLED for first_us, last_us in unobserved)
