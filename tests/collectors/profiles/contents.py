@@ -57,7 +57,7 @@ echo '<resource-agent name="ledger"><parameters>
 <parameter name="inbox"><content type="string" default="/srv/ledger/inbox"/></parameter>
 </parameters></resource-agent>'
 """
-JOURNALCTL = '#!/bin/dash\ncase " $* " in *" --all "*) exec tac /run/journal.txt ;; esac\n'
+JOURNALCTL = '#!/bin/dash\ncase " $* " in *" --all "*" -r "*) exec tac /run/journal.txt ;; *" --all "*) exec cat /run/journal.txt ;; esac\n'
 
 
 @dataclass(frozen=True)
