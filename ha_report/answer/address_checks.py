@@ -87,7 +87,8 @@ def _checks_in_brief(checks: AddressChecks) -> str | None:
     Returns None if an address is not known to be up, or if the user had ARP or a connection tried.
     """
     held, unblocked = checks.passed[Question.HELD], checks.passed[Question.FIREWALL]
-    if held < checks.total or checks.alone_by_arp or checks.accepting:
+    was_tried = checks.alone_by_arp or checks.accepting
+    if held < checks.total or was_tried:
         return None
     state = _with_ports(Phrase.counted("{count} address is up", "{count} addresses are up", held), checks)
     if 0 < unblocked < held:

@@ -62,7 +62,8 @@ def state_lines_of(
     if headline_incident or not is_about_present:
         lines += recovered_lines(data, headline_incident, is_healthy=is_healthy)
     has_events = has_failures or bool(session_links(data))
-    if not (has_events or state.has_trouble or end_record(data).may_hide_failure):
+    may_have_failed = state.has_trouble or end_record(data).may_hide_failure
+    if not (has_events or may_have_failed):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     lines += as_of_lines(data, state)
     lines += _early_status_lines(data)

@@ -9,6 +9,7 @@ from ha_report.cluster.config.lookups import multi_node_resources, properties_of
 from ha_report.cluster.time_tolerances import LOG_LAG, QUICK_COMMAND
 from ha_report.common.times import SECOND
 from ha_report.history.pending_operations import MIGRATIONS, PendingOperation
+from ha_report.history.time_bounds import is_later
 from ha_report.incidents.client_services import service_of
 from ha_report.placement.after_timeout import AfterTimeout, after_timeout
 from ha_report.placement.cib.operations import OnFail
@@ -115,7 +116,7 @@ def _record_of(data: ClusterData, deadline: Deadline, now_us: int | None) -> Dea
         timeout_ms=deadline.timeout_ms,
         is_timeout_from_logs=deadline.is_from_logs,
         time_us=time_us,
-        is_overdue=bool(now_us and time_us and now_us > time_us + LOG_LAG),
+        is_overdue=time_us is not None and is_later(now_us, time_us + LOG_LAG),
         aftermath=_aftermath(data, pending),
     )
 

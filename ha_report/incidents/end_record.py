@@ -52,12 +52,14 @@ def end_record(data: ClusterData) -> EndRecord:
     """Return the record of the end of the files in `data`."""
     commands, released, status_gap = tuple(open_commands(data)), _released(data), _status_gap(data)
     stops = (request.base_resource for request, _ in operations_under_way(data) if request.operation == "stop")
+    # A failure may be in what was not read, and a failed fencing is no failed operation.
+    may_hide_failure = bool(status_gap or _has_gaps(data) or facts_of(data, FactKind.FENCING_FAILED))
     return EndRecord(
         covered_period=covered_period(data, data.asked),
         status_gap=status_gap,
         is_undated=ends_without_time(data),
         fresh_failure_age_us=age_of_unanswered_failure_us(data) if present_state(data).undated_outages else None,
-        may_hide_failure=bool(status_gap or _has_gaps(data) or facts_of(data, FactKind.FENCING_FAILED)),
+        may_hide_failure=may_hide_failure,
         stopping=tuple(dict.fromkeys(stops)),
         open_commands=commands,
         open_command_facts=ids_of(*(change_facts(data).get(change_by(command)) for command in commands)),

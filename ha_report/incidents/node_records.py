@@ -59,7 +59,7 @@ def _shows_life(data: ClusterData, node: str, away: Sequence[NodePeriod]) -> boo
     - Otherwise, a file collected from the node counts, and so does a line from more than `SHUTDOWN_DELAY` after it
       left.
     """
-    if has_stopped_cluster(data, node) or (away and away[-1].state in _MACHINE_RUNS):
+    if has_stopped_cluster(data, node) or any(period.state in _MACHINE_RUNS for period in away[-1:]):
         return True
     left_us = away[0].begin_us if away and away[0].is_exact else None
     own_files = [file for file in data.inputs if file.node == node]

@@ -32,9 +32,12 @@ def quorum_record(data: ClusterData) -> QuorumRecord:
     """Return the record of quorum."""
     voters = [node for node in node_records(data).values() if not node.is_remote]
     present = tuple(node.name for node in voters if node.is_up)
-    missing = [node for node in voters if not node.is_up and (present or node.is_away)]
+    not_up = [node for node in voters if not node.is_up]
+    # Where no node is known to be up, one whose state is not known may be the one that the files are from.
+    missing = [node for node in not_up if present or node.is_away]
     is_listed = has_node_list(data)
     lacks_nodes = bool(present and missing) or not is_listed
+    # A missing node has shown life itself, or the present ones may merely be unable to reach it.
     may_be_alive = (
         any(node.shows_life for node in missing) or _may_be_split(data, present) or may_be_isolated(data, len(present))
     )
@@ -57,13 +60,15 @@ def _may_be_split(data: ClusterData, present: Sequence[str]) -> bool:
     - DRBD is connected to a node that is not present, or to any peer although at most one node is present.
     - corosync counts fewer votes than there are present nodes.
     """
-    if unjoined_nodes(data) or separate_memberships(data) or any(each.end_us is None for each in partitions(data)):
+    is_partitioned = separate_memberships(data) or any(each.end_us is None for each in partitions(data))
+    if is_partitioned or unjoined_nodes(data):
         return True
     sides = (node_record(data, name).side for name in present)
     if any(side is not None and not side.issuperset(present) for side in sides):
         return True
     drbd_peers = {row.peer for _, row in drbd_connections(data) if is_connected(row)}
-    if drbd_peers - {*present, None} or (drbd_peers and len(present) <= 1):
+    outside_peers = drbd_peers - {*present, None} if len(present) > 1 else drbd_peers
+    if outside_peers:
         return True
     votes = _counted_votes(data)
     return votes is not None and votes < len(present)

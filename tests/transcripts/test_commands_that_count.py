@@ -24,7 +24,7 @@ CREATED = typed("pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.50 nic
 )
 def test_text_between_prompts_was_not_run(tmp_path, text):
     screen = screen_of(tmp_path, look(0), text, look(2, BETA_OFFLINE))
-    assert "beta went offline between 10:00:00 and 10:02:00 (cause not known)" in screen
+    assert "beta is offline (cause not known)" in screen
     assert 'ran "' not in screen
 
 
@@ -34,7 +34,7 @@ def test_text_between_prompts_was_not_run(tmp_path, text):
         ("", "", "The cluster was stopped on beta (likely)"),
         ("# ", "", "The cluster was stopped on beta (certain)"),
         ("# ", "# cat /etc/hosts\n", "The cluster was stopped on beta (certain)"),
-        ("", "$ cat failover.sh\n", "beta went offline between 10:00:00 and 10:02:00 (cause not known)"),
+        ("", "$ cat failover.sh\n", "beta is offline (cause not known)"),
     ],
 )
 def test_without_hosts_a_command_is_as_sure_as_its_prompt(tmp_path, prompt, before, verdict):

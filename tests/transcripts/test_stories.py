@@ -109,8 +109,8 @@ def test_a_promotion_and_maintenance_are_told(tmp_path):
         ("kill -TERM $(pidof pacemakerd)", "The cluster was stopped on alpha (certain)"),
         ("reboot", 'alpha went offline after root ran "reboot" (certain)'),
         ("pkill -9 corosync", 'alpha went offline after root ran "pkill -9 corosync" (likely)'),
-        ("pcs cluster stop beta", "alpha went offline between 10:00:00 and 10:02:00 (cause not known)"),
-        ("pcs cluster stop; pcs cluster start", "alpha went offline between 10:00:00 and 10:02:00 (cause not known)"),
+        ("pcs cluster stop beta", "alpha is offline (cause not known)"),
+        ("pcs cluster stop; pcs cluster start", "alpha is offline (cause not known)"),
     ],
 )
 def test_a_command_explains_an_offline_node_only_if_it_took_that_node_down(tmp_path, command, headline):

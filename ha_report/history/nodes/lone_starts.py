@@ -27,10 +27,9 @@ def is_alone(data: ClusterData, coverage: Coverage, node: str, time_us: int) -> 
         return False
     starts = (start for start in overlapping if start.departure.node == node)
     witnesses = {report.writer for start in starts for report in start.departure.reports if report.writer}
-    # A quiet log covers the time until it was read, and the logs of one collection end a little apart.
+    # The logs of one collection end a little apart.
     return any(
-        coverage.covers(each, time_us, time_us) or coverage.is_logged(each, time_us - ONE_COLLECTION)
-        for each in witnesses
+        coverage.is_logged(each, time_us) or coverage.is_logged(each, time_us - ONE_COLLECTION) for each in witnesses
     )
 
 

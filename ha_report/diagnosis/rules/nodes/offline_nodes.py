@@ -61,7 +61,6 @@ from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, StepKind, Steps
 from ha_report.wording.recorded_absences import MissedLeave, no_shutdown_sentence
-from ha_report.wording.times import time_formatter, when_phrase
 
 _LOST_STATES = ("lost", "dead")
 _MEMBERSHIP_DAEMONS = frozenset(("corosync", "heartbeat"))
@@ -254,12 +253,9 @@ def _was_away_before_others_left(data: ClusterData, name: str) -> bool:
 
 
 def _absence_clause(data: ClusterData, name: str) -> Phrase:
-    """Return that the node `name` is or went offline, or only that a node which started alone has not seen it."""
+    """Return that the node `name` is offline, or only that a node which started alone has not seen it."""
     if viewer := lone_starter_missing(data, name):
         return Phrase("{viewer} started alone and has not seen {name}, which may be running", viewer=viewer, name=name)
-    absence = lasting_absence(data, name)
-    if absence and absence.onset is Onset.UNKNOWN and absence.begin.earliest_us and absence.begin.latest_us:
-        return Phrase("{name} went offline {when}", name=name, when=when_phrase(absence.begin, time_formatter(data)))
     return offline_clause(data, [name])
 
 
