@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.phrases import format_date_time, format_time, listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds, utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clean_up_step, cleanup, status_check
@@ -45,6 +46,7 @@ from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps, without_void
 
+_FENCING_WORD = lazy_compile(r"(?i)fence|fencing|stonith")
 _MAX_EVIDENCE_LINES = 12
 _AGENT_LINES = 3  # quoted for each failure
 
@@ -316,6 +318,7 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
     is_obsolete = last_time is not None and is_superseded(data, first.resource, microseconds(last_time))
     limits = () if is_obsolete else failover_limit_parts(data, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
+    hints = () if finding.basis.names_cause else _hints_from_name(first)
     remedy = _steps_still_needed(data, failures, finding.steps)
     if not finding.basis.names_cause:  # a cause of its own may have outlasted the repair
         remedy = steps_after_shared_repair(data, failures) or remedy
@@ -328,8 +331,17 @@ def _with_consequences(data: ClusterData, failures: list[Failure], finding: Find
         claim=finding.claim._replace(over_us=end_of_failures(data, failures), repair=repair),
     )
     return finding.reworded(
-        outcome=_outcome(data, failures), parts=(*finding.wording.parts, *unknown, *_repeat_parts(data, first), *limits)
+        outcome=_outcome(data, failures),
+        parts=(*finding.wording.parts, *unknown, *hints, *_repeat_parts(data, first), *limits),
     )
+
+
+def _hints_from_name(failure: Failure) -> Iterator[Part]:
+    """Yield a hint if only its name suggests that a resource is a fence device.  Nothing is concluded from that."""
+    is_of_unknown_kind = failure.agent is None and not failure.is_fence_device
+    if is_of_unknown_kind and _FENCING_WORD.search(failure.resource):
+        sentence = Phrase("Its name suggests a fence device, but no file names its agent. Add the configuration.")
+        yield Part(Aspect.OPEN, sentence)
 
 
 def _repeat_parts(data: ClusterData, failure: Failure) -> Iterator[Part]:
