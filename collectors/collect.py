@@ -27,7 +27,6 @@ from collectors.redaction.mask_file import Redactor
 from collectors.redaction.originals import original_secrets
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import NodeRecord
-from ha_report.files.compression import DECOMPRESSION_ERRORS
 
 MAX_PARALLEL_NODES = 64  # no Pacemaker cluster is larger
 Wanted = Mapping[str, Collection[str] | None]
@@ -107,13 +106,20 @@ class CollectionRun:
         return [receiver.record for receiver in receivers.values()]
 
     def check_files(self, folder: Path, redactor: Redactor) -> None:
-        """Let the second reader check the configurations; a secret that it finds there is masked in all files."""
-        try:
-            files = regular_files(folder)
-            if found := self.check.check_configurations(files):
-                self.check.check_texts(files, SecretSearch(original_secrets(redactor.known, found)))
-        except DECOMPRESSION_ERRORS as error:  # the bundle may be the only one that can be had
-            self.check.failure = str(error)
+        """Let the second reader check the configurations; a secret that it finds there is masked in all files.
+
+        The bundle may be the only one that can be had, so it loses only what cannot be made safe.
+        """
+        files = regular_files(folder)
+        for name, path in files.items():
+            with self.check.emptying_on_error(name, path):
+                self.check.check_configurations({name: path})
+        if self.check.found_values:
+            secrets = SecretSearch(original_secrets(redactor.known, self.check.found_values))
+            for name, path in files.items():
+                with self.check.emptying_on_error(name, path):
+                    self.check.check_texts({name: path}, secrets)
+            self.check.leave_out_secrets(files, secrets)
 
     def run_in_parallel[Request](
         self,

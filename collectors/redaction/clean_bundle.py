@@ -58,6 +58,7 @@ class BundleCleaner:
     read_form: FormReader = field(default=lambda _path, _into: None)  # by default, all files are taken for plain text
     jobs: int = 1  # processes that may share the work
     checks_names: bool = True  # `share` replaces more words afterwards, and checks then
+    is_only_copy: bool = False  # it cannot be refused, so it loses the lines whose secrets cannot be masked
     is_interim: bool = False  # the copy is rewritten, so zstd stands in for bzip2, which is a hundred times as slow
     searched_bytes: int = 0  # how much text has been searched for names
     real_names: NameSearch | None = None  # what the check has searched the copy for
@@ -146,9 +147,12 @@ class BundleCleaner:
                 original, copy = self._copies[file]
                 copy.unlink()
                 self._copy(original, copy, file)
-        if found := self.check.check_configurations(copies):
-            secrets = SecretSearch(original_secrets(known, found))
+        self.check.check_configurations(copies)
+        if self.check.found_values:
+            secrets = SecretSearch(original_secrets(known, self.check.found_values))
         self.check.check_texts(copies, secrets, names if self.checks_names else None)
+        if self.is_only_copy:
+            self.check.leave_out_secrets(copies, secrets)
         for file, count in self.check.masked.items():
             self.redacted.setdefault(file, Counter())[FOUND_BY_CHECK] += count
 

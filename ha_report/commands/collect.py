@@ -175,7 +175,7 @@ def _write_anonymized_copy(redactor: Redactor | None, scratch: Path, folder: Pat
         pseudonyms.learn_node(node.name.encode())
     (scratch / "nested").mkdir(mode=0o700)
     clean = scratch / "clean"
-    cleaner = BundleCleaner(redactor or Redactor(), pseudonyms, scratch / "nested")
+    cleaner = BundleCleaner(redactor or Redactor(), pseudonyms, scratch / "nested", is_only_copy=True)
     try:
         cleaner.clean(folder, clean)
         write_private(pseudonym_map_path(job.dest), pseudonyms.as_json())

@@ -1,8 +1,10 @@
 """Goes over finished files: masks the secrets that they still have, checks again, and notes what stays."""
 
+import os
 import tempfile
-from collections import Counter
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -11,7 +13,7 @@ from collectors.redaction.check.searches import NameSearch, SecretSearch, Span, 
 from collectors.redaction.compressed_files import write
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
-from ha_report.files.compression import MAGIC_BYTES, compression_of, open_decompressed
+from ha_report.files.compression import DECOMPRESSION_ERRORS, MAGIC_BYTES, compression_of, open_decompressed
 
 FOUND_BY_CHECK = "found by the final check"  # among the names of masked secrets
 _BLOCK, _MAX_DOCUMENT_BYTES, _HEAD_BYTES = 1 << 21, 64 << 20, 4096
@@ -24,24 +26,27 @@ class FinalCheck:
 
     masked: Counter[str] = field(default_factory=Counter)  # how many secrets it has masked in each file
     staying_secrets: list[str] = field(default_factory=list)  # as FILE:LINE
+    left_out: list[str] = field(default_factory=list)  # the lines and files that were dropped for their secrets
     staying_names: dict[str, str] = field(default_factory=dict)  # each word with a real name, and its first place
     secret_file_names: list[str] = field(default_factory=list)
-    failure: str | None = None  # why it could not be completed
+    unchecked: dict[str, str] = field(default_factory=dict)  # the files that were dropped for an error, with that error
+    found_values: set[bytes] = field(default_factory=set)  # of the parameters that it has masked
+    _distinct_markup: dict[frozenset[bytes], frozenset[bytes]] = field(
+        default_factory=dict
+    )  # most documents have the same
     _markup: dict[str, frozenset[bytes]] = field(default_factory=dict)
 
-    def check_configurations(self, files: Mapping[str, Path]) -> set[bytes]:
-        """Mask the secret parameters that have a value, and return these values."""
-        values = set()
-        parsed: dict[frozenset[bytes], frozenset[bytes]] = {}  # most documents have the same markup
+    def check_configurations(self, files: Mapping[str, Path]) -> None:
+        """Mask the secret parameters that have a value, and note these values."""
         for name, path in files.items():
             found, markup = parameters.parse(_document(path))
-            self._markup[name] = parsed.setdefault(frozenset(markup), frozenset(markup))
+            self._markup[name] = self._distinct_markup.setdefault(frozenset(markup), frozenset(markup))
             if found:
-                values |= {parameter.value for parameter in found}
+                self.found_values |= {parameter.value for parameter in found}
                 self._mask(name, path, _open_values)
                 staying = parameters.parse(_document(path)).open_parameters
-                self.staying_secrets += [f"{name}:{parameter.line}" for parameter in staying]
-        return values
+                lines = {*(each.line for each in staying), *_lines_with(path, {each.value for each in staying})}
+                self.staying_secrets += [f"{name}:{line}" for line in sorted(lines)]
 
     def check_texts(self, files: Mapping[str, Path], secrets: SecretSearch, names: NameSearch | None = None) -> None:
         """Mask the `secrets`, and note the `names`."""
@@ -88,11 +93,38 @@ class FinalCheck:
             self.masked[name] += len(spans)
             return with_masks(block, spans)
 
-        with path.open("rb") as file:
-            compression = compression_of(file.read(MAGIC_BYTES))
-        with tempfile.TemporaryDirectory(dir=path.parent) as folder:
-            write(Path(folder, path.name), map(masked, blocks_of(path)), path.stat().st_mtime, compression)
-            Path(folder, path.name).replace(path)
+        _rewrite(path, map(masked, blocks_of(path)))
+
+    @contextmanager
+    def emptying_on_error(self, name: str, path: Path) -> Iterator[None]:
+        """Empty the file that is checked in this context if it cannot be read or masked, as when the disk is full."""
+        try:
+            yield
+        except DECOMPRESSION_ERRORS as error:
+            os.truncate(path, 0)
+            self.unchecked[name] = str(error)
+
+    def leave_out_secrets(self, files: Mapping[str, Path], secrets: SecretSearch) -> None:
+        """Empty the lines of `files` in which a secret stays; where that does not remove it, empty the file."""
+        lines_by_file = defaultdict[str, set[int]](set)
+        for place in self.staying_secrets:
+            name, _, line = place.rpartition(":")
+            lines_by_file[name].add(int(line))
+        for name, lines in lines_by_file.items():
+            path = files[name]
+            with self.emptying_on_error(name, path):
+                _rewrite(path, _without_lines(blocks_of(path), lines))
+                if self._is_clean(name, path, secrets):
+                    self.left_out += [f"{name}:{line}" for line in sorted(lines)]
+                else:
+                    os.truncate(path, 0)
+                    self.left_out.append(name)
+        self.staying_secrets.clear()
+
+    def _is_clean(self, name: str, path: Path, secrets: SecretSearch) -> bool:
+        markup = self._markup.get(name, frozenset())
+        has_parameter = parameters.parse(_document(path)).open_parameters
+        return not has_parameter and not count_in(path, lambda text: secrets.spans_in(text, markup))
 
     def refuse_secrets(self) -> None:
         """Raise UserError if a secret could not be masked."""
@@ -104,10 +136,11 @@ class FinalCheck:
 
     def warnings(self) -> Iterator[str]:
         """Yield what the user must know about a result that is written all the same."""
-        if self.staying_secrets:
-            yield f"a secret could not be masked in {first_names(self.staying_secrets)}; remove it before you share the files"
-        if self.failure:
-            yield f"the files could not be checked for secrets ({self.failure}); run redact before you share them"
+        if self.left_out:
+            yield f"left out {first_names(self.left_out)}: a secret there could not be masked"
+        for error in dict.fromkeys(self.unchecked.values()):
+            names = [name for name, why in self.unchecked.items() if why == error]
+            yield f"left out {first_names(names)}: the check for secrets failed ({error})"
         if self.secret_file_names:
             yield f"a value that is masked elsewhere stays in the name of {first_names(self.secret_file_names)}"
         if self.staying_names:
@@ -115,6 +148,24 @@ class FinalCheck:
                 f"{word} ({place})" for word, place in sorted(self.staying_names.items(), key=lambda item: len(item[0]))
             ]
             yield f"a name that is replaced elsewhere stays in {first_names(words, _MAX_LISTED_WORDS)}"
+
+
+def _rewrite(path: Path, blocks: Iterator[bytes]) -> None:
+    """Replace the contents of a file with `blocks`, which may be read from it; it keeps its time and its compression."""
+    with path.open("rb") as file:
+        compression = compression_of(file.read(MAGIC_BYTES))
+    with tempfile.TemporaryDirectory(dir=path.parent) as folder:
+        write(Path(folder, path.name), blocks, path.stat().st_mtime, compression)
+        Path(folder, path.name).replace(path)
+
+
+def _without_lines(blocks: Iterable[bytes], numbers: Container[int]) -> Iterator[bytes]:
+    """Yield `blocks` with the lines of these `numbers` empty, so that the others keep theirs."""
+    first = 1
+    for block in blocks:
+        lines = enumerate(block.split(b"\n"), first)
+        yield b"\n".join(b"" if number in numbers else line for number, line in lines)
+        first += block.count(b"\n")
 
 
 def regular_files(folder: Path) -> dict[str, Path]:
@@ -154,6 +205,13 @@ def with_masks(text: bytes, spans: Iterable[Span]) -> bytes:
         pieces += [text[copied_to:begin], mask]
         copied_to = end
     return b"".join((*pieces, text[copied_to:]))
+
+
+def _lines_with(path: Path, values: Collection[bytes]) -> Iterator[int]:
+    """Yield the lines of a document that have one of `values`, or a default from which a tag can take its value."""
+    for number, line in enumerate(_document(path).split(b"\n") if values else (), 1):
+        if any(value in line for value in (*values, b"<!ATTLIST")):
+            yield number
 
 
 def _open_values(text: bytes) -> list[Span]:

@@ -1,6 +1,7 @@
 """The second reader masks what the masking has missed, and nothing is written if a secret stays."""
 
 import bz2
+import errno
 import gzip
 import tarfile
 from pathlib import Path
@@ -8,6 +9,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
+from collectors.redaction.check import finished_files
 from collectors.redaction.check.finished_files import FinalCheck
 from collectors.redaction.check.finished_page import check_page
 from collectors.redaction.check.searches import NameSearch, SecretSearch
@@ -24,7 +26,7 @@ CIB = """<cib epoch="1"><configuration><nodes><node id="1" uname="kyoto"/></node
 <nvpair id="p" name="{}" value="{}"/></instance_attributes></primitive></resources></configuration></cib>
 """
 # The value of this parameter is not in its tag.
-UNMASKABLE = '<!DOCTYPE cib [<!ATTLIST nvpair value CDATA "k7Q">]>' + CIB.replace('{}" value="{}', "passwd")
+UNMASKABLE = '<!DOCTYPE cib [<!ATTLIST nvpair value CDATA "k&#55;Q">]>' + CIB.replace('{}" value="{}', "passwd")
 
 
 @pytest.fixture(autouse=True)
@@ -77,17 +79,39 @@ def test_nothing_is_written_if_a_secret_stays(words):
     Path("in/old.xml").write_text(UNMASKABLE)
     done = run(*words)
     assert done.exit_code != 0
-    assert "A secret could not be masked in old.xml:3, so nothing was written." in done.stderr
+    assert "A secret could not be masked in old.xml:1, old.xml:3, so nothing was written." in done.stderr.replace(
+        " and old", ", old"
+    )
     assert [*Path().iterdir()] == [Path("in")]
 
 
 @pytest.mark.long
-def test_collect_warns_and_keeps_its_bundle(collect):
+def test_collect_leaves_out_what_it_cannot_mask(collect):
     Path("old.xml").write_text(UNMASKABLE)
     (collect.fake / "bin/cibadmin").write_text(f"#!/bin/sh\ncat {Path('old.xml').resolve()}\n")
     (collect.fake / "bin/cibadmin").chmod(0o755)
-    assert "a secret could not be masked in node01/cib.xml:3" in collect("-n", "node01", "-d", "x").stderr
-    assert (collect.here / "x/node01/cib.xml").exists()
+    said = collect("-n", "node01", "-d", "x").stderr
+    assert "left out node01/cib.xml:1, node01/cib.xml:3: a secret there could not be masked" in said.replace(
+        " and ", ", "
+    )
+    kept = (collect.here / "x/node01/cib.xml").read_text()
+    assert "k&#55;Q" not in kept
+    assert kept.split("\n")[1] == UNMASKABLE.split("\n")[1]
+
+
+def test_a_file_that_cannot_be_masked_on_a_full_disk_is_emptied(monkeypatch):
+    def fail(*_arguments):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(finished_files, "write", fail)
+    path, check = Path("cib.xml"), FinalCheck()
+    path.write_text(CIB.format("passwd", "Kx7pQ2z"))
+    with check.emptying_on_error("cib.xml", path):
+        check.check_configurations({"cib.xml": path})
+    assert (path.read_text(), check.found_values) == ("", {b"Kx7pQ2z"})
+    assert [*check.warnings()] == [
+        "left out cib.xml: the check for secrets failed ([Errno 28] No space left on device)"
+    ]
 
 
 def test_a_name_that_may_be_part_of_another_word_is_reported():
