@@ -226,3 +226,17 @@ def test_logins_of_the_softwares_own_words_go_in_commands_and_dicts():
     public = everything_public(Path())
     assert [text for text in ("svc_mon", "'mon'", "-umon") if text in public] == []
     assert re.search(r"mysql -uuser\d; crm_mon -1", public)
+
+
+def test_a_name_of_known_words_is_replaced_whole_unless_it_is_kept():
+    lines = "shop[7]: backend sap-prod-db is not reachable", "shop[7]: backend us-east-02 is not reachable"
+    shared(*lines)
+    assert staying("sap-prod us-east", everything_public()) == []
+    assert "changed nothing" not in shared(*lines, options=["--keep", "SAP-prod-db"])
+    assert staying("sap-prod-db us-east", everything_public()) == ["sap-prod-db"]
+
+
+def test_the_score_of_a_resource_that_is_called_after_its_agent_keeps_its_name():
+    written("in/cib.xml", cib(primitive("galera", "galera")))
+    shared("pacemaker-attrd[93]:  notice: Setting master-galera[kyoto7]: (unset) -> 100")
+    assert b"Setting master-galera[host1]" in members()["messages"]

@@ -19,6 +19,7 @@ from zoneinfo import ZoneInfo, available_timezones
 
 from collectors.redaction.settings import keywords
 from collectors.redaction.vocabulary.words import OWN, PACKAGES, Vocabulary, lines_of
+from tools.vocabulary.compounds import compounds_in
 from tools.vocabulary.word_uses import GAP, WordUses, bound_line
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -36,7 +37,10 @@ KEYS = frozenset(
 # Parts of pseudonyms, releases of distributions, and words of tables that the packages put together at run time.
 OTHER_WORDS = (
     "example invalid iqn org rsc buster bullseye bookworm trixie bionic focal jammy noble"
-    " True False None Yes No Ethernet Swap Copyright CLS NI SHR DHCPACK DHCPREQUEST haclust Apache ed25519 ED25519"
+    " True False None Yes No Ethernet Swap Copyright CLS NI SHR DHCPACK DHCPREQUEST haclust Apache ed25519 ED25519 WAS6"
+    # The kernel's threads, which only its own texts name.
+    " kworker kthreadd ksoftirqd kswapd kcompactd khugepaged khungtaskd kauditd kdevtmpfs kblockd kintegrityd kthrotld ksmd"
+    " kstrp kmpathd kdmflush cpuhp watchdogd oom_reaper rcu_sched rcu_preempt rcu_gp rcu_par_gp xfsaild jbd2"
 ).split()
 MONTHS = "January February March April May June July August September October November December".split()
 DAYS = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday".split()
@@ -54,7 +58,9 @@ def main() -> None:
     uses.add(samples | {sample.capitalize() for sample in samples if _PHRASE.match(sample)})  # many ignore the case
     uses.add([*keywords.vocabulary(), *OTHER_WORDS, *_times(), *_access_letters()])
     lines = [line for word in sorted(uses.counts) if len(word) > 1 for line in _lines_of(word, uses, packages)]
-    OWN.write_text("\n".join([HEAD, *lines, ""]), "utf-8")
+    compounds = compounds_in((sample.replace(" 0 ", "0") for sample in samples), with_numbers=True)
+    compounds |= compounds_in([*keywords.vocabulary(), *OTHER_WORDS, *available_timezones()], with_numbers=True)
+    OWN.write_text("\n".join([HEAD, *lines, *sorted(compounds), ""]), "utf-8")
 
 
 def _lines_of(word: str, uses: WordUses, packages: Vocabulary) -> Iterator[str]:

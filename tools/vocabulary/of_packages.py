@@ -2,24 +2,29 @@
 
 python -m tools.vocabulary.of_packages DIRECTORY
 
-It needs Debian with binutils.  The packages are installed in DIRECTORY, which takes 1 GB, and not on the system.
+It needs Debian with binutils and git.  The packages are installed in DIRECTORY, which takes 1 GB, and not on the system.
 """
 
 import re
 import sys
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 
-from collectors.redaction.vocabulary.words import NUMBER, PACKAGES, START
+from collectors.redaction.vocabulary.words import COMPOUNDS, NUMBER, PACKAGES, START, Vocabulary
+from tools.vocabulary.compounds import compounds_in
 from tools.vocabulary.package_texts import CLUSTER, PROJECTS, install, texts_of
+from tools.vocabulary.source_texts import SOURCES, source_texts
 from tools.vocabulary.word_uses import WordUses, bound_line
 
 HEAD = "# The words of the packages that docs/reference/sharing.md lists; by tools/vocabulary/of_packages.py."
 # An English word or a short one is free if this many projects use it; one of the cluster's counts twice.
 MIN_PROJECTS, MIN_PROJECTS_OF_NAMES = 7, 16
 SHORT, LONG = 3, 7  # letters
+# A word and a number make the name of a host, or a password.  So only these projects, which log such names, add any.
+_WITH_NUMBERED_NAMES = ("pacemaker", "corosync", "heartbeat", "drbd", "systemd")
 _NO_NOUN = re.compile(r"[a-z]{3,}(?:[^e]ed|lly|tly|ely|sly|[ai]bly|izes?|if(?:y|ies))")
 _RARELY_A_NAME = re.compile(r"[a-z]{3,}(?:ing|ly|[ai]ble|ous|[st]ion)")
 # Any name can stand beside these.
@@ -47,8 +52,21 @@ def main(folder: Path) -> None:
         project: {text for package in packages.split() for text in texts_of(install(package, folder))}
         for project, packages in PROJECTS.items()
     }
-    lines = vocabulary_lines(texts, Dictionary(install("wamerican", folder)))
+    for project in SOURCES:
+        texts[project].update(source_texts(project, folder))
+    lines = [*vocabulary_lines(texts, Dictionary(install("wamerican", folder)))]
     PACKAGES.write_text("\n".join([HEAD, *lines, ""]), "utf-8")
+    COMPOUNDS.write_text("\n".join([HEAD, *compound_lines(texts, lines), ""]), "utf-8")
+
+
+def compound_lines(texts_by_project: Mapping[str, Collection[str]], word_lines: Sequence[str]) -> list[str]:
+    """Return the lines for the compounds in `texts_by_project`.  One that has a word which never stays needs none."""
+    vocabulary, lines = Vocabulary(), set[str]()
+    vocabulary.read(word_lines)
+    for project, texts in texts_by_project.items():
+        lines |= compounds_in(texts, with_numbers=project in _WITH_NUMBERED_NAMES)
+    may_keep = cache(lambda word: len(word) == 1 or "0" in word or vocabulary.may_keep(word))
+    return sorted(line for line in lines if all(map(may_keep, re.findall(r"[^\W_]+", line))))
 
 
 def vocabulary_lines(texts_by_project: Mapping[str, Collection[str]], dictionary: Dictionary) -> Iterator[str]:
@@ -99,8 +117,9 @@ def _is_free(word: str, users: Mapping[str, set[str]], dictionary: Dictionary) -
         if _NO_NOUN.fullmatch(lower) or (_RARELY_A_NAME.fullmatch(lower) and weight >= MIN_PROJECTS // 2):
             return True
         return not word.istitle() and weight >= MIN_PROJECTS
-    if len(word) <= SHORT and word.islower() and lower not in dictionary.words and projects & CLUSTER.keys():
-        return weight >= MIN_PROJECTS // 2
+    is_of_cluster = len(word) <= SHORT and lower not in dictionary.words and projects & CLUSTER.keys()
+    if is_of_cluster and not word.istitle() and min(weight, weight_of_lower) >= MIN_PROJECTS // 2:
+        return True
     if len(word) <= SHORT:
         return weight >= MIN_PROJECTS and not (word.istitle() and lower in dictionary.words)
     if word.istitle() or word.isupper():  # a maker of hardware, for example

@@ -75,8 +75,8 @@ _TEXT_FILES = re.compile(
 )
 _READ_ONLY_DATA = re.compile(r"\.rodata\S* +PROGBITS +\w+ (\w+) (\w+)")
 _C_STRING = re.compile(rb"(?<![^\0])(?:\x01[0-7c])?([\t\n -~]{2,})(?=\0)")  # the kernel's have a level first
-_PROSE = re.compile(r"\s*(?:#|;|//)")  # a comment
-_PEOPLE = re.compile(r"(?i)copyright|\(c\) |author|written by|thanks|\w@[\w-]+\.\w")
+PROSE = re.compile(r"\s*(?:#|;|//)")  # a comment
+PEOPLE = re.compile(r"(?i)copyright|\(c\) |author|written by|thanks|\w@[\w-]+\.\w")
 _XZ = b"\xfd7zXZ\0"
 _COMMAND_LENGTH = 15  # the kernel cuts the name of a process there
 
@@ -104,7 +104,7 @@ def texts_of(root: Path) -> Iterator[str]:
         if "bin/" in name or "/pacemaker/" in name or "/systemd/systemd-" in name:
             yield path.name[:_COMMAND_LENGTH]
         if not path.is_symlink():
-            yield from (text for text in _texts_in(path, name) if not _PEOPLE.search(text))
+            yield from (text for text in _texts_in(path, name) if not PEOPLE.search(text))
 
 
 def _texts_in(path: Path, name: str) -> Iterator[str]:
@@ -121,7 +121,7 @@ def _texts_in(path: Path, name: str) -> Iterator[str]:
     elif path.name == "errmsg.sys":  # the messages of MariaDB
         yield from (text.decode() for text in _C_STRING.findall(content))
     elif content.startswith(b"#!") or _TEXT_FILES.search(name):
-        yield from (line for line in content.decode("utf-8", "replace").splitlines() if not _PROSE.match(line))
+        yield from (line for line in content.decode("utf-8", "replace").splitlines() if not PROSE.match(line))
 
 
 def _output(*command: str) -> str:

@@ -26,8 +26,7 @@ class WordUses:
         """Note the words of `texts`, which may be format strings, and return how many texts have each."""
         counts = Counter[str]()
         for text in texts:
-            plain = _OTHER_FORMAT.sub(f" {GAP} ", _NUMBER_FORMAT.sub(f" {NUMBER} ", _ESCAPE.sub(" ", text)))
-            words = _WORD.findall(plain)
+            words = _WORD.findall(with_gaps(text, number=f" {NUMBER} "))
             counts.update({word for word in words if word != GAP and not word.isdigit()})
             for before, word, after in zip([GAP, *words], words, [*words[1:], GAP], strict=False):
                 self._before[word].add(before)
@@ -40,6 +39,11 @@ class WordUses:
     def neighbours(self, word: str) -> tuple[set[str], set[str]]:
         """Return the neighbours before and after `word`."""
         return set(map(as_neighbour, self._before[word] - {GAP})), set(map(as_neighbour, self._after[word] - {GAP}))
+
+
+def with_gaps(text: str, number: str) -> str:
+    """Return the format string `text` with `number` for each number that it takes, and a gap for each other value."""
+    return _OTHER_FORMAT.sub(f" {GAP} ", _NUMBER_FORMAT.sub(number, _ESCAPE.sub(" ", text)))
 
 
 def bound_line(word: str, before: set[str], after: set[str]) -> Iterator[str]:

@@ -31,7 +31,7 @@ _DIGIT_AND_BLANK, _BLANK_AND_DIGIT = lazy_compile(r"\d \Z"), lazy_compile(r" -?\
 _CARD = lazy_compile(r"[3-6]\d{14,15}")
 _PERSONAL_LABEL = lazy_compile(
     r"(?i)(?<![a-z])(?:ticket|case|incident|issue|bug|order|invoice|contract|account|acct|customer|tenant|patient|employee|badge|card"
-    r"|phone|tel|mobile|ext|extension|pin|otp|inc|chg|jira)s?(?:[ _-]?(?:id|no|nr|number))?[ .:=#_/\"'-]{1,3}\Z|(?<!\d)#\Z"
+    r"|phone|tel|mobile|ext|extension|pin|otp|(?:door|access|unlock|security) code|inc|chg|jira)s?(?:[ _-]?(?:id|no|nr|number))?[ .:=#_/\"'-]{1,3}\Z|(?<!\d)#\Z"
 )
 _TIME = lazy_compile(
     r"(?:1[2-9]|2[01])\d{8}(?:\d{3}){0,3}"  # since 1970, in seconds or their fractions

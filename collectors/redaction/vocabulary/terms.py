@@ -23,17 +23,30 @@ _SHORT_CODE = (
 _TERM = lazy_compile(
     rf"[A-Za-z]|(?:\d{{1,20}}{UNIT}){{1,4}}|{_DEVICE}|{_RELEASE}|{_SAP_INSTANCE}|{_STATE_OF_PROCESS}|{_ERROR_CODE}|{_SHORT_CODE}"
 )
-_NUMBERED = lazy_compile(r"(?!(?i:admin|root|test|pass|secret|hello|welcome|changeme|login))([A-Za-z]{2,})\d\d?")
+# Any other word with a number, such as web01 or oracle12, is a host or a password.
+_NUMBERED = lazy_compile(
+    r"(?i:node|link|ring|vip|ip|fs|lv|vg|disk|part|lun|target|path|slot|bus|core|queue|local|level|raid|stage|phase|line|col"
+    r"|kswapd|kcompactd|watchdog|ipmi|usb|rtc|fd|sr|sg|ram|zram|pts|vcs|ptp|veth|dummy|docker|podman|tcp|udp|inet|ssh|pam|sig|rc|latin|utf(?:\dmb)?)\d\d?"
+)
+_DEVICE_OR_RELEASE = lazy_compile(
+    rf"(?!port|team|session|connection)(?:{_DEVICE})|(?:vg|lv|link|ring|vip|ip|fs|veth)\d\d?|{_RELEASE}|{_SAP_INSTANCE}"
+)
+_LIBRARY = lazy_compile(r"(lib[a-z]{2,20})\d{1,3}")  # its package has the version of its interface
 _EXCEPTION = lazy_compile(r"((?:[A-Z][a-z]+){1,6})(?:Error|Exception)")
 _CAPITALISED = lazy_compile(r"[A-Z][a-z]+")
 
 
 def is_term(word: str, vocabulary: Vocabulary) -> bool:
     """Return whether `word` is made of the `vocabulary` in a usual way.  The values of its digits do not matter."""
-    if _TERM.fullmatch(word):
+    if _TERM.fullmatch(word) or _NUMBERED.fullmatch(word):
         return True
-    if numbered := _NUMBERED.fullmatch(word):
-        return numbered[1] in vocabulary.free and not vocabulary.is_also_a_name(numbered[1])
+    if library := _LIBRARY.fullmatch(word):
+        return library[1] in vocabulary.free
     if exception := _EXCEPTION.fullmatch(word):
         return all(part.lower() in vocabulary.free for part in _CAPITALISED.findall(exception[1]))
     return False
+
+
+def joins_anything(word: str) -> bool:
+    """Return whether `word` is a term that the software joins to any other word, as in bond0-slave."""
+    return _DEVICE_OR_RELEASE.fullmatch(word) is not None

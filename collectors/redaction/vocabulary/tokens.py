@@ -24,7 +24,9 @@ _TIME = (
     r"\d{4}-\d\d-\d\d[T_]\d\d(?:[:-]?\d\d){1,2}(?:[.,]\d{1,9})?Z?|\d{8}T\d{4,6}Z?|\d\d:\d\d:\d\d(?:[.,]\d{1,9})?Z?"
     + _WHOLE
 )
-_VERSION = rf"\d{{1,2}}(?:\.\d{{1,3}}){{2}}(?:[-+~.][0-9a-f]{{1,40}}{_WHOLE}){{1,8}}|(?<=\d)\.\d{{1,9}}(?![\dx])"
+# With the release of its package, and the commit that it was built from: 2.1.2-4.el8_6.2-ada5c3b36e2.
+_PART_OF_VERSION = rf"[-+~._](?:[0-9a-f]{{1,40}}|(?:el|fc|amzn|git)\d{{1,8}}){_WHOLE}"
+_VERSION = rf"\d{{1,2}}(?:\.\d{{1,3}}){{2}}(?:{_PART_OF_VERSION}){{1,16}}|(?<=\d)\.\d{{1,9}}(?![\dx])"
 _LOG_POSITION = rf"(?<![\w/])[0-9A-F]{{1,4}}/[0-9A-F]{{5,8}}{_WHOLE}"  # of PostgreSQL
 _FILE_MODE = r"(?<!\w)[-dlcbps]?(?:[-r][-w][-xsStT]){3}(?![\w-])"
 _MASK = r"\*{6}~[a-z]{0,4}\d{1,9}"
@@ -41,13 +43,29 @@ _GROUPS = (
 _CODES = "ORA|TNS|CRS|RMAN|PRC[A-Z]|PLS|SP2|MY|CVE|RHSA|DSA|USN|SHA2?|AES|RSA|ISO|RFC|UTF|CP|GMT|UTC|HY|EXT4|INFINITY"
 _TICKET = rf"(?!(?:{_CODES})-)[A-Z]{{2,10}}-\d{{2,12}}(?:-\d{{4,12}})?(?![._-]\d)"
 _IBAN = r"[A-Z]{2}\d\d(?: [0-9A-Z]{4}){3,7}(?: \d{1,3})?"
-_WORD_SIGN_NUMBER = r"[A-Z][a-z]{2,20}(?!#0[0-3]\d)[!#$*@]\d{1,6}"  # a usual password, whose parts could stay
+# A row of bytes, as hexdump, xxd, od, strace and programming languages write it.  The text beside a dump belongs to it.
+_BYTE, _CHARACTER = rf"{_HEX}{{2}}(?![^\s|\]\"',;)>.])(?!\.\w)", r"(?:\d{3}|\\?\S)(?!\S)"
+_DUMP = (
+    rf"(?<!\S)(?:0x)?{_HEX}{{4,16}}(?::\s{{1,2}}(?={_HEX}{{4}} {_HEX}{{2}}|{_HEX}{{2}} )|  (?={_HEX}{{2}} ))(?:(?:{_HEX}{{2}})?{_BYTE} {{0,2}}){{2,32}}(?:\s{{1,48}}\S.{{0,33}}$)?"
+    rf"|(?<!\S)\d{{7}}(?:(?: {_HEX}{{2,8}}(?!\S)){{2,32}}(?<= {_HEX}{{2}})|(?: {_HEX}{{4}}){{2,16}}|(?: \d{{6}}){{2,16}}|(?: {{1,3}}{_CHARACTER}){{4,32}})(?!\S)"
+)
+_NO_DATA = r"(?<!List: )(?<!Code: )"  # corosync's messages to retransmit, and the kernel's instructions
+_ROW_OF_BYTES = (
+    rf"(?<![^\s\[=\"'|])(?<!\b{_HEX}{{2}} ){_NO_DATA}(?:(?=(?:\d\d ){{0,7}}\d?[A-Fa-f]){_HEX}{{2}}(?: {{1,2}}{_BYTE}){{3,255}}|\d\d(?: {_BYTE}){{7,255}}"
+    rf"|(?=(?:\d{{4}} ){{0,7}}\d{{0,3}}[A-Fa-f]){_HEX}{{4}}(?: {_HEX}{{4}}(?!\S)){{2,127}}|[A-Za-z](?: {{1,3}}[!-~](?!\S)){{5,255}})"
+    rf"|0x{_HEX}{{2}}(?:,? ?0x{_HEX}{{2}}){{3,255}}|(?:\\{{1,2}}x{_HEX}{{2}}){{4,}}|{_HEX}{{2}}(?:-{_HEX}{{2}}){{6,255}}"
+    r"|(?<=[\[({<])\d{2,3}(?:(?:, ?| )\d{2,3}){5,255}(?=[\])}>])"
+)
 _TOKEN = lazy_compile(
-    rf"(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}|{_LOGIN_OPTION}"
-    rf"|(?P<word>(?:{_TICKET}|{_IBAN}|{_WORD_SIGN_NUMBER}){_WHOLE}|(?:{_LETTER}+|{_ESCAPED_LETTER})+)|{_ESCAPE}"
+    rf"(?P<bytes>(?=[\dA-Za-z\\])(?:{_DUMP}|{_ROW_OF_BYTES}))|(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}|{_LOGIN_OPTION}"
+    rf"|(?P<word>(?:{_TICKET}|{_IBAN}){_WHOLE}|(?:{_LETTER}+|{_ESCAPED_LETTER})+)|{_ESCAPE}"
 )
 _TAG = lazy_compile(r"</?([\w:.-]+)")
-_JOINT = lazy_compile(r"[^\]<>]{0,3}")  # between neighbours, apart from white space
+JOINT = lazy_compile(r"[-_.@#!$%*+&^~]|--|__|[!@#$]{2}")  # within a name or a password
+MAX_JOINED = 12  # words of a compound that is looked up
+_MAX_RUN = 64  # words; a longer run is judged in parts
+_ADDRESS = lazy_compile(r"\d{1,3}\.\d{1,3}\.\d")  # or a version
+_BETWEEN = lazy_compile(r"[^\]<>]{0,3}")  # between neighbours, apart from white space
 _INSIDE_SENTENCE = lazy_compile(r"[\"'`]?[ ,]? ?[\"'`(]?|.*[/_@=]|[-.]")
 
 
@@ -72,6 +90,29 @@ def tokens_in(line: str) -> list[Token]:
 def words_in(text: str) -> Iterator[str]:
     """Yield the tokens of `text` without their places."""
     return (token.text for token in tokens_in(text))
+
+
+def runs_in(line: str, tokens: list[Token]) -> Iterator[list[Token]]:
+    """Yield each run of two or more `tokens` that signs join in `line`."""
+    run: list[Token] = []
+    for token in tokens:
+        is_joined = run and JOINT.fullmatch(line, run[-1].end, token.begin) and not _ADDRESS.match(line, token.begin)
+        if not is_joined or len(run) == _MAX_RUN:
+            if len(run) > 1:
+                yield run
+            run = []
+        run.append(token)
+    if len(run) > 1:
+        yield run
+
+
+def words_and_compounds_in(text: str) -> Iterator[str]:
+    """Yield all parts of `text` that can have a stand-in."""
+    tokens = tokens_in(text)
+    yield from (token.text for token in tokens)
+    for run in runs_in(text, tokens):
+        for index, first in enumerate(run):
+            yield from (text[first.begin : last.end] for last in run[index + 1 : index + MAX_JOINED])
 
 
 def neighbours(line: str, tokens: list[Token], index: int) -> tuple[list[str], str]:
@@ -101,4 +142,4 @@ def _bounds_of_phrase(line: str, token: Token) -> tuple[int, int]:
 
 
 def _are_joined(joint: str) -> bool:
-    return _JOINT.fullmatch("".join(joint.split())) is not None
+    return _BETWEEN.fullmatch("".join(joint.split())) is not None

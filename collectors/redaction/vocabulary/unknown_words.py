@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from collectors.redaction.vocabulary import numbers
+from collectors.redaction.vocabulary.compounds import Compounds
 from collectors.redaction.vocabulary.labelled_names import LabelledNames
 from collectors.redaction.vocabulary.terms import is_term
 from collectors.redaction.vocabulary.tokens import Token, neighbours, tokens_in
@@ -37,6 +38,11 @@ _PSEUDONYM = lazy_compile(r"(?i)(?:host|user|domain|cluster|org|account|(?<!pass
 _DESCRIPTION = lazy_compile(r"description\d{1,4}")
 _LIKE_STAND_IN = lazy_compile(STAND_IN)
 _REST_OF_SEGMENT = lazy_compile(r"[\w.+-]{0,255}?(?:(?P<folder>/)|(?P<suffix>\.[a-z]{2,7})?(?![\w.+-]))")
+# Pacemaker logs the names of its functions, which differ from version to version.
+_FUNCTION = lazy_compile(
+    r"(?:pacemaker[\w-]{0,20} {0,20}\[\d+\] \(|\b(?:crmd|pengine|cib|lrmd|attrd|stonith-ng|pacemakerd)(?:\[\d+\])?: +(?:\[\d+\]: )?\w+: +)"
+    r"([a-z]+(?:_+[a-z]+)+)[):@]"
+)
 _AFTER_SLASH = lazy_compile(r"/[\w.+-]*\Z")
 
 
@@ -78,10 +84,12 @@ class WordFinder:
         logins: frozenset[str],
         names: frozenset[str],
         resources: Collection[str],
+        compounds: Compounds,
     ) -> None:
         """Take the bundle's `pseudonyms` and `names` in lower case, its `logins` that are free words, and its `resources`."""
         self._vocabulary, self._pseudonyms, self._logins, self._names = vocabulary, pseudonyms, logins, names
         self._resources, self._places_in_ids = resources, _places_in_ids(resources, vocabulary)
+        self._compounds = compounds
         self._cached_finds = lru_cache(_CACHED_LINES)(self._finds_in_shape)
         self._unknown_parts = lru_cache(_CACHED_LINES)(self._unknown_parts_of)
         self._is_known = lru_cache(_CACHED_LINES)(self._is_known_word)
@@ -91,7 +99,10 @@ class WordFinder:
         names = {word.lower() for word in words if word in self._vocabulary.free} - self._vocabulary.own - self._names
         if not names:
             return self
-        return WordFinder(self._vocabulary, self._pseudonyms, self._logins, self._names | names, self._resources)
+        names |= self._names  # the compounds must remain those that have got stand-ins
+        return WordFinder(
+            self._vocabulary, self._pseudonyms, self._logins, frozenset(names), self._resources, self._compounds
+        )
 
     def alike_lines(self, text: bytes) -> Iterator[tuple[list[int], list[Find]]]:
         """Yield the indexes of the lines of `text` that differ only in digits, with what may be unknown in them."""
@@ -109,10 +120,21 @@ class WordFinder:
 
     def _finds_in_shape(self, shape: bytes) -> list[Find]:
         line = shape.decode("utf-8", "surrogateescape")
-        tokens, finds = tokens_in(line), []
-        names = LabelledNames(line, self._vocabulary.own)
+        tokens = tokens_in(line)
+        spans = [*self._compounds.unknown_in(line, tokens)]
+        if spans and (function := _FUNCTION.search(line)):
+            spans = [span for span in spans if span[0] not in range(*function.span(1))]
+        compounds = [Token(begin, end, line[begin:end], is_groups=False) for begin, end in spans]
+        in_compounds = {*range(compound.begin, compound.end) for compound in compounds}
+        finds = [Find(compound.begin, compound.end, _kind_by_place(line, compound)) for compound in compounds]
+        return sorted([*finds, *self._finds_of_words(line, tokens, in_compounds)])
+
+    def _finds_of_words(self, line: str, tokens: list[Token], in_compounds: set[int]) -> list[Find]:
+        finds, names = [], LabelledNames(line, self._vocabulary.own)
         for index, token in enumerate(tokens):
             begin, end, word, is_groups = token
+            if begin in in_compounds:
+                continue
             if is_groups:
                 finds.append(Find(begin, end, Kind.PERSONAL_NUMBER))
             elif word.isascii() and word.isdigit():

@@ -3,6 +3,9 @@
 A line with only a word makes that word *free*: it stays anywhere.  A word that could as well be a name, such as Mark or
 harvest, is *bound*: its line lists the words that the software puts before it and after it, and it stays only beside
 one of those.  A neighbour such as and_ counts only inside an identifier.  Case matters, except in the other neighbours.
+
+compounds.txt and own.txt also have the words that the software joins with signs, with a zero for each number.  A line that
+begins with a plus has a pair from any longer text: two words with a dot between them, or "user" and its next word.
 """
 
 from bisect import bisect_left
@@ -10,10 +13,20 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
-PACKAGES, OWN = (Path(__file__).with_name(name) for name in ("packages.txt", "own.txt"))
+from ha_report.common.safe_regex import lazy_compile
+
+PACKAGES, COMPOUNDS, OWN = (Path(__file__).with_name(f"{name}.txt") for name in ("packages", "compounds", "own"))
 NUMBER = "0"  # as a neighbour, it stands for any word that begins with a digit
 START = "^"  # the neighbour before the first word of a sentence
+PAIR = "+"
+_DIGITS = lazy_compile(r"\d+")
+
+
+def as_compound(text: str) -> str:
+    """Return the form in which the joined words `text` are listed."""
+    return _DIGITS.sub(NUMBER, text)
 
 
 def as_neighbour(word: str) -> str:
@@ -43,6 +56,10 @@ class Vocabulary:
         """Return whether `word` is free, or is one that ha-report looks for."""
         return word in self.free or word in self.own
 
+    def may_keep(self, word: str) -> bool:
+        """Return whether `word` is free or bound."""
+        return word in self.free or bool(self._lines_with_neighbours(word))
+
     def is_also_a_name(self, word: str) -> bool:
         """Return whether a free `word` is also a name in English.  Only such a word has neighbours as well."""
         return word in self.free and bool(self._lines_with_neighbours(word))
@@ -70,3 +87,18 @@ def software_words() -> Vocabulary:
     vocabulary = Vocabulary(own={line.partition("\t")[0].lower() for line in own})
     vocabulary.read([*lines_of(PACKAGES), *own])
     return vocabulary
+
+
+class KnownCompounds(NamedTuple):
+    """What the software joins."""
+
+    whole: frozenset[str]
+    pairs: frozenset[str]
+
+
+@cache
+def software_compounds() -> KnownCompounds:
+    """Return the compounds of the packages, and all pairs.  ha-report's own are among the free words."""
+    lines = lines_of(COMPOUNDS)
+    pairs = (line.removeprefix(PAIR) for line in (*lines, *lines_of(OWN)) if line.startswith(PAIR))
+    return KnownCompounds(frozenset(lines), frozenset(pairs))

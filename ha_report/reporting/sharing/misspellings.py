@@ -6,7 +6,7 @@ The stand-in is made of the agent's word alone.  All that it tells of the real o
 from collections.abc import Collection, Iterator
 
 from collectors.redaction.vocabulary.stand_ins import plain_form
-from collectors.redaction.vocabulary.tokens import words_in
+from collectors.redaction.vocabulary.tokens import words_and_compounds_in
 from collectors.redaction.vocabulary.words import software_words
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import configured_resources
@@ -19,7 +19,7 @@ def misspelt_stand_ins(data: ClusterData, replaced: Collection[str]) -> dict[str
     stand_ins: dict[str, str] = {}
     taken = set(map(plain_form, replaced))
     for text, known in _texts_and_known_names(data):
-        words = [word for word in words_in(text) if word in replaced]
+        words = [word for word in words_and_compounds_in(text) if word in replaced]
         meant = similar_names(text, known)
         if len(words) != 1 or not meant or words[0] in stand_ins:
             continue

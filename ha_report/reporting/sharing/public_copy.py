@@ -18,6 +18,7 @@ from collectors.redaction.ordered_names import PrefixedNames
 from collectors.redaction.pseudonyms import Pseudonyms
 from collectors.redaction.repeated_cibs import RepeatedCibs
 from collectors.redaction.source_files import files_of
+from collectors.redaction.vocabulary.compounds import Compounds
 from collectors.redaction.vocabulary.stand_ins import (
     FoundWords,
     Likenesses,
@@ -26,7 +27,7 @@ from collectors.redaction.vocabulary.stand_ins import (
     stand_ins_for,
     words_found_in,
 )
-from collectors.redaction.vocabulary.tokens import words_in
+from collectors.redaction.vocabulary.tokens import words_and_compounds_in, words_in
 from collectors.redaction.vocabulary.unknown_words import Kind, WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from ha_report.cluster.cluster_data import ClusterData
@@ -67,7 +68,7 @@ class PublicNames:
 
     def replaced_words(self, text: str) -> list[str]:
         """Return the words of the original `text` that have stand-ins."""
-        return [word for word in dict.fromkeys(words_in(text)) if word in self.stand_ins.by_word]
+        return [word for word in dict.fromkeys(words_and_compounds_in(text)) if word in self.stand_ins.by_word]
 
     def keeping(self, words: Collection[str]) -> PublicNames:
         """Return the same names, except that `words` stay."""
@@ -96,7 +97,9 @@ def public_names(
     taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
     own_names = _own_names(data, pseudonyms, resources)
     ids = set(resources) - _words_of_agents(data)  # an agent must keep its name, even if a resource is called after it
-    finder = WordFinder(software_words(), taken, _logins(pseudonyms), own_names, ids)
+    logins = _logins(pseudonyms)
+    compounds = Compounds(software_words(), own_names | logins, resources)
+    finder = WordFinder(software_words(), taken, logins, own_names, ids, compounds)
 
     found = FoundWords(measures=set(_node_ids(pseudonyms)))
     for word in words_found_in(finder, b"\n".join(encoded(f"/{name}") for name in resources)).kinds:
@@ -112,14 +115,15 @@ def public_names(
         for block in blocks:
             workers.put(block, len(block), found.update)
 
-    found.kinds = {word: found.kinds[word] for word in words_in("\n".join(proof)) if word in found.kinds} | found.kinds
+    in_proof = (word for line in proof for word in words_and_compounds_in(line))
+    found.kinds = {word: found.kinds[word] for word in in_proof if word in found.kinds} | found.kinds
     likenesses = Likenesses(misspelt_stand_ins(data, found.kinds), dict(zip(real_resources, resources, strict=False)))
     stand_ins = stand_ins_for(finder, found, taken, software_words().own, likenesses)
     public = PublicNames(cleaner, stand_ins, PrefixedNames(), [], real_resources)
     if kept_words:
         replaced = set(map(plain_form, stand_ins.by_word))
-        unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_in(text)))]
-        public = replace(public, unused_words=unused).keeping([*words_in("\n".join(kept_words))])
+        unused = [text for text in kept_words if replaced.isdisjoint(map(plain_form, words_and_compounds_in(text)))]
+        public = replace(public, unused_words=unused).keeping([*words_and_compounds_in("\n".join(kept_words))])
     return replace(public, prefixed=resource_prefixes(data, public.of_name))
 
 

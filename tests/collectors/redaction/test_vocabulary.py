@@ -3,17 +3,22 @@
 import re
 from xml.etree import ElementTree as ET
 
+from collectors.redaction.vocabulary.compounds import Compounds
 from collectors.redaction.vocabulary.stand_ins import Likenesses, stand_ins_for, words_found_in
 from collectors.redaction.vocabulary.unknown_words import WordFinder
 from collectors.redaction.vocabulary.words import software_words
 from tests.support.each_row import for_each
 from tools.vocabulary import of_ha_report, of_packages
+from tools.vocabulary.compounds import compounds_in
 from tools.vocabulary.package_texts import texts_of
+from tools.vocabulary.source_texts import texts_in_source
 
 
 def published(text, resources=()):
     data, vocabulary = text.encode("utf-8", "surrogateescape"), software_words()
-    finder = WordFinder(vocabulary, frozenset({"host1"}), frozenset(), frozenset(), resources)
+    finder = WordFinder(
+        vocabulary, frozenset({"host1"}), frozenset(), frozenset(), resources, Compounds(vocabulary, (), resources)
+    )
     stand_ins = stand_ins_for(finder, words_found_in(finder, data), {"host1"}, vocabulary.own, Likenesses())
     return stand_ins.applied_to(data).decode()
 
@@ -33,6 +38,13 @@ def published(text, resources=()):
         "drwxr-xr-x 2 root root     53211 Dec 18 21:13 /etc/corosync/corosync.conf",
         "inet6 fe80::5074:50ff:feba:7940/64 192.0.2.7:50122 02:74:50:ba:79:40 size=73920418 16/B374D848",
         "ORA-01017: AH00072: FileNotFoundError: password=******~kqzv12 &quot;a\\x2db&quot; failed#012again",
+        "version 1.1.16-12.el7-94ff4df 2.1.2-4.el8_6.2-ada5c3b36e2 2.0.1+20190417.13d370ca9-3.6.1-2.0.1+20190417.13d370ca9",
+        "[CPG   ] RecurringOp: LogAction: task kworker/0:1:44 hana_h10_op_mode logreplay syncmem",
+        "pengine[95]:   notice: unpack_first_rsc_op: no-quorum-policy PCMK_debug pe-input-31.bz2 messages-20260504.gz",
+        "session-12.scope srv-data.mount net.ipv4.ip_forward stats.srp.mcast_tx pacemaker-cluster-libs utf8mb4_general_ci",
+        "[TOTEM ] Retransmit List: 1a 1b 1c 1d 1e 1f 20 21 22 23 24 25",
+        " 1  0      0 812344  10232 902112    0    0    12    31  210  402  1  1 98  0  0",
+        "Stopped User Manager for UID 0; user session of user root; the user defined signal; user admin",
     ]
 )
 def test_the_words_of_the_software_stay(row):
@@ -52,9 +64,20 @@ def test_the_words_of_the_software_stay(row):
         "tried «Vq7rTz2k», «Summer24», «admin123», «password1» and «7F3A-91BC-22D0»",
         "«26492592bfcccad18170e71c72d676d59a03d9ab» «b14698b1-c45e-4982-909e-abe1b05b6a8b» «a1:b2:c3:d4:e5:f6:a7:b8»",
         'database "«members»" in /srv/«horizon»/data',
-        "PROJECT=«silent»-«spring» project_name=«global» DATABASE=«store»",
+        "PROJECT=«silent-spring» project_name=«global» DATABASE=«store»",
         "mysql -u«marigold»; this and «shutdowns»",
         "«ghost123» and «marigold»host1",
+        "backend «sap-prod-db» «us-east-db-02» «dc2-esx-14» «uk-dc1-fs» «web01» «test-01» «mail_server» «nfs-server-01» «db-node1» «r12-u07» «open.file.server»",
+        "tried «Master_0815», «admin@2024», «oracle_2019», «Postgres15»! «manager1» «backup-20240101» «system#1» «root$ok»",
+        "«prod-db»_start_0 fail-count-«prod-db»#monitor_10000 /var/log/«order-entry».log.1",
+        "user «mark» has left, and so has user «build»; user=«stone»; connect to host «backup» port 22",
+        "«00000000  9e 41 c7 0b 5d f2 38 a6  e1 7c 04 bb 63 d9 2f 85  |.A..].8..|..c./.|»",
+        "«00000010  31 32                                             |12|»",
+        "«00000000: 4b65 7374 7265 6c2d 5761 792d 3931 0a    Kestrel-Way-91.»",
+        "«0000000   K   e   s   t   r   e   l   -   9   1  \\n»",
+        "«0000000 062513 072163 062562 026554»",
+        "key «3f 9a 71 c4», «75 73 65 72 20 31 32 33», «4b65 7374 7265», «0x4b, 0x65, 0x73, 0x74» and «o p e n u p»",
+        r"got «\x4b\x65\x73\x74» and [«75, 101, 115, 116, 114, 101»]",
     ]
 )
 def test_names_secrets_and_personal_numbers_go(row):
@@ -97,6 +120,22 @@ def test_a_resource_whose_id_is_one_word_of_a_phrase_has_one_name():
     assert published(text, ["partner"]) == text.replace("partner", "word1")
 
 
+def test_a_resource_of_known_words_has_one_name_in_all_that_the_tools_make_of_it():
+    text = (
+        "{0} {0}_start_0 {0}-clone cli-prefer-{0} {0}-instance_attributes-ip {0}-monitor-interval-10s order-{0}-g_web"
+    )
+    assert published(text.format("vip_mail_server"), ["vip_mail_server", "g_web"]) == text.format("vip_word1")
+    assert published(text.format("fs_data"), ["fs_data", "g_web"]) == text.format("fs_data")
+
+
+def test_a_resource_in_a_longer_name_does_not_make_that_known():
+    assert published("web web-01 hr-web-02", ["web"]) == "web id1 id2"
+
+
+def test_a_compound_goes_although_another_line_makes_one_of_its_words_a_name():
+    assert published('database "freelist" is gone\nprod-freelist-01') == 'database "word1" is gone\nid1'
+
+
 def test_a_duration_stays_only_after_its_label():
     durations = '<op interval="P10S" timeout="PT1M30S"/> <nvpair name="failure-timeout" value="P1D"/>'
     assert published(durations) == durations
@@ -104,7 +143,9 @@ def test_a_duration_stays_only_after_its_label():
 
 
 def test_a_resource_that_is_called_after_a_phrase_leaves_it_alone():
-    assert published("link-partner cannot answer", ["link-partner"]) == "link-partner cannot answer"
+    assert (
+        published("link-partner: link partner cannot answer", ["link-partner"]) == "word1: link partner cannot answer"
+    )
 
 
 def test_a_word_that_one_line_calls_a_name_goes_in_all():
@@ -134,6 +175,20 @@ def test_the_script_binds_a_word_to_its_place_in_a_function(tmp_path):
     dictionary.write_text("harvest\n")
     texts = {"pacemaker": ["plan_and_harvest", "the harvest"]}
     assert "harvest\tand_\t" in of_packages.vocabulary_lines(texts, of_packages.Dictionary(tmp_path))
+
+
+def test_the_script_takes_compounds_whole_and_numbers_only_from_some_projects():
+    texts = ["no-quorum-policy of pe-input-%d in totem.token, vm-%d for the user session"]
+    expected = {"no-quorum-policy", "+totem.token", "+user session"}
+    assert compounds_in(texts, with_numbers=False) == expected
+    assert compounds_in(texts, with_numbers=True) == {*expected, "pe-input-0"}
+
+
+def test_the_script_takes_the_strings_and_functions_of_a_source_but_no_comments():
+    source = (
+        '/* by "Marigold" */\nvoid\nLogAction(char quote) {\n  if (quote == \'"\') say("Leave %s"); // "heron"\n}\n'
+    )
+    assert [*texts_in_source("native.c", source)] == ["LogAction", "Leave %s"]
 
 
 def test_the_script_takes_each_word_that_a_regex_can_match():
