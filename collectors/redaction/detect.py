@@ -38,12 +38,13 @@ NAME_PARTS = (
     " connection_string hexadecimal_kg hexadecimal-kg kennwort wachtwoord contrasena motdepasse pasw pssw passord passowrd"
     " senha contrasenya parola haslo heslo geslo lozinka losenord salasana adgangskode jelszo sifre"
 ).split()
+_IN_SENTENCE = (" is ", " was ", " of ", " for ", " to ")
 # Common words, which count only if one of these separators follows.
 SEPARATORS_BY_WORD = {
     "pass": ("=", ":", '"', "'", "<", " =", "]"),
-    "pw": ("=", ":", '"'),
+    "pw": ("=", ":", '"', *_IN_SENTENCE),
     "key": ("=", ":", '"', "'", "<", " =", " ("),
-    "pin": ("=", '"', " ="),
+    "pin": ("=", '"', " =", " code ", *_IN_SENTENCE),
 }
 SECRET_OPTIONS = (b"-key ", b"-Key ", b"-pass ", b"-pin ", b"pin-value", b"pincode", b"pin_code")
 LOGIN_OF_SSHD = lazy_compile(rb"password for (?:invalid user )?[\w.-]{1,64} from ")  # so frequent that a short cut pays
@@ -211,7 +212,7 @@ def _spelled_name_parts() -> set[bytes]:
     parts = list(NAME_PARTS)
     for word, separators in SEPARATORS_BY_WORD.items():
         parts += [word + separator for separator in separators]
-    spellings = set(SECRET_OPTIONS)
+    spellings = {*SECRET_OPTIONS, *(f"PIN{words}".encode() for words in (" code ", *_IN_SENTENCE))}
     for part in parts:
         first_letter = next(index for index, character in enumerate(part) if character.isalpha())
         capitalised = part[:first_letter] + part[first_letter:].capitalize()
@@ -228,6 +229,8 @@ def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
     """Extend a matched part to the whole name around it; return that name's start and end."""
     before = text[max(0, begin - LONGEST_NAME) : begin]
     name_begin = begin - (len(before) - len(before.rstrip(NAME_BYTES)))
+    if (blank := text.find(b" ", begin + 1, end)) >= 0:  # "pin of"
+        end = blank
     while text[end - 1] not in NAME_BYTES:  # the part may end with a separator, as "key=" does
         end -= 1
     rest = REST_OF_NAME.match(text, end)

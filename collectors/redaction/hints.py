@@ -12,6 +12,7 @@ from collectors.redaction.detect import search_rows
 _CAPITAL_IN_LINE = rb"[^\nA-Z\xc0-\xde]*[A-Z\xc0-\xde]"  # the first one; words are decoded as Latin-1
 _OPTION_IN_LINE = rb"""[^\n]*[\s"',\[]-"""
 _END_OF_PARAMETER = rb"""\w*["'=]"""
+_REST_OF_SENTENCE = rb"(?:\S+ ){0,3}\S+(?:: | (?:is|was|will|has|remains|to)[ :])"
 _COMMON_PROGRAMS = (b"curl", b"snmp", b"mysql", b"mariadb", b"ldap", b"fence_", b"rabbit", b"mongo")
 
 
@@ -30,8 +31,8 @@ COMMAND_HINTS = {
 _HINT_BY_LITERAL = {
     **COMMAND_HINTS,
     **{suffix: suffix + _END_OF_PARAMETER for suffix in (b"_opt", b"_param", b"_cmd", b"_command")},
-    # sshd's "password for" counts only in SQL's assignment.  One hint for both makes the search a fifth faster than two.
-    b"passw": rb"passw(?:%s|ord for [^\s=]+ *=)" % _anything_but(b"ord for "),
+    # sshd's "password for" counts only in SQL's assignment and in a sentence.  One hint for all makes the search a fifth faster.
+    b"passw": rb"passw(?:%s|ord for (?:[^\s=]+ *=|%s))" % (_anything_but(b"ord for "), _REST_OF_SENTENCE),
     b"assword for ": rb"[^p]assword for ",
     # Hyperscan compares the last eight bytes first, and sshd's lines have those.
     **{words + b"word ": words for words in (b"LibdbiPass", b"insecure-pass", b"set pass")},

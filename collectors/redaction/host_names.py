@@ -12,6 +12,7 @@ from collectors.redaction.possible_patterns import matches_of
 from collectors.redaction.prompt_names import hosts_in_prompts
 from collectors.redaction.pseudonymous_addresses import IPV6
 from collectors.redaction.public_suffixes import is_site_name, public_suffix
+from collectors.redaction.vocabulary.words import software_words
 from ha_report.common.safe_regex import lazy_compile
 
 NAME = rb"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(?:\.[A-Za-z0-9][A-Za-z0-9-]{0,62}){0,8}"
@@ -206,7 +207,7 @@ def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
     """Yield the dotted names that end in a top-level domain, and seem to be hosts rather than files or settings."""
     for match in LAST_LABEL.finditer(text):
         tld = match[1].lower()
-        if tld not in _USUAL_TLDS and (tld != match[1] or not public_suffix(tld)):
+        if tld not in _USUAL_TLDS and (match[1].istitle() or not public_suffix(tld)):
             continue
         before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
         before_name = before.rstrip(NAME_BYTES)
@@ -219,9 +220,18 @@ def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
         is_usual_host = tld in CERTAIN_TLDS or (tld in AMBIGUOUS_TLDS and is_qualified)
         if tld != match[1]:  # in capitals, as Windows and Kerberos write it; unlike System.IO and README.DE
             is_usual_host = tld in _TLDS_IN_CAPITALS or (is_usual_host and is_qualified and name.isupper())
+            if not is_usual_host and not before_name.endswith((b"_", b"/")):
+                is_usual_host = _is_site_in_capitals(name, match[1])
         is_whole_word = not before_name.endswith(b"_") and tld == match[1]
         if is_usual_host or (is_whole_word and is_site_name(name + match[0])):
             yield name + match[0]
+
+
+def _is_site_in_capitals(name: bytes, tld: bytes) -> bool:
+    """Return whether `name` before `tld` is a site: it would be one in lower case, and its owner is no word of the software."""
+    owner = name.rpartition(b".")[2].lower().decode()
+    is_site = (tld.isupper() or tld.lower() in CERTAIN_TLDS) and is_site_name(b"%b.%b" % (name.lower(), tld.lower()))
+    return is_site and not software_words().has(owner) and not software_words().has(owner.upper())
 
 
 def is_private(name: bytes) -> bool:

@@ -30,16 +30,22 @@ _AFTER_RING_ID = b" for this ring"  # corosync 1 and 2: "sequence id 6ac.192.0.2
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
 # NAME-VERSION-RELEASE.ARCH.
 _VERSION_LABEL = lazy_compile(rb"(?i)version[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
-# These can also precede an address: a resource v85.12.33.44, "failed to release 192.0.2.1".  A lone dot begins an OID.
+# These can also precede an address, as in a resource v85.12.33.44.  A lone dot begins an OID.  "Release" is a label
+# before a sign or after the name of a product, and otherwise a verb.
 _VERSION_MARK = lazy_compile(
-    rb"(?i)(?:\bv(?:er)?\.?|\.so\.|\dubuntu|(?<![\w.])\.|\brelease[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?)\Z"
+    rb"(?:(?i:\bv(?:er)?\.?|\.so\.|\dubuntu|(?<![\w.])\.|\brelease[\"']?[ \t]{0,16}[:=][ \t]{0,16}[\"']?)"
+    rb"|\b(?:Edition|Linux|Server|Oracle|Database|\d\d[cgi]|SQL\*Plus:) [Rr]elease )\Z"
 )
 _HIGHEST_IN_VERSION = 31  # few addresses have four such small numbers
 _VENDORS_RELEASE = lazy_compile(
     rb"[+~](?:dfsg|ds|git|deb|really|rc|beta)|(?:_\d{1,4})?-\d[\d.]{0,20}(?:[.+~]?(?:el|fc|amzn|deb|ubuntu|build|bpo)\d|\+b\d|\.(?:x86_64|noarch|aarch64|ppc64le|s390x|i686))"
 )
-_RELEASE = re.compile(rb"-(\d{1,3})(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
+_RELEASE = re.compile(rb"-\d{1,3}(?:\.\d{1,6}){0,2}(?![\w-]|\.\d)")
 _PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # a line of dpkg -l or dpkg-query -W
+# As rpm and the names of files have it, and as the logs of dpkg and apt do.
+_NAME_OF_PACKAGE = lazy_compile(
+    rb"(?:[a-z][\w+]{2,}[-_]|:(?:amd64|arm64|all|i386|ppc64el|s390x) (?:\(|\S{1,40} |\(\S{1,40}, )?)(?:\d:)?\Z"
+)
 _ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 
 
@@ -134,12 +140,13 @@ def _is_version(text: bytes, found: FoundIPv4) -> bool:
     """Return whether four numbers are a version; where that is in doubt, they are an address."""
     before = text[max(0, found.begin - _CONTEXT_BYTES) : found.begin]
     has_label = before.rstrip(b" \t\"':=").lower().endswith(b"version") and _VERSION_LABEL.search(before)
-    if has_label or text[found.end : found.end + 1].isalpha() or _VENDORS_RELEASE.match(text, found.end):
+    if has_label or _VENDORS_RELEASE.match(text, found.end):
         return True
     if _is_small(found.address) and _VERSION_MARK.search(before):
         return True
-    release = _RELEASE.match(text, found.end)
-    if not release or _ADDRESS_LABEL.search(before) or before.removesuffix(b".")[-1:].isalpha():
+    if before.endswith(b"Release ") and text.startswith(b".0", found.end):  # Oracle's have five numbers
+        return True
+    has_release = text[found.end : found.end + 1].isalpha() or _RELEASE.match(text, found.end)
+    if not has_release or _ADDRESS_LABEL.search(before):
         return False
-    is_range = int(release[1]) > int(found.address.rpartition(b".")[2])  # 198.51.100.10-20
-    return bool(_PACKAGE.search(before)) or not (is_range or found.address.startswith(_PRIVATE))
+    return bool(_PACKAGE.search(before) or (_is_small(found.address) and _NAME_OF_PACKAGE.search(before)))

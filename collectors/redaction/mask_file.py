@@ -167,7 +167,9 @@ class Redactor:
         for secret in secrets:
             value = text[secret.begin : secret.end]
             is_argument = secret.name in POSITIONAL_KINDS
-            if secret.masks_everywhere and not is_argument:
+            if not is_argument and self.finder.is_secret_name(secret.name.encode()):
+                self.known.learn_labelled(value, secret.name, is_certain=secret.masks_everywhere)
+            elif not is_argument and secret.masks_everywhere:
                 self.known.learn(value, secret.name)
             if secret.name in MARKED_FROM_AFAR and len(self.excerpts) < MAX_EXCERPTS:
                 self.excerpts.learn(text, [secret])
@@ -204,7 +206,7 @@ class Redactor:
             read = reader(self._mask_settings(name, head, read, counts))
             read = reader(self._mask_blocks(name, read, self.find_and_remember, counts))
         lookup, lines = self.known.lookup(), self.settings.lines
-        if not lookup.literals and not lines and not by_line:
+        if lookup.is_empty and not lines and not by_line:
             yield from iter(lambda: read(BLOCK), b"")
             return
         yield from self._mask_blocks(name, read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)

@@ -36,7 +36,8 @@ def learn_setting(redactor: Redactor, name: bytes, value: bytes) -> None:
     redactor.settings.learn_parameter(name, value)
     if is_secret(name, value):
         label = name.decode("ascii", "replace")
-        for secret in (value, *embedded_secrets(label, value)):
+        redactor.known.learn_labelled(value, label)
+        for secret in embedded_secrets(label, value):
             redactor.known.learn(secret, label)
 
 
@@ -86,7 +87,7 @@ def mask_across_lines(lines: Sequence[bytes], secrets: Sequence[Secret]) -> list
 def mask_known_values(known: KnownSecrets, texts: Sequence[bytes], *, are_commands: bool = False) -> list[bytes]:
     """Mask the known secret values, including one that is cut off at the end of a text."""
     result, lookup = list(texts), known.lookup()
-    if not lookup.literals:
+    if lookup.is_empty:
         return result
     joined = TEXT_SEPARATOR.join(texts)
     for number in _text_indexes(texts, (secret.begin for secret in find_known(joined, lookup))):

@@ -1,7 +1,7 @@
 """Remembers the values of secrets, and finds them in other files, in any spelling.
 
-A short value, or a word that is in every bundle, is masked only next to its name: a log without each "admin" would be
-hard to read, and no safer.  A well-known name, such as an attribute of the CIB, also stays where it is used as a name.
+A short value, or a word that is in every bundle, is masked only where it stands as a value (`recurring_values`): a log
+without each "root" would be hard to read.  A well-known name, such as an attribute of the CIB, also stays where it is used as a name.
 """
 
 import base64
@@ -12,9 +12,10 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from urllib.parse import quote_from_bytes
 
-from collectors.redaction.common_words import is_common
+from collectors.redaction.common_words import PUNCTUATION, is_common
 from collectors.redaction.detect import NAME_BYTES, PRIVATE_KEY, Secret, apply_masks
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
+from collectors.redaction.recurring_values import RecurringValues
 from collectors.redaction.structure.known_names import is_known_name
 from ha_report.common.literal_search import literal_finder
 from ha_report.common.safe_regex import lazy_compile
@@ -27,6 +28,7 @@ LITERALS_PER_SEARCH, GROUPS = 64, 10  # literals per search; beyond this many gr
 MAX_ESCAPED_LENGTH = 200  # bytes: a longer value is a key or a certificate, which is hardly ever escaped
 
 ALPHANUMERIC = lazy_compile(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation alone appears in too many places
+SHORT_VALUE = lazy_compile(rb"(?=.*[0-9A-Za-z\x80-\xff])[^\s*/]{1,40}")
 BASE64 = lazy_compile(rb"[A-Za-z0-9+/_-]")
 BASE64_TAIL = lazy_compile(rb"[A-Za-z0-9+/_-]?={0,2}")
 INSERTED_CHARACTERS = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
@@ -85,6 +87,12 @@ class Lookup(NamedTuple):
     literals: Literals
     joined: Literals  # the literals without quotes, backslashes and line ends
     short: Literals  # the literals that are too short for `joined`
+    recurring: RecurringValues
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether there is nothing to search for."""
+        return not self.literals and not self.recurring
 
 
 class KnownSecrets:
@@ -92,13 +100,17 @@ class KnownSecrets:
 
     def __init__(self) -> None:
         self.values: dict[bytes, str] = {}  # value -> name
+        self.labelled: dict[bytes, str] = {}  # the same, for those that are masked only where they stand as values
         self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
         self._unencoded: set[bytes] = set()  # the values beyond the limit
         self._limit = MAX_VALUES
         self.lock = threading.Lock()
-        self._lookups: dict[
-            tuple[int, int], Lookup
-        ] = {}  # cached by the sizes of `values` and `common`, which only grow
+        self._lookups: dict[tuple[int, int], Lookup] = {}  # by the numbers of values and names, which only grow
+
+    @property
+    def count(self) -> int:
+        """How many values are known."""
+        return len(self.values) + len(self.labelled)
 
     @property
     def has_been_full(self) -> bool:
@@ -118,6 +130,16 @@ class KnownSecrets:
                         self._unencoded.add(decoded)
                     self.values[decoded] = name
 
+    def learn_labelled(self, value: bytes, name: str, *, is_certain: bool = True) -> None:
+        """Remember a value that has stood under its label, however short.  If in doubt, it may be a word of a sentence."""
+        if is_certain:
+            self.learn(value, name)
+        value = value.strip() if is_certain else value.rstrip(PUNCTUATION)
+        is_found_anywhere = value in self.values and self.needs_word_boundaries(value) is not None
+        if not is_found_anywhere and SHORT_VALUE.fullmatch(value):
+            with self.lock:
+                self.labelled.setdefault(value, name)
+
     def learn_common(self, text: bytes) -> None:
         """Remember the names of nodes, resources and agents in a CIB: such a word is not masked elsewhere."""
         with self.lock:
@@ -131,7 +153,7 @@ class KnownSecrets:
     def lookup(self) -> Lookup:
         """Return the searches for the currently known values."""
         with self.lock:
-            sizes = len(self.values), len(self.common)
+            sizes = self.count, len(self.common)
             if sizes not in self._lookups:
                 self._lookups = {sizes: self._build_lookup()}
             return self._lookups[sizes]
@@ -149,7 +171,10 @@ class KnownSecrets:
                 short.append(literal)
             else:
                 joined.setdefault(text, literal._replace(text=text))
-        return Lookup(Literals(literals.values()), Literals(joined.values()), Literals(short))
+        labelled = {value: name for value, name in self.labelled.items() if value.lower() not in self.common}
+        return Lookup(
+            Literals(literals.values()), Literals(joined.values()), Literals(short), RecurringValues(labelled)
+        )
 
     def _literals_for(self, value: bytes, name: str) -> Iterable[Literal]:
         bounded = self.needs_word_boundaries(value)
@@ -180,10 +205,12 @@ class KnownSecrets:
 
 
 def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
-    """Find the known values in `text`, whose labelled secrets are already masked.
+    """Find the known values in `text`, whose labelled secrets are already masked."""
+    return [*_find_anywhere(text, lookup), *lookup.recurring.secrets_in(text)]
 
-    A quick search comes first, since most texts contain none.
-    """
+
+def _find_anywhere(text: bytes, lookup: Lookup) -> list[Secret]:
+    """Find the values that are masked in any place.  A quick search comes first, since most texts contain none."""
     matched_literals = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, INSERTED_CHARACTERS))}
     if not matched_literals:
         return _secrets_from_hits(text, lookup.short.hits(text))

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from collectors.redaction.false_positives import is_false_positive
 from collectors.redaction.passphrases import password_of_words
+from collectors.redaction.sentences import value_in_sentence
 from collectors.redaction.settings.keywords import is_keyword
 from collectors.redaction.shell_traces import traced_value
 from collectors.redaction.sql_strings import after_password
@@ -159,6 +160,8 @@ def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     values += [ValueSpan(*span, is_certain=True) for span in unescaped_values(text, begin, end) if span not in spans]
     if words := password_of_words(text, begin, end):
         values.append(ValueSpan(*words, is_certain=True))
+    if (stated := value_in_sentence(text, begin, end)) and not any(value.begin == stated[0] for value in values):
+        values.append(ValueSpan(*stated, is_certain=False))
     if traced := traced_value(text, end):
         values.append(ValueSpan(*traced, is_certain=True))
     return values

@@ -115,7 +115,7 @@ class _Sieve:
             self._secrets_by_shape[shape] = [(text[secret.begin : secret.end], secret.begin - 1) for secret in secrets]
 
     def _learnt(self) -> int:
-        return len(self._redactor.known.values) + len(self._redactor.settings.lines) + len(self._redactor.excerpts)
+        return self._redactor.known.count + len(self._redactor.settings.lines) + len(self._redactor.excerpts)
 
 
 def _end_of_passage(text: bytes, begin: int, offset: int) -> int:

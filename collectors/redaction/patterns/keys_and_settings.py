@@ -7,6 +7,7 @@ from collectors.redaction.patterns.cloud_tokens import TOKENS
 from collectors.redaction.patterns.command_arguments import COMMANDS
 from collectors.redaction.patterns.command_lines import COMMAND_LINES
 from collectors.redaction.patterns.file_checksums import FILE_CHECKSUMS
+from collectors.redaction.patterns.japanese_labels import JAPANESE_LABELS
 from collectors.redaction.patterns.labelled_passwords import LABELLED_PASSWORDS
 from collectors.redaction.patterns.logged_calls import LOGGED_CALLS
 from collectors.redaction.patterns.model import SecretPattern
@@ -38,6 +39,7 @@ SECRET_PATTERNS = (
     *SUDO,
     *TYPED_COMMANDS,
     *LABELLED_PASSWORDS,
+    *JAPANESE_LABELS,
     SecretPattern(
         "private key", (b"-----BEGIN ", b"---- BEGIN SSH2 "),
         rb"-----?-? ?BEGIN [A-Z0-9 ]{0,40}(?:PRIVATE KEY|Static key V1)(?: BLOCK)? ?-----?(?!-)(?:(?P<a>(?:[^-]|-(?!-{3,4} ?BEGIN )){1,16384}?)(?=-{4,5} ?END )|(?P<b>" + BODY + rb"{1,65536}))",

@@ -13,7 +13,7 @@ from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.keywords import is_in_vocabulary
 from ha_report.files.secret_names import is_secret_value, reads_like_path
 
-_WORDS = ("パスワード", "パスフレーズ", "暗証番号", "密码", "密碼", "口令", "비밀번호", "пароль", "Пароль")
+_WORDS = ("密码", "密碼", "口令", "비밀번호", "пароль", "Пароль")
 _WIDE_SIGNS = ("\N{FULLWIDTH COLON}", "\N{FULLWIDTH EQUALS SIGN}")
 _WIDE_SPACE = "\N{IDEOGRAPHIC SPACE}"
 # A sentence may follow the sign as well, so only a quoted value can have other than ASCII characters.
@@ -33,7 +33,15 @@ def _any_of(*words: str) -> bytes:
 
 _SPACE = _any_of(" ", "\t", _WIDE_SPACE) + b"{0,8}"
 _WITH_WIDE_SIGN = tuple(f"{name}{sign}" for name in ("assword", "ASSWORD", "asswd") for sign in _WIDE_SIGNS)
-_LABEL = b"(?:" + _any_of(*_WORDS) + _SPACE + _any_of(":", "=", *_WIDE_SIGNS) + b"|" + _any_of(*_WITH_WIDE_SIGN) + b")"
+_LABEL = (
+    b"(?:"
+    + _any_of(*_WORDS)
+    + _SPACE
+    + _any_of(":", "=", "是", "为", "為", "는", *_WIDE_SIGNS)
+    + b"|"
+    + _any_of(*_WITH_WIDE_SIGN)
+    + b")"
+)
 _LOGINS = tuple(
     spelling.encode() + sign for name in _NAMES_OF_LOGINS for spelling in (name, name.upper()) for sign in (b"=", b'"')
 )
@@ -91,7 +99,7 @@ LABELLED_PASSWORDS = (
     ),
     SecretPattern(
         "password", tuple(map(str.encode, (*_WORDS, *_WITH_WIDE_SIGN))), _LABEL + _SPACE + _VALUE,
-        "接続失敗 パスワード\N{FULLWIDTH COLON}«Kx7.pQ2»です",
+        "连接失败 密码\N{FULLWIDTH COLON}«Kx7.pQ2»",
     ),
     SecretPattern(
         "password", _LOGINS, rb"""\w{3,14}(?:=\\?["']?|" value=")[A-Za-z][\w$#]{0,127}/(?P<a>[^\s/@"'<>]{1,200})@[\w(/]""",

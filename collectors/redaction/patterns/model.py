@@ -41,6 +41,7 @@ class SecretPattern:
     masks_everywhere: bool = True  # whether to mask the same value wherever it occurs
     narrow: Callable[[bytes, int, int], Iterable[tuple[int, int]]] | None = None  # finds the secrets within a group
     decode: Callable[[bytes, int, int], DecodedText] | None = None  # turns a group into a text to search for secrets
+    encoding: str = "utf-8"  # of the texts that it is for
 
     @cached_property
     def pattern(self) -> re.Pattern[bytes]:

@@ -15,6 +15,8 @@ _SETTING = lazy_compile(
     r"""|(?:^[ \t]*|[;{][ \t]*|--?)(?P<first>[A-Za-z][\w.-]{0,80})[ \t])"""
     r"""(?=[ \t"'\[]{0,40}(?P<value>[\w.@:-]{1,253}(?:["']?[, ] ?["']?[\w.@:-]{1,253}(?![\w.@:-]*=)){0,20}))"""
 )
+# These say how a server behaves, and not which one it is.
+_OF_THE_SERVER = lazy_compile(r"(?i)(?:collation|character[-_]set|default|skip|ssl[-_]verify)[-_]server")
 _ITEM = lazy_compile(r"(?<![\w.@:-])[A-Za-z_][\w.@-]*")
 _URL_HOSTS = lazy_compile(r"://(?:[^\s/]{0,200}@)?([\w.:,-]{1,1000})")
 
@@ -26,6 +28,8 @@ def hosts_and_accounts_in(text: str) -> Iterator[tuple[bool, str]]:
     for setting in _SETTING.finditer(text):
         name = setting["words"] or setting["name"] or setting["first"]
         last = next((word for word in reversed(words_of(name)) if not word.isdigit()), "")
+        if _OF_THE_SERVER.fullmatch(name):
+            continue
         if setting_kind(name) is SettingKind.WORD and (ACCOUNT.fullmatch(last) or HOST.fullmatch(last)):
             value = setting["value"].partition(" ")[0] if setting["first"] else setting["value"]
             candidates += [(bool(ACCOUNT.fullmatch(last)), item) for item in _ITEM.findall(value)]

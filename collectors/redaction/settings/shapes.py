@@ -36,6 +36,7 @@ _NUMBER = lazy_compile(rf"[+-]?(?P<whole>\d{{1,20}})(?:\.\d{{1,3}}){{0,2}}(?P<un
 _HIGHEST_PORT = 65535
 _IPV4 = lazy_compile(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?:/\d{1,2})?(?![\w.])")
 _IPV6 = lazy_compile(r"-?\[?(?P<address>[0-9A-Fa-f:.]{2,45})\]?(?:[:/]\d{1,5})?")
+_LISTENER = lazy_compile(r"(?:\*|::|\d{1,3}(?:\.\d{1,3}){3})?:(?P<port>\d{1,5})(?:-\d{1,5})?")
 _MAC = lazy_compile(r"[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5}")
 _HOST = lazy_compile(r"(?:\*?\.)?[a-z0-9][a-z0-9-]{0,62}(?:\.[a-z0-9][a-z0-9-]{0,62}){0,8}\.(?P<ending>[a-z]{2,12})\.?")
 _PATH = lazy_compile(r"[-+!@]{0,2}(?:~|\.{1,2}|\$\{?\w+\}?|%\w)?/[\w./@+*%${}~-]*")
@@ -59,7 +60,7 @@ _WELL_KNOWN = lazy_compile(
     r"(?:C|[a-z]{2}_[A-Z]{2})\.(?i:utf-?8)|(?:Etc|Europe|America|Asia|Africa|Australia)/[A-Z][A-Za-z_]{2,20}"
     r"|(?:TLS|SSL)v\d(?:\.\d)?|(?:org|com|java|javax|jakarta)(?:\.[a-z][a-z0-9]{1,20}){1,8}\.[A-Z][A-Za-z0-9]{2,60}"
     r"|[a-z]{2,4}\.sap[A-Z][A-Z0-9]{2}_[A-Z]{1,7}\d\d"  # a process of an SAP instance
-    r"|X-(?:Frame-Options|XSS-Protection|Robots-Tag)|(?:Referrer|Permissions)-Policy|nosniff|SAMEORIGIN"  # HTTP headers
+    r"|v4v6|v6only|X-(?:Frame-Options|XSS-Protection|Robots-Tag)|(?:Referrer|Permissions)-Policy|nosniff|SAMEORIGIN"  # of HAProxy and HTTP
 )
 _ONE_WORD = lazy_compile(r"[A-Za-z_][\w.-]{0,62}")
 _IDENTIFIER = lazy_compile(r"[-$@!.\\]{0,2}[\w./*-]{1,100}")
@@ -146,7 +147,7 @@ def _spans_around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
 @lru_cache(maxsize=4096)  # all nodes have nearly the same settings
 def is_harmless(word: str, kind: SettingKind, known: KnownNames) -> bool:
     """Return whether a word, which may be a list or have a prefix, has only harmless parts."""
-    if _is_harmless_atom(word, kind, known) or _is_address(word):
+    if _is_harmless_atom(word, kind, known) or _is_address(word) or all(map(_is_any_address, word.split(","))):
         return True
     rest = MASKED.sub("", word)
     if not any(map(str.isalnum, rest)):
@@ -217,6 +218,12 @@ def _is_host(word: str, known: KnownNames) -> bool:
     if host is None:
         return False
     return host["ending"].encode() in (*CERTAIN_TLDS, *AMBIGUOUS_TLDS) or known.has(word.partition(".")[0])
+
+
+def _is_any_address(word: str) -> bool:
+    """Return whether a word is a port, or a range of ports, on all addresses or on one of IPv4: *:8080."""
+    match = _LISTENER.fullmatch(word)
+    return match is not None and int(match["port"]) <= _HIGHEST_PORT
 
 
 def _is_address(word: str) -> bool:

@@ -29,18 +29,18 @@ def expected(example):
     return HELD.sub(lambda found: re.sub(r"\S(?:.*\S)?", MASK.decode(), found[1], flags=re.DOTALL), example)
 
 
-@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0].decode()}")
+@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0]}")
 def test_a_shape_masks_its_own_example(row):
-    plain = row.example.replace("«", "").replace("»", "")
-    masked = first_pass(plain)
+    plain = row.example.replace("«", "").replace("»", "").encode(row.encoding)
+    masked = b"".join(Redactor().first_pass("messages", io.BytesIO(plain).read, Counter())).decode(row.encoding)
     for secret in HELD.findall(row.example):
         assert secret.strip() not in masked
     assert MASK.decode() in masked
 
 
-@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0].decode()}")
+@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0]}")
 def test_the_first_trigger_of_a_shape_begins_what_it_matches(row):
-    plain = row.example.replace("«", "").replace("»", "").encode()
+    plain = row.example.replace("«", "").replace("»", "").encode(row.encoding)
     assert any(
         row.pattern.match(plain, place) for trigger in row.triggers for place in [plain.find(trigger)] if place >= 0
     )

@@ -63,7 +63,7 @@ def test_no_ipv4_address_is_seen_in_the_digits_of_a_reversed_ipv6_address():
 @pytest.mark.parametrize(
     "form",
     [
-        "failed to release {}", "DHCPRELEASE {}", "Connecting...{}", "vip_{}.443: stopped", "vip-{}.80: stopped",
+        "failed to release {}", "{}eth0", "peer runs {}-2", "DHCPRELEASE {}", "Connecting...{}", "vip_{}.443: stopped", "vip-{}.80: stopped",
         "vip{}.443: stopped", "node12.{}: Started", "/var/log/{}.20240101.log", "log-20240101.{}", r"my\040{}", "#033{}", "\x1b[0m{}.5405 > red",
         "id 6a0.{} for this ring", "id 28.{} for this ring",
     ],
@@ -79,8 +79,6 @@ def test_an_address_that_no_other_line_has_is_replaced(form, address):
         "{}.22 ESTABLISHED",
         "{}.8.1",
         "tcpConnState.{0}.22.{0}.40312",
-        "{}eth0",
-        "{}-22",
         "version {}",
     ],
 )
@@ -95,7 +93,7 @@ def test_what_reads_as_a_version_is_replaced_only_if_it_is_an_address_elsewhere(
 @pytest.mark.parametrize(
     "text",
     [
-        "Release 11.2.0.4", "12.1.0.2.180116", "dump.2026.11.23.10.45.gz", "linux-generic 5.15.0.91.88", "view all included .1.3.6.1",
+        "Enterprise Edition Release 11.2.0.4", "Release: 11.2.0.4", "libfoo-5.5.2.5-2", "ii  foo  5.50.2.5-2", "12.1.0.2.180116", "dump.2026.11.23.10.45.gz", "linux-generic 5.15.0.91.88", "view all included .1.3.6.1",
         ".1.3.6.1.4.1.2021.10.1.3.1", "version 1.1.1.0 of .1.3.6.1.2.1.1.1.0",
     ],
 )  # fmt: skip
@@ -132,3 +130,8 @@ def test_a_name_in_reverse_dns_is_that_of_the_pseudonym(address, length):
 def test_a_name_in_reverse_dns_is_found_in_capitals_and_after_an_escape(form):
     pseudonym = ".".join(reversed(anonymous("85.12.33.44").split(".")))
     assert anonymous(form.format("44.33.12.85")) == form.format(pseudonym)
+
+
+@pytest.mark.parametrize("form", ["could not release {}", "Release {} now", "peer runs {}-2", "{}eth0"])
+def test_small_numbers_are_no_version_without_a_label_or_a_package(form):
+    assert anonymous(form.format("23.20.14.7")) == form.format(anonymous("23.20.14.7")) != form.format("23.20.14.7")

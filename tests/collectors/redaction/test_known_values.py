@@ -92,12 +92,38 @@ def test_a_known_value_is_masked_however_it_is_spelled(spelling):
     assert masked.endswith(b" there\n")
 
 
-@pytest.mark.parametrize("common", ["root", "admin", "calvin"[:4], "hacluster", "password", "Stopped", "12345", "ab1"])
-def test_a_common_or_short_value_is_masked_only_where_it_is_named(common):
-    known = redactor(common)
-    line = f"Nov 23 02:01:35 node01 app[1]: {common} did it\n".encode()
-    assert second_pass(known, line) == line
-    assert common.encode() not in both_passes(known, f'<nvpair name="passwd" value="{common}"/>'.encode())
+@pytest.mark.parametrize("secret", ["root", "admin", "hacluster", "12345", "4711", "42", "ab1", "q7"])
+@pytest.mark.parametrize(
+    "place",
+    ["login failed: tried {} and gave up", "tried x1, y2 or {}", "{} was rejected", "shopctl -p {}", "sent '{}'"],
+)
+def test_a_common_or_short_value_is_masked_where_it_recurs_as_a_value(secret, place):
+    line = f"Nov 23 02:01:35 node01 app[1]: {place}\n"
+    assert second_pass(redactor(secret), line.format(secret).encode()) == line.format("******").encode()
+
+
+@for_each(
+    [
+        ("admin", "shop: code=«admin» admin_epoch=0 /srv/admin/x user=admin; ask the admin"),
+        ("admin", '<nvpair name="login" value="admin"/> <nvpair name="code" value="«admin»"/>'),
+        ("hacluster", 'Last change: by hacluster via crmd; update-user="hacluster" -rw------- 1 hacluster haclient'),
+        ("root", "session opened for user root by (uid=0); USER=root ; chown root /root"),
+        ("Stopped", '<nvpair name="target-role" value="Stopped"/> * web: Stopped'),
+        ("public", "public (active)"),
+        ("4711", "sshd[4711]: pid=4711 port 4711 192.0.2.1:4711 took 4711 ms, 14711; doord «4711»"),
+        ("2026", "Last updated: Fri Dec 18 21:17:42 2026, on 2026-12-18"),
+        ("12", "Dec 12 12:12:12 Transition 12 has 12 actions, rc=12; tried 12 times, entered «12»"),
+        ("q7Zx", "shopctl attach «q7Zx» aq7Zx"),
+    ]
+)
+def test_a_common_or_short_value_stays_where_it_is_something_else(row):
+    secret, line = row
+    assert second_pass(redactor(secret), re.sub("[«»]", "", line).encode()).decode() == re.sub("«.*?»", "******", line)
+
+
+def test_a_plain_word_after_a_colon_is_masked_where_it_recurs():
+    log = b"Nov 23 02:01:35 node01 app[1]: bad password: quayside\napp[1]: shopctl attach quayside\n"
+    assert both_passes(Redactor(), log) == log.replace(b"quayside", b"******")
 
 
 def test_names_of_the_cluster_are_no_secrets_elsewhere():

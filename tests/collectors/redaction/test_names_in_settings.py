@@ -2,6 +2,7 @@
 
 import pytest
 
+from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
 from tests.collectors.redaction.anonymizing import anonymous
 from tests.masking.outputs import run
 
@@ -53,3 +54,8 @@ def test_the_user_of_a_session_gets_a_pseudonym():
 def test_a_resource_with_the_name_of_a_user_is_renamed_in_its_operations_too():
     text = '<primitive id="shop"/> USER=shop shop_start_0 fail-count-shop'
     assert anonymous(text) == text.replace("shop", "user1")
+
+
+def test_a_setting_of_the_server_names_no_host():
+    settings = "collation-server = utf8mb4_general_ci\ncharacter_set_server = utf8mb4\nlog-server = kestrel\n"
+    assert [*hosts_and_accounts_in(settings)] == [(False, "kestrel")]

@@ -35,7 +35,7 @@ def test_a_host_is_found_where_a_file_calls_it_one(text, expected):
 @pytest.mark.parametrize(
     "text",
     [
-        "libfoo\t5.5.2.5-2", "libfoo\t10.5.2.1-20", "upgrade to 5.5.2.5-2 done", "ii  libfoo   1:6.9.1.6-13  amd64",
+        "libfoo\t5.5.2.5-2", "libfoo\t10.5.2.1-20", "upgrade libfoo:amd64 5.5.2.5-2 5.5.2.6-1", "ii  libfoo   1:6.9.1.6-13  amd64",
         "libfoo-10.5.2.1-20.el8.x86_64", "imagemagick 8:6.9.11.60+dfsg-1.6", "Version: 11.2.0.4",
         "/etc/rc.local and httpd.conf.bak", "quorum.device.net (str)", "java.net.ConnectException", "https://clusterlabs.org/x",
         '<nvpair name="port" value="623"/><nvpair name="pcmk_host_check" value="static-list"/>', "addr=0x1f ip=ffff8800deadbeef",

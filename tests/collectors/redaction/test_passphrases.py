@@ -1,5 +1,8 @@
 """A labelled secret goes even if it has several words, reads like something else, or is one of very many."""
 
+import io
+from collections import Counter
+
 import pytest
 
 from collectors.redaction import repeated_values
@@ -24,6 +27,25 @@ HEAD = "2026-05-04T10:00:00+00:00 node01 app[7]: "
         "the new password is «marigold»",
         "password: «correct wombat staple»",
         "password: «Kx7pQ2z» rejected",
+        "the password of hacluster is «Kx7.pQ2z», as before",
+        "the password for the backup user on node01 is «manager»",
+        "the password of hacluster is now '«open the door»'",
+        "the password for ann is «blue river 42» until Monday",
+        "the PIN of the card is «4711».",
+        "the API token for the exporter was «Kx7pQ2z»",
+        "changed the password of ann to «Spring»",
+        "new password for ann: «backup-2026»",
+        "«backup-2026» is the new password",
+        "das Passwort für ann lautet «Sommer»",
+        "the passphrase is «open the main gate», says ann",
+        "login with password «monitor» failed",
+        "login with password authentication failed",
+        "the password of ann is about to expire",
+        "Password for user ann was changed by root",
+        "the password for ann is stored in /etc/shop/ann",
+        "enter the password to continue",
+        "[sudo] password for ann: Sorry, try again.",
+        "the token of node01 is 3000",
         "the password is expired",
         "the passphrase is too short",
         "reading the passphrase: No such file or directory",
@@ -61,9 +83,40 @@ def test_blanks_separate_extra_logs_only_before_a_slash():
 
 @pytest.mark.parametrize(
     ("name", "stays"),
-    [("FILES.TERVOLA.COM", False), ("Mail.Wexcombe.Com", False), ("AD.TERVOLA.DE", False), ("System.Net", True)],
+    [
+        ("FILES.TERVOLA.COM", False),
+        ("Mail.Wexcombe.Com", False),
+        ("AD.TERVOLA.DE", False),
+        ("BETAFIRM.DE", False),
+        ("www.BETAFIRM.DE", False),
+        ("Betafirm.De", False),
+        ("BETAFIRM.CO.JP", False),
+        ("System.Net", True),
+        ("README.DE", True),
+        ("System.IO", True),
+        ("TOTEM.NO", True),
+    ],
 )
 def test_a_domain_is_replaced_in_any_case(name, stays):
     pseudonyms, text = Pseudonyms(), f"cannot use {name} now".encode()
     pseudonyms.learn_anywhere(text)
-    assert (name.split(".")[-2].encode() in pseudonyms.pseudonymise(text)) == stays
+    assert (name.removesuffix(".JP").split(".")[-2].encode() in pseudonyms.pseudonymise(text)) == stays
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "shift_jis", "euc_jp", "iso2022_jp_ext"])
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "パスワード: {}",
+        "ann のパスワードは「{}」です",
+        "パスワードは{}です",
+        "ﾊﾟｽﾜｰﾄﾞ={}",
+        "暗証番号を {} に変更",
+        "パスワードは無効です",
+    ],
+)
+def test_a_japanese_label_counts_in_each_encoding_whatever_the_other_lines_are_in(encoding, sentence):
+    def log(secret):
+        return f"{HEAD}許可がありません\n".encode() + f"{HEAD}{sentence.format(secret)}\n".encode(encoding)
+
+    assert b"".join(Redactor().first_pass("messages", io.BytesIO(log("Kx7#pQ2z")).read, Counter())) == log("******")

@@ -12,6 +12,8 @@ from pathlib import Path
 import pytest
 
 from collectors.redaction.mask_file import BLOCK, Redactor
+from collectors.redaction.settings.names import SettingKind
+from collectors.redaction.settings.shapes import KnownNames, is_harmless
 from ha_report.files.masked_values import without_numbers
 from tests.collectors.node.fake_node import with_config
 from tests.masking.outputs import files_in, run
@@ -252,3 +254,7 @@ def test_a_log_that_quotes_a_line_has_its_mask_and_keeps_the_word_elsewhere():
 def test_a_log_that_was_exported_as_yaml_is_no_configuration():
     log = "message: 'Nov 23 02:01:35 node02 IPaddr2(r_ip)[192]: ERROR: Unable to find nic'\n"
     assert masked(log, "export.yaml") == log
+
+
+def test_only_a_port_stays_after_any_address():
+    assert [is_harmless(word, SettingKind.UNKNOWN, KnownNames()) for word in ("*:8080", "*:73920")] == [True, False]
