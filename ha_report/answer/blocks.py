@@ -13,7 +13,6 @@ from ha_report.answer.alike_troubles import alike_troubles, by_cause
 from ha_report.answer.causes import Causes
 from ha_report.answer.headline import finding_on_fault, headline_of, headline_on
 from ha_report.answer.node_lines import node_lines_of
-from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.present_obstacle import present_obstacle
 from ha_report.answer.subject import Choice, Subject
@@ -25,6 +24,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since
 from ha_report.incidents.their_findings import incidents_about

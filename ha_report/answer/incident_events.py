@@ -20,10 +20,9 @@ from ha_report.incidents.account.model import (
     Tie,
     main_links,
 )
-from ha_report.incidents.account.of_lapses import client_service_name, lapse_links, rests_on, services_named_by
 from ha_report.incidents.cause_objects import objects_of_cause
-from ha_report.incidents.lapses import lapses_of
 from ha_report.incidents.present_state import present_state
+from ha_report.incidents.unnoticed_outages import rests_on, services_named_by, unnoticed_outages
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.wording.times import is_vague
@@ -114,18 +113,18 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
 def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
     """Return the events of the outage in `finding` that the cluster has not noticed; none if nothing would be new.
 
-    Such an outage is a "lapse". The one shown is the first that still lasts and is of a service that `finding` names,
-    or else the first whose lines `finding` cites.
+    The one shown is the first that still lasts and is of a service that `finding` names, or else the first whose lines
+    `finding` cites.
     """
     if finding is None:
         return ()
     services = services_named_by(data, finding) if finding.claim.outages else set()
-    lasting = [each for each in lapses_of(data) if each.end is None]
-    of_named_services = [each for each in lasting if client_service_name(data, each.resource) in services]
-    lapses = of_named_services or [each for each in lasting if rests_on(finding, each.sources)]
-    if not lapses:
+    lasting = [outage for outage in unnoticed_outages(data) if outage.end is None]
+    of_named_services = [outage for outage in lasting if outage.service in services]
+    outages = of_named_services or [outage for outage in lasting if rests_on(finding, outage.sources)]
+    if not outages:
         return ()
-    links = lapse_links(data, lapses[0])
+    links = outages[0].account
     is_told_by_state = bool(of_named_services) and len(links) == 1
     if is_told_by_state:
         return ()

@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from ha_report.answer.causes import Causes
 from ha_report.answer.headline import headline_of
-from ha_report.answer.outage_names import service_name
 from ha_report.answer.past_outages import ended_outages, outage_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
@@ -26,6 +25,7 @@ from ha_report.history.service_state_model import ServiceState
 from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.holds.all_holds import is_hidden_by_standby, lasting_holds
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident

@@ -1,15 +1,17 @@
 """The state lines on services that were down and run again."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.model import Incident, ServiceOutage, outermost, total_length, worst_outage
+from ha_report.incidents.model import Incident, ServiceOutage, common_name, outermost, total_length, worst_outage
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.wording.resource_sentences import how_often
 from ha_report.wording.times import for_how_long, time_formatter
@@ -74,25 +76,26 @@ def _text(data: ClusterData, outages: Sequence[ServiceOutage], first: Incident) 
     `first` is the first of the incidents that the outages belong to.
     """
     longest = worst_outage(outages, first.troubles)
-    names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
+    by_service = grouped((longest, *outages), attrgetter("service"))
+    names = [common_name(own) for own in by_service.values()]
     down_us = longest.begin.latest_us or order_of(longest.facts[0])  # it was surely down then
     own = [outage for outage in outages if outage.service == longest.service]
     length = _including_planned_stop(for_how_long(total_length(outage.length for outage in own)), own)
-    words = {"names": longest.service, "length": length, "time": time_formatter(data)(down_us)}
+    words = {"names": names[0], "length": length, "time": time_formatter(data)(down_us)}
     began_later = longest in first.outages and down_us - (first.begin.time_us or END_OF_TIME) > APPROXIMATE_TIME
     up_us = longest.end.latest_us if longest.end else None
     # The list of incidents dates each by its first trouble.  A later beginning here would seem to contradict that.
     # Such an outage is therefore dated by its end.
     is_dated_by_end = len(own) == 1 and began_later and length
     if is_dated_by_end and up_us:
-        what = Phrase.joined([longest.service, length], ", ")
+        what = Phrase.joined([names[0], length], ", ")
         text = Phrase("{what}, until {time}", what=what, time=time_formatter(data)(up_us))
     elif len(own) == 1:
         text = Phrase("{names}, {length|} around {time}", **words)
     elif length:
         text = Phrase("{names}, {often}, {length} in all, longest around {time}", often=how_often(len(own)), **words)
     else:
-        text = Phrase.joined([longest.service, how_often(len(own))], ", ")
+        text = Phrase.joined([names[0], how_often(len(own))], ", ")
     if len(names) == 1:
         return text
     return Phrase("{what}; also {names}", what=text, names=list_text(names[1:]))

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from ha_report.answer.hana_takeover import takeover_lines
-from ha_report.answer.outage_names import service_name
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import (
     is_user_service,
@@ -25,6 +24,7 @@ from ha_report.facts.model import FactKind
 from ha_report.history.service_state_model import ServiceState
 from ha_report.history.transcripts import ends_with_interruption, nodes_being_started
 from ha_report.history.unlogged_operations import last_witness_left_us
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import ServiceRecord, service_records

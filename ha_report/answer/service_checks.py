@@ -6,7 +6,6 @@ shows it as running, while other evidence says that it does not work.
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.answer.outage_names import service_name
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.model.core import base_name
@@ -17,6 +16,7 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.check_records import database_checks
+from ha_report.incidents.client_services import service_name
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 

@@ -10,7 +10,7 @@ from ha_report.answer.open_commands import open_command_lines, released_lines
 from ha_report.answer.overall_lines import count_lines, overall_lines
 from ha_report.answer.past_outages import recovered_lines
 from ha_report.answer.service_checks import ailing_lines
-from ha_report.answer.trouble_lines import degraded_lines, node_lines, outage_facts, outage_lines, starting_lines
+from ha_report.answer.trouble_lines import degraded_lines, node_lines, outage_lines, starting_lines
 from ha_report.answer.unread_failures import unread_failure_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_order import known_times
@@ -20,6 +20,7 @@ from ha_report.common.translation import Phrase
 from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.end_record import end_record
+from ha_report.incidents.lasting_troubles import outage_facts
 from ha_report.incidents.model import Incident
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import zone_word

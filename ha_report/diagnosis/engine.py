@@ -31,7 +31,7 @@ from ha_report.incidents.their_findings import is_asked_for
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 lazy from ha_report.diagnosis.claims.earlier_causes import with_earlier_cause
-lazy from ha_report.diagnosis.claims.earlier_lapses import claims_on_past_lapses, is_about
+lazy from ha_report.diagnosis.claims.earlier_looks import claims_of_earlier_looks, is_about
 
 
 class Diagnosis(NamedTuple):
@@ -67,7 +67,7 @@ def diagnosis_of(
     claims.run_rules()
     claims.drop_redundant()
     claims.take_earlier_causes(postponed)
-    claims.keep_past_lapses()
+    claims.keep_earlier_looks()
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
@@ -139,13 +139,13 @@ class _ClaimGraph:
                 self._kept[edge.target] = self._all[edge.target] = monitor
                 self._edges.remove(edge)
 
-    def keep_past_lapses(self) -> None:
+    def keep_earlier_looks(self) -> None:
         """Given several bundles, keep what an earlier one found.  That replaces what the logs alone say of the same time."""
         if not self._data.series.earlier:
             return
-        for lapse, finding in claims_on_past_lapses(self._data, _claims_on_troubles):
+        for outage, finding in claims_of_earlier_looks(self._data, _claims_on_troubles):
             past = {number: each for number, each in self._kept.items() if each.claim.over_us}
-            for number in (number for number, each in past.items() if is_about(each, lapse)):
+            for number in (number for number, each in past.items() if is_about(each, outage)):
                 del self._kept[number]
             self._add([finding])
 

@@ -161,7 +161,7 @@ def _missing_from_last_output(data: ClusterData, results: Sequence[Observation])
     status = whole[-1]
     last_seen = {name: each.order_us for each in statuses(data) for name in shown_resources(each)}
     for result in results:
-        last_seen[result.resource] = last_of(last_seen.get(result.resource), result.time_us or END_OF_TIME)
+        last_seen[result.resource] = last_of(result.time_us or END_OF_TIME, last_seen.get(result.resource))
     exempt = {*status.node_states, *resources_lost_by_rollback(data), *_unnamed_members(data, status, results)}
     changed_us = _last_change_us(status) or status.order_us
     for name, seen_us in last_seen.items():

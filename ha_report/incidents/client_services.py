@@ -56,6 +56,17 @@ def service_of(data: ClusterData, resource: str) -> ClientService | None:
     return _services_by_resource(data).get(resource)
 
 
+def service_around(data: ClusterData, resource: str) -> ClientService | None:
+    """Return the service that `resource`, a primitive or a group, belongs to."""
+    return next(filter(None, (service_of(data, name) for name in (resource, *primitives_in(data, resource)))), None)
+
+
+def service_name(data: ClusterData, resource: str) -> str:
+    """Return the name of the service that `resource`, a primitive or a group, belongs to; else `resource`."""
+    service = service_around(data, resource)
+    return service.name if service else resource
+
+
 def has_configuration(data: ClusterData) -> bool:
     """Say whether `data` has a configuration, so that resources of different families are known to be independent."""
     return next(configurations(data), None) is not None

@@ -1,29 +1,48 @@
 """An incident or a piece of planned work, and the outages of services in it."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from enum import Enum
 from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
-from ha_report.facts.model import Fact, FactKind, order_of
+from ha_report.common.translation import Phrase
+from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.spans import merge_spans
 from ha_report.history.time_bounds import Bounds, first_of
+from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.segments.model import Segment
 
 
+class NoticedBy(Enum):
+    """Who noticed an outage."""
+
+    CLUSTER = "cluster"
+    LOOK = "look"  # a look at the nodes, or at the service's own log; the cluster counted the service as running
+
+
 class ServiceOutage(NamedTuple):
-    """A time in which at least one part of a service was down."""
+    """A time in which at least one part of a service was down.  Every output takes its name and its times from here."""
 
     service: str
-    facts: tuple[Fact, ...]  # the outages of its parts, in order of time
+    name: str  # for readers; see `outage_name()`
+    parts: tuple[str, ...]  # the primitives that were down
+    facts: tuple[Fact, ...]  # the outages of its parts, in order of time; none unless the cluster noticed them
     begin: Bounds
     end: Bounds | None  # None: it is not over when the files end
     length: Bounds  # the least and the most downtime; no upper bound if it is not over
     elapsed: Bounds  # like `length`, but an outage that is not over counts as ending with the files
+    is_certain: bool  # False: clients may have been served throughout
+    # Of one that is not over: "down since", from any planned stop or futile start before it.  None gives no time.
+    since: Bounds | None = None
+    label: str | None = None  # the description of the service, if `name` is that of the whole
+    noticed_by: NoticedBy = NoticedBy.CLUSTER
+    interruptions: int = 1  # see `Incident.whole_outages`
     candidate_segments: tuple[Segment, ...] = ()  # what it adds to the segments of its resources and its service
     is_intended: bool = False  # somebody disabled or deleted a part
     includes_planned_stop: bool = False  # see `with_planned_stop()`
@@ -31,6 +50,27 @@ class ServiceOutage(NamedTuple):
     # If it may have begun or ended in a long gap of the logs: the first and last time at which the logs show it.
     seen_from_us: int | None = None
     seen_until_us: int | None = None
+    # If a look noticed it, there is no incident to tell the rest.
+    cause: str = ""
+    proof: tuple[Evidence, ...] = ()  # masking needs the lines that the cause quotes
+    account: tuple[AccountLink, ...] = ()  # the last link is the fault
+
+    @property
+    def sentence(self) -> str:
+        """What a look found, and how certain the outage is."""
+        if self.is_certain:
+            return self.cause
+        return Phrase("{service} may have been down: {cause}", service=self.name, cause=self.cause)
+
+    @property
+    def sources(self) -> tuple[Source, ...]:
+        """The lines in which a look found it."""
+        return self.account[-1].statement.sources if self.account else ()
+
+    @property
+    def fact_ids(self) -> tuple[str, ...]:
+        """The facts that a sentence on it rests on."""
+        return self.account[-1].statement.facts if self.account else ids_of(*self.facts)
 
     @property
     def span(self) -> tuple[int, int]:
@@ -114,12 +154,44 @@ class Incident(NamedTuple):
             downtimes[service] = without_overlaps(total, outages)
         return downtimes
 
+    @property
+    def whole_outages(self) -> dict[str, ServiceOutage]:
+        """By service, all its outages as one, with the total length."""
+        by_service = grouped(self.outages, attrgetter("service"))
+        return {service: _as_one(self._replace(outages=tuple(own))) for service, own in by_service.items()}
+
     def downtime_so_far(self, service: str) -> Bounds:
         """Return the total downtime of `service` up to the end of the files."""
         outages = [outage for outage in outermost(self.outages) if outage.service == service]
         ended = [outage for outage in outages if outage.end is not None]
         past = without_overlaps(total_length(outage.elapsed for outage in ended), ended)
         return total_length([past, *(outage.elapsed for outage in outages if outage.end is None)])
+
+
+def _as_one(incident: Incident) -> ServiceOutage:
+    """Return the outages of `incident`, which are of one service, as one."""
+    outages, service = incident.outages, incident.outages[0].service
+    lasting = [outage for outage in outages if outage.end is None]
+    name = common_name(lasting or outages)
+    length = incident.downtimes[service]
+    return outages[0]._replace(
+        name=name,
+        label=next((outage.label for outage in outages if outage.name == name), None),
+        parts=tuple(dict.fromkeys(part for outage in outages for part in outage.parts)),
+        facts=tuple(facts_of_outages(outages)),
+        end=None if lasting else max((each.end for each in outages if each.end), key=lambda end: end.time_us or 0),
+        since=lasting[0].since if lasting else None,
+        length=length,
+        elapsed=incident.downtime_so_far(service) if lasting else length,
+        is_certain=any(outage.is_certain for outage in outages),
+        interruptions=len(outages),
+    )
+
+
+def common_name(outages: Sequence[ServiceOutage]) -> str:
+    """Return the name of some `outages` of one service.  If they differ, that of the whole service fits them all."""
+    first = outages[0]
+    return first.name if all(outage.name == first.name for outage in outages) else first.service
 
 
 def of_kind(facts: Iterable[Fact], *kinds: FactKind) -> list[Fact]:

@@ -26,6 +26,8 @@ from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion
+from ha_report.incidents.outage_names import outage_name
+from ha_report.incidents.outage_onset import since_of, with_forerunners
 from ha_report.incidents.planned_work import unexplained_until_us
 from ha_report.incidents.segments.counted_outages import as_counted, counted_outages, is_intended
 from ha_report.incidents.segments.doubts import time_to_notice_relapse_us, unlogged_gaps
@@ -40,6 +42,7 @@ from ha_report.incidents.segments.model import (
     overlay,
     wanted_in,
 )
+from ha_report.incidents.service_labels import service_labels
 from ha_report.incidents.trouble_pieces import onset_us
 
 
@@ -190,9 +193,16 @@ def _measured(
     has_close_bounds = data.window_us[1] and whole.begin.earliest_us == onset_us(whole.begin)
     if whole.lasts and has_close_bounds:
         elapsed = Bounds(least_us, most_us)
+    parts = tuple(dict.fromkeys(str(fact.resource) for fact in facts))
+    name = outage_name(data, service, [str(fact.resource) for fact in facts if fact.lasts] or parts)
     return ServiceOutage(
         service=service,
+        name=name,
+        label=service_labels(data).get(name),
+        parts=parts,
         facts=tuple(facts),
+        is_certain=any(fact.kind is not FactKind.UNSEEN for fact in facts),
+        since=_since(data, counted) if whole.lasts else None,
         begin=whole.begin,
         end=whole.end,
         length=length,
@@ -203,6 +213,13 @@ def _measured(
         seen_from_us=seen.earliest_us,
         seen_until_us=seen.latest_us,
     )
+
+
+def _since(data: ClusterData, counted: Sequence[Fact]) -> Bounds | None:
+    """Return since when a service has been down; if that is not certain, since when it may have been."""
+    is_down = any(fact.lasts and fact.kind is not FactKind.UNSEEN for fact in counted)
+    alike = [fact for fact in counted if (fact.kind is not FactKind.UNSEEN) == is_down]
+    return since_of(data, with_forerunners(data, alike))
 
 
 def _perhaps_planned_until(candidates: Sequence[Segment], until_us: int) -> Iterator[Segment]:
@@ -252,3 +269,19 @@ def services_without_downtime(data: ClusterData, incident: Incident) -> list[str
         if service and service.name not in measured:
             names.append(service.name)
     return list(dict.fromkeys(names))
+
+
+def unmeasured_outage(data: ClusterData, service: str) -> ServiceOutage:
+    """Return the possible outage of one of the `services_without_downtime`, whose times are not known."""
+    return ServiceOutage(
+        service=service,
+        name=service,
+        label=service_labels(data).get(service),
+        parts=(),
+        facts=(),
+        begin=UNKNOWN_TIME,
+        end=UNKNOWN_TIME,
+        length=UNKNOWN_TIME,
+        elapsed=UNKNOWN_TIME,
+        is_certain=False,
+    )

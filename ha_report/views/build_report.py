@@ -6,7 +6,6 @@ from ha_report.answer.blocks import findings_that_need_clues
 from ha_report.answer.build_answer import whole_answer
 from ha_report.answer.chosen_evidence import with_evidence
 from ha_report.answer.open_cause import time_to_look_at
-from ha_report.answer.outage_names import service_name
 from ha_report.answer.proof_lines import proofs_of
 from ha_report.answer.subject import Question
 from ha_report.answer.subject_choice import choose_subject
@@ -15,6 +14,7 @@ from ha_report.cluster.model.core import NodeState, NoteKind, Source, base_name
 from ha_report.cluster.nodes.node_differences import differences_of
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.input_record import change_record, input_record
 from ha_report.incidents.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incidents.story.outdated import is_outdated

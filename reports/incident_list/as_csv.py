@@ -5,9 +5,10 @@ from typing import NamedTuple
 
 from ha_report.common.times import SECOND, guess_notes, instant
 from ha_report.history.time_bounds import Bounds
+from ha_report.incidents.model import ServiceOutage
 from ha_report.wording.times import is_vague
 from reports.exports.events_csv import csv_text, safe_value
-from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share, UnnoticedEntry
+from reports.incident_list.model import IncidentEntry, IncidentList, Overview, ServiceDowntime, Share
 
 
 class _Row(NamedTuple):
@@ -74,7 +75,7 @@ def _entry_rows(entry: IncidentEntry) -> Iterator[_Row]:
     yield from (main, *others)
 
 
-def _unnoticed_row(entry: UnnoticedEntry) -> _Row:
+def _unnoticed_row(entry: ServiceOutage) -> _Row:
     """Return a note with a downtime.  Programs rely on the list of kinds, so it has no kind of its own."""
     return (
         _Row(

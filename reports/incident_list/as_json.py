@@ -3,10 +3,11 @@
 import json
 
 from ha_report.common.times import SECOND, guess_notes, utc
+from ha_report.incidents.model import ServiceOutage
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry
 from reports.exports.replication_json import gap_entry
-from reports.incident_list.model import IncidentList, ServiceAvailability, UnnoticedEntry
+from reports.incident_list.model import IncidentList, ServiceAvailability
 
 SCHEMA = "ha-report-list/1"
 
@@ -41,7 +42,7 @@ def _service_entry(row: ServiceAvailability) -> dict[str, object]:
     }
 
 
-def _unnoticed_entry(entry: UnnoticedEntry) -> dict[str, object]:
+def _unnoticed_entry(entry: ServiceOutage) -> dict[str, object]:
     return {
         "service": entry.service,
         "begin": bounds_entry(entry.begin),

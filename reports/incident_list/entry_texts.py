@@ -38,7 +38,7 @@ def downtime_text(entry: IncidentEntry, *, compact: bool = False) -> str:
 
 def services_text(entry: IncidentEntry, most: int = 1) -> str:
     """Return the services that were down, or else had a failure; of more than `most`, the first and a count: "web +2"."""
-    names = entry.services
+    names = entry.names or entry.services
     return f"{names[0]} +{len(names) - 1}" if len(names) > most else ", ".join(names)
 
 

@@ -9,6 +9,7 @@ from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink, Recovery
 from ha_report.incidents.course_model import RecoveryCourse
+from ha_report.incidents.model import ServiceOutage
 from reports.findings.labelled_parts import short_title
 
 if TYPE_CHECKING:
@@ -38,6 +39,7 @@ class IncidentEntry(NamedTuple):
     full_title: str
     finding: int | None  # the position of the finding that has the title
     facts: tuple[str, ...]
+    names: tuple[str, ...] = ()  # of the services in `downtimes`, for readers
     so_far: Bounds | None = None  # the downtime of the first service up to the end of the files, if it is still down
     account: tuple[AccountLink, ...] = ()
     course: RecoveryCourse = RecoveryCourse()
@@ -86,27 +88,6 @@ class IncidentEntry(NamedTuple):
         if self.setback:
             return Phrase("{first}; then {later}", first=title, later=short_title(self.setback))
         return title
-
-
-class UnnoticedEntry(NamedTuple):
-    """An outage that the cluster did not notice, without the time that an incident has.  Rows may overlap."""
-
-    service: str
-    begin: Bounds
-    end: Bounds | None  # None: it lasts
-    length: Bounds  # within the period; no upper bound if it may reach beyond that
-    elapsed: Bounds  # the same, but one that is not over counts as ending with the files
-    is_certain: bool
-    cause: str
-    proof: tuple[Evidence, ...]  # masking needs the lines that the cause quotes
-    account: tuple[AccountLink, ...] = ()
-
-    @property
-    def sentence(self) -> str:
-        """What happened, and how certain that is."""
-        if self.is_certain:
-            return self.cause
-        return Phrase("{service} may have been down: {cause}", service=self.service, cause=self.cause)
 
 
 class ListedTotals(NamedTuple):
@@ -160,7 +141,7 @@ class Overview(NamedTuple):
     period: tuple[int, int] | None = None  # that the logs cover; None without logs
     services: tuple[ServiceAvailability, ...] = ()  # the least available first
     planned: tuple[IncidentEntry, ...] = ()
-    unnoticed: tuple[UnnoticedEntry, ...] = ()
+    unnoticed: tuple[ServiceOutage, ...] = ()  # these may overlap
 
     @property
     def used_services(self) -> list[ServiceAvailability]:

@@ -23,14 +23,13 @@ def _with_labels(listing: IncidentList) -> IncidentList:
     names = {name: labelled_service(name, label) for name, label in listing.labels}
 
     def renamed(entry: IncidentEntry) -> IncidentEntry:
-        downtimes = (each._replace(service=names.get(each.service, each.service)) for each in entry.downtimes)
         failed = (names.get(name, name) for name in entry.failed_services)
-        return entry._replace(downtimes=tuple(downtimes), failed_services=tuple(failed))
+        return entry._replace(names=tuple(names.get(name, name) for name in entry.names), failed_services=tuple(failed))
 
     overview = listing.overview
     overview = overview._replace(
         services=tuple(row._replace(service=names.get(row.service, row.service)) for row in overview.services),
-        unnoticed=tuple(row._replace(service=names.get(row.service, row.service)) for row in overview.unnoticed),
+        unnoticed=tuple(row._replace(name=names.get(row.name, row.name)) for row in overview.unnoticed),
         planned=tuple(map(renamed, overview.planned)),
     )
     return listing._replace(incidents=tuple(map(renamed, listing.incidents)), overview=overview)

@@ -11,11 +11,12 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.history.time_bounds import Bounds, within
 from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.model import ServiceOutage
 from ha_report.wording.times import for_how_long, is_vague, length_text, when_phrase
 from reports.content.replication_data import GapEntry
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
 from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
-from reports.incident_list.model import IncidentEntry, IncidentList, UnnoticedEntry
+from reports.incident_list.model import IncidentEntry, IncidentList
 from reports.incident_list.series import IncidentSeries, incident_series
 from reports.text.formatting import list_text, window_text
 
@@ -106,14 +107,14 @@ def _with_fenced(title: str, nodes: Sequence[str]) -> str:
 
 def _unnoticed_section(listing: IncidentList) -> ListSection:
     rows = [
-        (_time_text(entry.begin.time_us, listing.zone), entry.service, _unnoticed_length(entry), entry.sentence)
+        (_time_text(entry.begin.time_us, listing.zone), entry.name, _unnoticed_length(entry), entry.sentence)
         for entry in listing.overview.unnoticed
     ]
     heads = *_entry_titles(listing), Phrase("Cause")
     return ListSection(Phrase("Outages that the cluster did not notice"), heads, rows, sentences=heads[-1:])
 
 
-def _unnoticed_length(entry: UnnoticedEntry) -> str:
+def _unnoticed_length(entry: ServiceOutage) -> str:
     if entry.end:
         return length_text(entry.length)
     if not for_how_long(entry.elapsed):

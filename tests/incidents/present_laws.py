@@ -10,7 +10,6 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from ha_report.answer.outage_names import service_name
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED
 from ha_report.facts.model import FactKind, order_of
@@ -18,6 +17,7 @@ from ha_report.facts.specifics import StopCause
 from ha_report.history.stop_causes import shutdown_request_us
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib_at_time import latest_state, scheduler_inputs, time_of
 

@@ -1,13 +1,9 @@
 """The account of a lapse: an outage that the cluster did not notice.
 
-A lapse has no incident, so its account is short: any planned work that led up to it, and the fault.  The last three
-functions help to match a lapse with the findings on it.
+A lapse has no incident, so its account is short: any planned work that led up to it, and the fault.
 """
 
-from collections.abc import Iterable
-
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_resource
@@ -16,16 +12,15 @@ from ha_report.facts.model import FactKind, ids_of
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.all_incidents import planned_work_of
-from ha_report.incidents.client_services import service_of
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
-from ha_report.results.finding import Finding
 from ha_report.wording.statements import Statement
 
 
 def lapse_links(data: ClusterData, lapse: Lapse) -> tuple[AccountLink, ...]:
     """Return the links for any planned work that led up to `lapse`, and then for the beginning of the lapse."""
-    service = client_service_name(data, lapse.resource)
+    service = service_name(data, lapse.resource)
     if lapse.is_certain:
         text = Phrase("{service} was failing its clients", service=service)
     else:
@@ -59,27 +54,3 @@ def _leads_up_to(work: Incident, service: str, lapse: Lapse) -> bool:
         if begin_us <= earliest_us <= end_us + SETTLED:
             return True
     return False
-
-
-def services_named_by(data: ClusterData, finding: Finding) -> set[str]:
-    """Return the services that a finding is about."""
-    claim = finding.claim
-    names = [finding.resource, *claim.resources, *claim.outages]
-    if claim.at_end.is_live_warning and claim.reasoning.trouble_id:  # only the trouble names a running resource
-        names.append(claim.reasoning.trouble_id.resource)
-    return {client_service_name(data, name) for name in names if name}
-
-
-def rests_on(finding: Finding, lines: Iterable[Source | Evidence]) -> bool:
-    """Say whether the proof of `finding` has one of a lapse's `lines`.
-
-    A finding without a failure names no resource, so it can only be matched by its lines.
-    """
-    proof = {(line.file, line.line) for line in finding.evidence}
-    return any((line.file, line.line) in proof for line in lines)
-
-
-def client_service_name(data: ClusterData, resource: str) -> str:
-    """Return the name under which `list` shows a resource."""
-    service = service_of(data, resource)
-    return service.name if service else resource

@@ -10,7 +10,6 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
-from ha_report.history.coverage.collected_period import collected_since_us
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
@@ -19,6 +18,7 @@ from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.course import course_of, other_courses_of
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
+from ha_report.incidents.period_record import period_record
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
@@ -93,12 +93,14 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
     by_service = [ServiceDowntime(service, length) for service, length in downtimes.items()]
     if main:
         by_service.sort(key=lambda each: each.service != main.service)  # the main service first
+    names = {service: outage.name for service, outage in incident.whole_outages.items()}
     return IncidentEntry(
         number=incident.number,
         begin=incident.widest_begin,
         end_us=incident.end_us,
         lasts=incident.lasts,
         downtimes=tuple(by_service),
+        names=tuple(names.get(each.service, each.service) for each in by_service),
         response=account.response,
         course=account.course,
         full_title=title,
@@ -131,7 +133,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         setback=setback.title if setback else None,
         other_failures=_other_failures(incident, account, setback),
         failed_services=tuple(failed_services(data, incident)),
-        has_logs=collected_since_us(data) is not None,
+        has_logs=period_record(data, data.asked).has_logs,
     )
 
 

@@ -15,10 +15,11 @@ from ha_report.common.times import SECOND, TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.model import ServiceOutage
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
-from ha_report.views.postmortem.downtimes import Downtime, shared_length
+from ha_report.views.postmortem.downtimes import shared_length
 from ha_report.views.postmortem.form import form_of
 from ha_report.views.postmortem.internal_details import without_user_names
 from ha_report.views.postmortem.paragraphs import labelled, paragraph
@@ -106,14 +107,14 @@ def _title(review: Review) -> str:
     return labelled(outage, review.cause)
 
 
-def _outage_text(downtimes: Sequence[Downtime]) -> str:
+def _outage_text(downtimes: Sequence[ServiceOutage]) -> str:
     """Return the services of `downtimes` by their names for readers, with one figure.  The first was hit hardest."""
     main = downtimes[0]
     if main.end is None:
         downtimes = [each for each in downtimes if each.end is None]
     else:
         downtimes = [main, *(each for each in downtimes[1:] if _is_news_beside(each.length, main.length))]
-    names = listed((each.label or each.service for each in downtimes), _MAX_SERVICES)
+    names = listed((each.label or each.name for each in downtimes), _MAX_SERVICES)
     if main.end is None:
         length = ""
     elif len(downtimes) == 1:
@@ -132,7 +133,7 @@ def _is_news_beside(length: Bounds, main: Bounds) -> bool:
     return max(main.latest_us / 2, QUICK_RECOVERY) <= length.latest_us <= main.latest_us
 
 
-def _longest_length(downtimes: Sequence[Downtime]) -> str:
+def _longest_length(downtimes: Sequence[ServiceOutage]) -> str:
     least_us, most_us = max((each.length for each in downtimes), key=lambda length: length.latest_us or END_OF_TIME)
     if most_us is None:
         return ""
@@ -153,7 +154,7 @@ def _opening(review: Review) -> Iterator[str]:
         yield Phrase("The records do not show when this began")
     main = review.main
     if main and main.end is None and main.is_certain:
-        words = {"service": main.service, "time": review.end_time}
+        words = {"service": main.name, "time": review.end_time}
         yield Phrase("Interim report: {service} was still down at {time|the end of the records}", **words)
     elif review.end_time:
         yield Phrase("This report rests on the cluster's records up to {time}", time=review.end_time)

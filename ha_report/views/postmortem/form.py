@@ -8,9 +8,9 @@ from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
-from ha_report.history.periods import history_of
 from ha_report.incidents.account.commands import is_clean_up_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
+from ha_report.incidents.period_record import period_record
 from ha_report.incidents.service_downtime import with_planned_stop
 from ha_report.incidents.unseen_interruptions import has_unseen_interruption
 from ha_report.results.claim import Topic
@@ -19,7 +19,7 @@ from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import StepKind
 from ha_report.results.untested_repair import nodes_awaiting_repair, nodes_awaiting_test
 from ha_report.views.postmortem.cause_row import cause_row, explanation
-from ha_report.views.postmortem.downtimes import shared_length
+from ha_report.views.postmortem.downtimes import labelled_name, outage_clause, shared_length
 from ha_report.views.postmortem.paragraphs import labelled, paragraph
 from ha_report.views.postmortem.proposals import recommendations_in
 from ha_report.views.postmortem.rejoining import late_rejoin_texts
@@ -61,7 +61,7 @@ def _downtime_texts(review: Review) -> Iterator[str]:
         if whole.includes_planned_stop and (when := when_phrase(whole.begin, review.clock)):
             yield Phrase(
                 "{service} had been stopped on purpose {when}; that planned stop is not counted as downtime",
-                service=whole.service,
+                service=whole.name,
                 when=when,
             )
 
@@ -71,16 +71,14 @@ def _shared_downtime_texts(review: Review) -> list[str]:
     length = None if review.unnoticed else shared_length(review.downtimes)
     if length is None:
         return []
-    text = Phrase(
-        "{services} were down {length}", services=listed(each.name for each in review.downtimes), length=length
-    )
+    text = Phrase("{services} were down {length}", services=listed(map(labelled_name, review.downtimes)), length=length)
     when = when_phrase(enclosing_bounds([each.begin for each in review.downtimes]), review.clock)
     return [Phrase("{what}, beginning {when}", what=text, when=when) if when else text]
 
 
 def _own_downtime_texts(review: Review) -> Iterator[str]:
     for downtime in review.downtimes:
-        text = downtime.clause
+        text = outage_clause(downtime)
         if downtime.interruptions > 1:
             text = Phrase("{what}, in {count} interruptions", what=text, count=f"{downtime.interruptions:,}")
         is_dated = downtime.begin.earliest_us or (review.entry is None and downtime.begin.latest_us)
@@ -92,7 +90,7 @@ def _own_downtime_texts(review: Review) -> Iterator[str]:
 def _other_outage_texts(review: Review) -> Iterator[str]:
     """Yield the other services that were down at the same time, each with the incident that tells why."""
     for number, downtime in review.other_downtimes:
-        yield Phrase("{what} (incident {number})", what=downtime.clause, number=str(number))
+        yield Phrase("{what} (incident {number})", what=outage_clause(downtime), number=str(number))
 
 
 def _texts_without_downtime(review: Review) -> list[str]:
@@ -100,7 +98,7 @@ def _texts_without_downtime(review: Review) -> list[str]:
         return _state_texts(review)
     if review.incident and has_unseen_interruption(review.data, review.incident):
         return [Phrase("The records do not show for how long the service was down"), *_state_texts(review)]
-    if has_logs(review.data) and history_of(review.data).periods:
+    if has_logs(review.data) and period_record(review.data, review.data.asked).shows_resources:
         return [Phrase("The cluster recorded no outage"), *_state_texts(review)]
     return [Phrase("The records do not show whether a service was interrupted")]
 
@@ -134,7 +132,7 @@ def _response(review: Review) -> FormRow:
     if review.unnoticed and not review.entry:
         texts.append(Phrase("It did not notice the fault, and counted the service as running"))
     elif not texts and review.main and review.main.is_certain and review.main.end is None:
-        texts.append(Phrase("The cluster has not brought {service} back", service=review.main.service))
+        texts.append(Phrase("The cluster has not brought {service} back", service=review.main.name))
     if not (texts or review.entry) and has_logs(review.data):
         texts.append(Phrase("The records show no restart, move or fencing in response"))
     question = "" if texts else Phrase("Did the cluster react, and how?")
@@ -204,7 +202,7 @@ def _ending(review: Review) -> tuple[str, int] | None:
         return Phrase("The problem was over by {time}", time=review.clock(over_us)), over_us
     if main.end is None or main.end.latest_us is None:
         return None
-    words = {"service": main.service, "when": when_phrase(main.end, review.clock)}
+    words = {"service": main.name, "when": when_phrase(main.end, review.clock)}
     if entry and entry.recovery and not entry.recovery.is_by_hand:
         return Phrase("The cluster restored {service} {when}", **words), main.end.latest_us
     return Phrase("{service} was back {when}", **words), main.end.latest_us

@@ -2,15 +2,12 @@
 
 from collections.abc import Collection, Mapping
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.configuration import Description
-from ha_report.cluster.nodes.node_system import system_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_words
-from ha_report.history.changes.all_changes import changes_of
+from ha_report.incidents.period_record import people_who_acted
 
-_SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
 _SUDO_RECORD = lazy_compile(r"\S : (?:[^;]{1,80} ; )?(?:HOST|TTY|PWD|USER)=|pam_\w+\(sudo(?:-i)?:")
 _SUDO_PROGRAM = lazy_compile(r"; COMMAND=(?:\S*/)?([^\s/…]+)(?!\S| …)")
 _PLACEHOLDER_AFTER_FULL_STOP = lazy_compile(r"\. \{(\w+)")
@@ -20,7 +17,7 @@ _HOME = lazy_compile(r"(?<=/home/)[\w.@-]+")
 
 def without_user_names(data: ClusterData, text: str) -> str:
     """Return a text with "an administrator" for each person who acted, and without their names in paths."""
-    accounts = _personal_accounts(data)
+    accounts = people_who_acted(data)
 
     def impersonal(word: str) -> str:
         if isinstance(word, Description):  # masking must still recognise it
@@ -31,13 +28,6 @@ def without_user_names(data: ClusterData, text: str) -> str:
         return _HOME.sub(lambda name: "…" if name[0] in accounts else name[0], word)
 
     return _replace_user_names(with_words(text, impersonal), accounts, is_first=True)
-
-
-@per_cluster
-def _personal_accounts(data: ClusterData) -> frozenset[str]:
-    accounts = {change.user for change in changes_of(data) if change.user}
-    accounts |= {entry.user for node in known_nodes(data) for entry in system_of(data, node).sudo_commands}
-    return frozenset(accounts - _SYSTEM_ACCOUNTS)
 
 
 def _without_sudo_line(text: str) -> str:

@@ -15,16 +15,15 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.of_nodes import shows_beginning
 from ha_report.incidents.account.circumstances import Circumstances, HindranceKind, dated
 from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
-from ha_report.incidents.account.of_lapses import rests_on, services_named_by
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.holds.changes_behind import change_at
-from ha_report.incidents.model import Incident
-from ha_report.incidents.service_labels import service_labels
+from ha_report.incidents.model import Incident, ServiceOutage
+from ha_report.incidents.service_downtime import unmeasured_outage
+from ha_report.incidents.unnoticed_outages import rests_on, services_named_by, with_other_faults
 from ha_report.results.finding import Finding
-from ha_report.views.postmortem.downtimes import Downtime, downtimes_of, unnoticed_downtime
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import Report
-from reports.incident_list.model import IncidentEntry, UnnoticedEntry
+from reports.incident_list.model import IncidentEntry
 
 
 @dataclass(eq=False, repr=False)
@@ -41,7 +40,7 @@ class Review:
         return incidents_of(self.data)[self.entry.number - 1] if self.entry and self.entry.number else None
 
     @cached_property
-    def unnoticed(self) -> list[UnnoticedEntry]:
+    def unnoticed(self) -> list[ServiceOutage]:
         """The list's rows on the outages during this trouble that the cluster did not notice."""
         rows = self.report.overview.unnoticed
         if self.incident:
@@ -51,7 +50,7 @@ class Review:
         if self.fault is None:
             return []
         services, lasts = services_named_by(self.data, self.fault), self.fault.claim.over_us is None
-        matching = [row for row in rows if rests_on(self.fault, row.proof)]
+        matching = [row for row in rows if rests_on(self.fault, row.sources)]
         if not matching:  # fall back on the outages of its services that, like the fault, last or are over
             matching = [row for row in rows if row.service in services and (row.end is None) == lasts]
         return matching[-1:]
@@ -87,16 +86,20 @@ class Review:
         return [each for each in findings if each and (self.fault is None or each.number != self.fault.number)]
 
     @cached_property
-    def downtimes(self) -> list[Downtime]:
+    def downtimes(self) -> list[ServiceOutage]:
         """The services in the list's rows, the one that was hit hardest first."""
-        own = downtimes_of(self.incident, self.entry) if self.incident and self.entry else ()
-        labels = service_labels(self.data)
-        unnoticed = (unnoticed_downtime(row, self.report.overview.unnoticed) for row in self.unnoticed)
-        downtimes = (*own, *unnoticed)
-        return [each._replace(label=labels.get(each.service)) for each in downtimes]
+        noticed = self._outages_in(self.entry) if self.entry else []
+        return [*noticed, *(with_other_faults(row, self.report.overview.unnoticed) for row in self.unnoticed)]
+
+    def _outages_in(self, entry: IncidentEntry) -> list[ServiceOutage]:
+        """Return the outage of each service in the row `entry`."""
+        if entry.number is None:
+            return []
+        outages = incidents_of(self.data)[entry.number - 1].whole_outages
+        return [outages.get(service) or unmeasured_outage(self.data, service) for service, _ in entry.downtimes]
 
     @property
-    def certain_downtimes(self) -> list[Downtime]:
+    def certain_downtimes(self) -> list[ServiceOutage]:
         """The first downtime of each service that certainly was down."""
         certain = (each for each in self.downtimes if each.is_certain)
         return [same[0] for same in grouped(certain, attrgetter("service")).values()]
@@ -123,7 +126,7 @@ class Review:
         return self.entry.circumstances if self.entry else Circumstances()
 
     @cached_property
-    def other_downtimes(self) -> list[tuple[int, Downtime]]:
+    def other_downtimes(self) -> list[tuple[int, ServiceOutage]]:
         """The other services that were down during this incident, each with the number of its own."""
         if self.incident is None:
             return []
@@ -138,7 +141,7 @@ class Review:
             begins_later = (entry.begin.time_us or 0) > end_us
             if entry.number is None or entry.number == self.incident.number or is_over_before or begins_later:
                 continue
-            for downtime in downtimes_of(incidents_of(self.data)[entry.number - 1], entry):
+            for downtime in self._outages_in(entry):
                 has_ended_before = downtime.end and (downtime.end.time_us or 0) < (begin_us or END_OF_TIME)
                 is_doubt_on_own_service = not downtime.is_certain and downtime.service in own_services
                 if downtime.service not in named and not (has_ended_before or is_doubt_on_own_service):
@@ -146,7 +149,7 @@ class Review:
         return others
 
     @property
-    def main(self) -> Downtime | None:
+    def main(self) -> ServiceOutage | None:
         """The service that was hit hardest."""
         return next(iter(self.downtimes), None)
 

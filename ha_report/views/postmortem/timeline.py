@@ -58,15 +58,15 @@ def _origins_of_obstacles(review: Review) -> list[AccountLink]:
 def _ends_of_outage(review: Review, shown: Sequence[AccountLink]) -> Iterator[AccountLink]:
     """Yield when the main service went down, unless a link says so, and when it was back."""
     main = review.main
-    if main is None or not (main.is_certain and main.facts):
+    if main is None or not (main.is_certain and main.fact_ids):
         return
     is_told = review.entry is None or any(link.is_outage for link in shown)
     if not (is_told or is_vague(main.begin)):  # a vague time has no place in the order
-        text = Phrase("The outage of {service} began", service=main.service)
-        yield AccountLink(LinkRole.FAULT, main.begin, Statement(text, main.facts, ()))
+        text = Phrase("The outage of {service} began", service=main.name)
+        yield AccountLink(LinkRole.FAULT, main.begin, Statement(text, main.fact_ids, ()))
     if main.end and main.end.latest_us:
-        text = Phrase("{service} was back in service", service=main.service)
-        yield AccountLink(LinkRole.RESPONSE, main.end, Statement(text, main.facts, ()))
+        text = Phrase("{service} was back in service", service=main.name)
+        yield AccountLink(LinkRole.RESPONSE, main.end, Statement(text, main.fact_ids, ()))
 
 
 def _place_of(link: AccountLink, events: Sequence[AccountLink]) -> int:

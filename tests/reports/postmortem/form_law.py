@@ -37,7 +37,7 @@ def differences_from_unnoticed(report):
     rows = [row for row in report.overview.unnoticed if row.account[-1].node == finding.node]
     if finding.claim.over_us is None:  # an outage that is over is another trouble
         rows = [row for row in rows if row.end is None]
-    figures = [rf"{re.escape(row.service)} [a-z ]+ down ?{re.escape(for_how_long(row.elapsed))}" for row in rows]
+    figures = [rf"{re.escape(row.name)} [a-z ]+ down ?{re.escape(for_how_long(row.elapsed))}" for row in rows]
     if rows and not any(re.match(figure, impact) for figure in figures):
         yield f"the list has {[row.sentence for row in rows]}, the postmortem {impact!r}"
 
@@ -56,7 +56,7 @@ def differences_from_row(draft, entry):
             if not least_us / MAX_ROUNDING <= shared_us <= most_us * MAX_ROUNDING:
                 yield f"the list has {service} {least_us}-{most_us} us, the postmortem {impact!r}"
         return
-    for service, length in entry.downtimes[:1]:
+    for service, (_, length) in zip(entry.names[:1], entry.downtimes, strict=False):
         figure = for_how_long(length)
         if entry.so_far:
             figure = for_how_long(entry.so_far) if any(entry.so_far) else ""

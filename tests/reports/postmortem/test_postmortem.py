@@ -12,7 +12,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
 from ha_report.history.time_bounds import Bounds, at
-from ha_report.incidents.account.of_lapses import lapse_links
+from ha_report.incidents.unnoticed_outages import outage_of_lapse
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
@@ -23,7 +23,6 @@ from ha_report.views.postmortem.internal_details import _without_sudo_line, with
 from ha_report.wording.times import for_how_long
 from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import downtime_text
-from reports.incident_list.model import UnnoticedEntry
 from reports.postmortem.as_markdown import render, text_of
 from reports.text.language import ENGLISH
 from tests.reports.postmortem.form_law import LABELS
@@ -93,7 +92,7 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
         "10:02", "node02", "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK"
     )
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
-    assert "web was down for 2 s to 10.1 min" in found["Impact"]
+    assert "web was down for 4 s to 10.1 min" in found["Impact"]
     assert "writes" not in found["Impact"]
     assert "What was the underlying cause?" in found["Cause"]
     assert "The cluster fenced node01. The cluster moved web to node02." in found["What the cluster did"]
@@ -350,8 +349,7 @@ def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events
         report = build_report(data, findings_of(data), version=VERSION)
         begin_us = report.main_incident.end_us
         lapse = Lapse("web", at(begin_us), at(begin_us + 40 * SECOND), is_certain, "web refused its clients")
-        length, links = at(40 * SECOND), lapse_links(data, lapse)
-        row = UnnoticedEntry("web", lapse.begin, lapse.end, length, length, is_certain, lapse.why, (), links)
+        row = outage_of_lapse(data, lapse)._replace(length=at(40 * SECOND), elapsed=at(40 * SECOND))
         report = replace(report, overview=report.overview._replace(unnoticed=(row,)))
 
         def on_trouble_of(resource):

@@ -1,27 +1,33 @@
-"""Names what is down by its service, as the list of incidents and the plan do.
+"""Names what is down by its service, for the screen, the list and the postmortem alike.
 
 An `Outage` is one resource or group in trouble now. Its `trouble` is the kind, such as "down" or "not promoted".
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import parents_of, primitives_in
+from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
+from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.service_state_model import Outage
-from ha_report.incidents.client_services import ClientService, service_of
-from reports.text.formatting import list_text
+from ha_report.incidents.client_services import is_supporting, service_around, service_name
 
 _OF_ONE_RESOURCE = ("runs twice", "not promoted")  # these troubles are named by the resource, not by the service
 _MAX_SHOWN = 3  # a longer list is cut, so it begins with the services that have failed
 
 
-def service_name(data: ClusterData, resource: str) -> str:
-    """Return the name of the service that `resource`, a primitive or a group, belongs to; else `resource`."""
-    service = _service(data, resource)
-    return service.name if service else resource
+def outage_name(data: ClusterData, service: str, primitives: Iterable[str]) -> str:
+    """Return the name under which readers see the outage of some `primitives` of `service`.
+
+    That is the service's own, unless what bears that name runs on, and another application is down.
+    """
+    down = sorted(set(primitives))
+    if all(is_supporting(data, name) for name in down) or any(_is_member(data, name, service) for name in down):
+        return service
+    return _with_parts(data, service, sorted(collapse_groups(data, down)))
 
 
 def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) -> dict[str, list[Outage]]:
@@ -57,17 +63,9 @@ def _has_failed(data: ClusterData, outages: Sequence[Outage]) -> bool:
     return False
 
 
-def _service(data: ClusterData, resource: str) -> ClientService | None:
-    for name in (resource, *primitives_in(data, resource)):
-        service = service_of(data, name)
-        if service:
-            return service
-    return None
-
-
 def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     """Return the service's `name`, with the affected `parts` added unless the whole service is affected."""
-    service = _service(data, parts[0])
+    service = service_around(data, parts[0])
     affected = set(parts)
     for part in parts:
         affected.update(primitives_in(data, part))
@@ -75,9 +73,10 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:
         return name
+    words = {"service": name, "parts": listed(parts, _MAX_SHOWN)}
     if not all(_is_member(data, part, name) for part in parts):  # only a constraint ties it to the others
-        return Phrase("{parts} (service {service})", service=name, parts=list_text(parts))
-    return Phrase("part of {service} ({parts})", service=name, parts=list_text(parts))
+        return Phrase("{parts} (service {service})", **words)
+    return Phrase("part of {service} ({parts})", **words)
 
 
 def _is_member(data: ClusterData, part: str, name: str) -> bool:
