@@ -146,7 +146,7 @@ def _may_not_serve(data: ClusterData, finding: Finding | None) -> bool:
         return False
     if finding.claim.at_end.is_live_warning:
         return True
-    is_lasting_error = finding.severity == "error" and not finding.claim.over_us
+    is_lasting_error = finding.severity == "error" and finding.is_current
     if finding.resource is None or not is_lasting_error:
         return False
     return finding.node in present_state(data).location(finding.resource).running

@@ -33,7 +33,6 @@ from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import ServiceRecord, service_record, with_findings
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from reports.summary.answer_data import DataLoss, Headline, RelatedTrouble
@@ -82,10 +81,10 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     # Findings from outside the incident may keep services down too.  Those on the subject's services count as related.
     behind_obstacles = _numbers_of_findings_behind(services)
     down = choice.subject.down_resources
-    for finding in _earlier_obstacles(data, choice, services, others):
+    for finding in _earlier_obstacles(choice, services, others):
         if down.isdisjoint(finding.claim.outages):
             others.append(finding)
-        elif was_survived(data, finding) and finding.number not in behind_obstacles:
+        elif finding.claim.was_survived and finding.number not in behind_obstacles:
             related.append(RelatedTrouble(Phrase("Earlier"), finding))
         else:
             related.append(RelatedTrouble(ALSO_BLOCKING, finding))
@@ -98,10 +97,7 @@ def causes_of(data: ClusterData, choice: Choice, findings: Sequence[Finding], st
     placed = {finding.number for finding in _findings_in(headline, related, ())}
     others = _without_duplicates(others, excluded=placed)
     shown = _findings_in(headline, related, others)
-    survived = set()
-    for finding in shown:
-        if finding is not headline.finding and was_survived(data, finding):
-            survived.add(finding.number)
+    survived = (each.number for each in shown if each is not headline.finding and each.claim.was_survived)
     return Causes(
         headline=headline,
         fault=fault,
@@ -220,16 +216,14 @@ def _later_disabling(
     return None
 
 
-def _earlier_obstacles(
-    data: ClusterData, choice: Choice, services: Sequence[ServiceRecord], others: Sequence[Finding]
-) -> list[Finding]:
+def _earlier_obstacles(choice: Choice, services: Sequence[ServiceRecord], others: Sequence[Finding]) -> list[Finding]:
     """Return the findings from outside the incident that keep one of `services` down, such as a leftover ban.
 
     They are the `others` that a service has survived, the failures that still ban a service from a node, and the
     findings on outages that nothing else would end.
     """
-    survived = [each for each in others if was_survived(data, each)]
-    found = [*survived, *_findings_behind_bans(services), *_findings_on_remaining_outages(data, choice, others)]
+    survived = [each for each in others if each.claim.was_survived]
+    found = [*survived, *_findings_behind_bans(services), *_findings_on_remaining_outages(choice, others)]
     own = {finding.number for finding in choice.subject.findings}
     return _without_duplicates(found, excluded=own)
 
@@ -247,7 +241,7 @@ def _findings_behind_bans(services: Sequence[ServiceRecord]) -> list[Finding]:
     return found
 
 
-def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Sequence[Finding]) -> list[Finding]:
+def _findings_on_remaining_outages(choice: Choice, others: Sequence[Finding]) -> list[Finding]:
     """Return the findings that restore a service which neither the subject's findings nor `others` restore.
 
     The considered findings of `choice` are taken in turn, and one is kept only if its steps bring back a resource that
@@ -256,7 +250,7 @@ def _findings_on_remaining_outages(data: ClusterData, choice: Choice, others: Se
     found = []
     restored: set[str] = set()
     for finding in (*choice.subject.findings, *others):
-        if finding.restores_service and not was_survived(data, finding):
+        if finding.restores_service and not finding.claim.was_survived:
             restored.update(finding.claim.outages)
     for finding in choice.considered:
         is_off_topic = choice.is_chosen and choice.subject.down_resources.isdisjoint(finding.claim.outages)

@@ -20,7 +20,6 @@ from ha_report.incidents.account.fault import cause_key, explanatory_findings, r
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.failure_records import explained_records
 from ha_report.incidents.model import Incident
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.claim import Basis, Depth, Topic
 from ha_report.results.finding import Finding
 from reports.summary.answer_data import RelatedTrouble
@@ -94,7 +93,7 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
         return None
     best = candidates[0]
     root = root_of(best, choice.subject.findings)
-    root_still_matters = _may_keep_down(data, root) or _is_standing_cause(root)
+    root_still_matters = root.keeps_down or _is_standing_cause(root)
     obstacle = root if root_still_matters else best
     return None if obstacle is fault else obstacle
 
@@ -102,7 +101,7 @@ def _obstacle_of_outage(data: ClusterData, choice: Choice, incident: Incident, f
 def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, fault: Finding | None) -> list[Finding]:
     """Return the findings that may keep the services of `incident` down instead of `fault`, the best first.
 
-    Two tests are used. A finding is "possible" (`_may_keep_down`) if its resources are down and have not all run since.
+    Two tests are used. A finding is "possible" (`keeps_down`) if its resources are down and have not all run since.
     It is also "blocking" (`stands_in_the_way`) if it prevents a recovery now: a failed start does, but a crash does
     not, since the cluster restarts what has crashed. The result depends on how `fault` fares in these tests:
     - It is missing, or not possible: the blocking findings, or the possible ones if none is blocking.
@@ -113,9 +112,9 @@ def _possible_obstacles(data: ClusterData, choice: Choice, incident: Incident, f
     # An obstacle can be left over from an earlier incident, as a ban is.
     earlier = [each for each in choice.considered if not down.isdisjoint(each.claim.outages)]
     best_first = [*explanatory_findings(choice.subject.findings), *explanatory_findings(earlier)]
-    possible = [each for each in best_first if _may_keep_down(data, each)]
+    possible = [each for each in best_first if each.keeps_down]
     blocking = [each for each in possible if stands_in_the_way(data, each)]
-    if fault is None or not _may_keep_down(data, fault):
+    if fault is None or not fault.keeps_down:
         return blocking or possible
     if stands_in_the_way(data, fault):
         return []
@@ -132,11 +131,6 @@ def _outage_facts(incident: Incident) -> list[Fact]:
     for outage in incident.outages:
         facts += outage.facts
     return facts
-
-
-def _may_keep_down(data: ClusterData, finding: Finding) -> bool:
-    """Say whether `finding` claims to keep resources down, and they have not all run again since."""
-    return bool(finding.claim.outages) and not was_survived(data, finding)
 
 
 def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Sequence[Finding]) -> Finding | None:

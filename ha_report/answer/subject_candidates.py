@@ -24,7 +24,6 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.node_records import node_record
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
 from ha_report.incidents.unseen_interruptions import has_unseen_interruption
 from ha_report.results.claim import Depth, Topic
@@ -195,7 +194,7 @@ class Candidates:
         yield from self.errors_outside_incidents()
         if unexplained.lasts and not unexplained.troubles:
             for finding in self._current:
-                if finding.claim.outages and not was_survived(self._data, finding):
+                if finding.keeps_down:
                     yield from self._of([finding])
         if all(fact.onset is Onset.UNKNOWN for fact in unexplained.troubles):
             for subject in chain(self.other_present_troubles(), self.notices()):

@@ -4,7 +4,7 @@
 subjects that are going on at the same time. Unless the user names an incident, the most urgent candidate wins:
 1. a service that is down, or a node that is lost;
 2. harm to a running service, such as repeated failures or a broken replica;
-3. a past outage;
+3. a past outage, unless another trouble followed it a day later or more;
 4. any other present trouble, then any other past trouble, and last a mere notice.
 """
 
@@ -45,8 +45,8 @@ def choose_subject(
 
     1. If the user has named an incident, that is the subject.
     2. If the question is about the whole history, but the last status shows trouble or maintenance, the subject is the
-       one that `status` would have chosen at the end of the files. That subject must have a finding, and be more than a
-       fence device that works again.
+       one that `status` would have chosen at the end of the files. That subject must have a current finding, and be more
+       than a fence device that works again.
     3. Otherwise, it is the most urgent candidate, in the order given at the top of this module.
     """
     if question.incident:
@@ -54,7 +54,8 @@ def choose_subject(
     if question.asked_us is None and _is_unsettled(data, state):
         # Lead with what `status` would have led with at the end of the files.
         present = _most_urgent(data, findings, state, Question(asked_us=data.window_us[1]))
-        if present.subject.findings and not is_recovered_fence_device(data, present.subject.findings[0]):
+        is_current = any(finding.is_current for finding in present.subject.findings)
+        if is_current and not is_recovered_fence_device(data, present.subject.findings[0]):
             return _most_urgent(data, findings, state, question, preferred=present.subject)
     return _most_urgent(data, findings, state, question)
 

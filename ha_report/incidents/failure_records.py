@@ -10,9 +10,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
+from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
-from ha_report.facts.model import Fact
+from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts, failures_by_fact
 from ha_report.history.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.history.operations.model import Failure
@@ -22,6 +23,7 @@ from ha_report.history.run_intervals import next_start, run_intervals_of
 from ha_report.history.unobserved_runs import unobserved_times
 from ha_report.incidents.all_incidents import are_of_one_incident, incidents_of
 from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.incidents.present_state import present_state
 from ha_report.results.finding import Finding
 
 
@@ -29,6 +31,7 @@ class FailureRecord(NamedTuple):
     """A failed operation at the end of the files."""
 
     fact: Fact  # has the resource, node, operation and times
+    is_fatal: bool  # the agent found the configuration wrong, which bans the resource from all nodes
     is_on_record: bool  # the cluster still lists it, so a clean-up would remove it
     is_unattended: bool  # it is on record, or its record vanished only because the node left
     is_current: bool  # it explains something that holds now
@@ -65,6 +68,7 @@ def _record_of(data: ClusterData, failure: Failure) -> FailureRecord:
     later = bisect_right(run_begins_us, fact.span[1])
     return FailureRecord(
         fact=fact,
+        is_fatal=failure.rc == OcfRc.NOT_CONFIGURED,
         is_on_record=not is_cleaned_up(data, failure),
         is_unattended=unattended,
         is_current=is_current,
@@ -88,19 +92,28 @@ def _has_successor(data: ClusterData, failure: Failure) -> bool:
 
 
 def _may_recur(data: ClusterData, failure: Failure) -> bool:
-    """Say whether `failure`, which was cleaned up, may still be why the resource does not run on that node.
-
-    Once its incident is over, the clean-up counts as the repair, even if the resource has not been tried there again.
-    But a clone is meant to run on each node.
-    """
-    is_missed = failure.resource in multi_node_resources(data) or failed_facts(data)[failure].id in _open_troubles(data)
-    if not is_missed or end_of_failures(data, [failure]) or not trouble_of_failure(data, failure).lasts:
+    """Say whether `failure`, which was cleaned up, may still be why the resource does not run on that node."""
+    if not _is_missed(data, failure) or end_of_failures(data, [failure]) or not trouble_of_failure(data, failure).lasts:
         return False
     if failure.operation == "start":  # a later attempt that was no mere repeat shows what is wrong now
         latest = failures_at(data, failure.resource, failure.node)[-1]
         is_replaced = latest is not failure and latest.operation == "start"
         return not is_replaced or is_repeat(data, failure.operations[-1], latest.first)
     return not (failure.operation == "stop" and _may_have_run_unseen(data, failure))
+
+
+def _is_missed(data: ClusterData, failure: Failure) -> bool:
+    """Say whether the resource may still be missing because of the incident of `failure`.
+
+    Once that incident is over, a clean-up counts as the repair, even if the resource has not been tried on that node
+    again.  But a clone is meant to run on each node, and a resource may be down although no outage of it is known.
+    """
+    name, fact, present = failure.resource, failed_facts(data)[failure], present_state(data)
+    if name in multi_node_resources(data) or fact.id in _open_troubles(data):
+        return True
+    has_outage = present.facts_of_resource(name, FactKind.DOWN, FactKind.UNSEEN)
+    has_run = max(_run_begins_us(data, name), default=0) > fact.span[1]
+    return name in present.impaired and not (has_outage or has_run)
 
 
 @per_cluster

@@ -12,11 +12,6 @@ from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 
 
-def was_survived(data: ClusterData, finding: Finding) -> bool:
-    """Say whether every resource that `finding` keeps down has run again since the finding's trouble."""
-    return have_run_since(data, finding.claim.outages, finding)
-
-
 def have_run_since(data: ClusterData, resources: Collection[str], finding: Finding) -> bool:
     """Say whether each resource was started, or promoted, after the last failure or loss that a finding is about."""
     if not resources or finding.claim.topic not in (Topic.FAULT, Topic.LOST_NODE):

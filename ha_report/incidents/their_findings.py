@@ -6,7 +6,6 @@ from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.common.times import microseconds
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident, facts_of_outages
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 
@@ -52,7 +51,7 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
     for incident in incidents_of(data):
         is_bare_outage = incident.lasts and not incident.troubles  # a service is down, although nothing failed
         if is_bare_outage and incident.number not in by_number:
-            by_number[incident.number] = _findings_that_keep_down(data, findings, incident)
+            by_number[incident.number] = _findings_that_keep_down(findings, incident)
     numbered = {finding.number: finding for finding in findings}
     for number, own_findings in by_number.items():
         if number is not None:
@@ -69,15 +68,10 @@ def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None
     return repeats
 
 
-def _findings_that_keep_down(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
+def _findings_that_keep_down(findings: Sequence[Finding], incident: Incident) -> list[Finding]:
     """Return the `findings` that keep a resource of `incident` down, unless their resources have run since."""
     down = {fact.resource for fact in facts_of_outages(incident.outages)}
-    obstacles = []
-    for finding in findings:
-        is_about_outage = not down.isdisjoint(finding.claim.outages)
-        if is_about_outage and not was_survived(data, finding):
-            obstacles.append(finding)
-    return obstacles
+    return [finding for finding in findings if finding.keeps_down and not down.isdisjoint(finding.claim.outages)]
 
 
 def _outside_causes(findings: Sequence[Finding]) -> list[int]:

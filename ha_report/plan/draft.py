@@ -17,7 +17,6 @@ from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService, service_of, services_of, top_of
 from ha_report.incidents.holds.model import Hold
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.survived_troubles import was_survived
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.effects import end_of_maintenance
 from ha_report.plan.lasting_causes import (
@@ -148,7 +147,7 @@ class _Planner:
         self._repaired |= self._ways.repaired
         steps = [*with_unfenced_nodes_checked(self._data, self._ways.steps, self._findings)]
         steps += (*end_of_maintenance(self._data, steps), *self._path_repairs)
-        if not steps and self._down and all(was_survived(self._data, each) for each in self._shown):
+        if not steps and self._down and all(each.claim.was_survived for each in self._shown):
             return [search_for_obstacle(self._data, self._down[0])]
         return steps
 
@@ -251,11 +250,11 @@ class _Planner:
     def repairs(self) -> Steps:
         """Return the steps that repair what is still broken, with lasting faults and known causes first."""
         broken = [*self._own, *filter(self._is_bypassed, self._others)]
-        if self._down:  # a fault that has passed, and left no failure, can wait
-            broken = [each for each in broken if each.claim.over_us is None or each.claim.failures] or broken
+        if self._down:  # a fault that has passed can wait
+            broken = [each for each in broken if each.is_current] or broken
         findings = sorted(
             with_shared_causes(self._data, broken[:_MAX_FINDINGS_TO_REPAIR]),
-            key=lambda finding: (finding.claim.over_us is not None, finding.basis is Basis.NONE),
+            key=lambda finding: (not finding.is_current, finding.basis is Basis.NONE),
         )
         procedures = []
         for finding in findings:
@@ -269,7 +268,7 @@ class _Planner:
 
     def _is_bypassed(self, finding: Finding) -> bool:
         """Say whether `finding` is a known, unrepaired fault whose resource the plan restores on another node."""
-        is_left = finding.claim.over_us is None and finding.number not in self._repaired
+        is_left = finding.is_current and finding.number not in self._repaired
         is_known_fault = finding.basis.names_cause and bool(finding.claim.failures)
         return is_left and is_known_fault and finding.resource in self._ways.restored
 

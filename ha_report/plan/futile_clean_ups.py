@@ -37,7 +37,7 @@ def _lasting_failed_starts(data: ClusterData, findings: Sequence[Finding]) -> li
     """Return the clean-up of each failed start in the `findings` that are not over."""
     starts = []
     for finding in findings:
-        for failure in explained_failures(data, finding) if finding.claim.over_us is None else ():
+        for failure in explained_failures(data, finding) if finding.is_current else ():
             if failure.knows_operation and failure.operation == "start" and failure.node:
                 starts.append(Action(Verb.CLEAR_FAILURES, failure.resource, failure.node))
     return starts

@@ -281,13 +281,13 @@ class Removals:
         if not verbs or not verbs <= {Verb.ADD_ORDER, Verb.ADD_COLOCATION}:
             return False
         own = (finding for (name, _), finding in self._by_failure.items() if name == resource)
-        return any(finding.claim.over_us is None and not finding.basis.names_cause for finding in own)
+        return any(finding.is_current and not finding.basis.names_cause for finding in own)
 
     def _awaiting_clean_up(self, failures: Sequence[tuple[str, str]]) -> Iterator[Finding]:
         """Yield the lasting troubles, such as an unregistered replica, to repair before `failures` are cleaned up."""
         for finding in self.findings:
             claim = finding.claim
-            is_further_fault = claim.over_us is None and not claim.failures and claim.topic is not Topic.HELD_BACK
+            is_further_fault = finding.is_current and not claim.failures and claim.topic is not Topic.HELD_BACK
             if is_further_fault and any((each.resource, each.node) in failures for each in clean_ups_of(finding)):
                 yield finding
 
@@ -301,7 +301,7 @@ class Removals:
         It always has the general steps for an offline node. These are joined with the steps of a lasting finding on
         that node, if there is one: preferably a finding that starts the node, or else an error on its loss.
         """
-        lasting = [each for each in self.findings if each.claim.over_us is None and each.node == reason.node]
+        lasting = [each for each in self.findings if each.is_current and each.node == reason.node]
         starting = [each for each in lasting if reason.node in started_nodes(each.steps)]
         unfenced = [each for each in lasting if is_lasting_loss(each) and each.severity == "error"]
         if not (starting or unfenced):

@@ -181,7 +181,7 @@ def with_causes(finding: Finding, findings: Sequence[Finding]) -> list[Finding]:
     starts = started_nodes(finding.steps)
 
     def is_in_the_way(other: Finding) -> bool:
-        if other.number == finding.number or other.claim.over_us is not None or not other.basis.names_cause:
+        if other.number == finding.number or not other.is_current or not other.basis.names_cause:
             return False
         if other.claim.topic not in (Topic.FAULT, Topic.MESSAGE, Topic.NETWORK):
             return False

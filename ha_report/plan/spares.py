@@ -64,15 +64,15 @@ def scopes_covering(data: ClusterData, clean_up: Action) -> set[_Scope]:
 
 
 def findings_behind(data: ClusterData, clean_ups: Iterable[Action], findings: Iterable[Finding]) -> list[Finding]:
-    """Return the lasting `findings` whose failures one of `clean_ups` clears, or whose repair must precede it.
+    """Return the current `findings` whose failures one of `clean_ups` clears, or whose repair must precede it.
 
-    A finding lasts unless it is known to be over (`over_us`). Findings that only warn of a risk are left out.
+    Findings that only warn of a risk are left out.
     """
     behind, scopes = [], scopes_cleared_by(clean_ups)
     if not scopes:
         return []
     for finding in findings:
-        if finding.claim.over_us is not None or finding.claim.is_about_future:
+        if not finding.is_current or finding.claim.is_about_future:
             continue
         failed = {(failure.resource, failure.node) for failure in explained_failures(data, finding)}
         if not scopes.isdisjoint(failed | scopes_cleared_by(clean_ups_of(finding))):

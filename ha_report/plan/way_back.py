@@ -9,9 +9,8 @@ from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.whole_groups import collapse_groups
-from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, events_of
 from ha_report.cluster.model.changes import COMMAND, NODE_KINDS, SETTING, Change
-from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.nodes.shared_volumes import shared_volume_of
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLOCK_SKEW
 from ha_report.common.phrases import listed
@@ -21,15 +20,13 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.resources import ban
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
+from ha_report.facts.specifics import Operation
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.changes.sudo_commands import actions_asked_by
-from ha_report.history.operations.folded_failures import failures_at
-from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.history.run_intervals import next_start
-from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import family_of, service_of, top_of
+from ha_report.incidents.failure_records import FailureRecord, explained_records, failure_records
 from ha_report.incidents.holds.all_holds import holds_of
 from ha_report.incidents.holds.model import Hold
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
@@ -117,22 +114,19 @@ class ClosedNodes:
             run = self._last_run(name, closing.node)
             if run is None or not _lasted_until(run, closing):
                 return False
-        return not self._recent_failure_times(closing)
+        return not self._recent_failures(closing)
 
     def _last_run(self, resource: str, node: str | None) -> Fact | None:
         runs = [run for run in facts_of_resource(self._data, resource, FactKind.RAN) if run.node == node]
         return runs[-1] if runs else None
 
-    def _recent_failure_times(self, closing: Hold) -> list[tuple[str, int]]:
+    def _recent_failures(self, closing: Hold) -> list[FailureRecord]:
         """Return the service's failures on the node that are on record, from shortly before `closing` on."""
         since_us = (closing.begin.earliest_us or closing.begin.latest_us or 0) - CAUSE_TO_EFFECT
         services = filter(None, (service_of(self._data, name) for name in self._resources))
-        times = []
-        for name in {*service.resources for service in services}:
-            for failure in failures_at(self._data, name, closing.node):
-                if not is_cleaned_up(self._data, failure):
-                    times += [(name, microseconds(each.time)) for each in failure.operations if each.time]
-        return [(name, time_us) for name, time_us in times if time_us >= since_us]
+        names = {*service.resources for service in services}
+        records = (*failure_records(self._data, name, closing.node) for name in names)
+        return [each for each in records if each.is_on_record and since_us <= each.fact.span[1] < END_OF_TIME]
 
     def _follows_fault(self, closing: Hold) -> bool:
         """Say whether `closing` looks like a reaction to a fault of the node, so that reopening the node is risky.
@@ -145,8 +139,8 @@ class ClosedNodes:
         closed_us = closing.begin.latest_us
         if closed_us is None or is_vague(closing.begin):
             return False
-        failures = [(name, time_us) for name, time_us in self._recent_failure_times(closing) if time_us <= closed_us]
-        if len(failures) > 1 or any(next_start(self._data, name, closing.node, us) is None for name, us in failures):
+        failures = [each for each in self._recent_failures(closing) if order_of(each.fact) <= closed_us]
+        if sum(each.fact.occurrences for each in failures) > 1 or not all(each.was_restarted for each in failures):
             return True
         faults = (each for each in self._findings if each.node == closing.node and _is_lasting_fault_of_machine(each))
         times_us = [microseconds(fault.time) for fault in faults if fault.time]
@@ -225,10 +219,10 @@ def _lasted_until(run: Fact, closing: Hold) -> bool:
 
 
 def _is_lasting_fault_of_machine(finding: Finding) -> bool:
-    """Say whether `finding` is an error of known cause that is not over, and is about no failed operation."""
+    """Say whether `finding` is an error of known cause that is current, and is about no failed operation."""
     claim = finding.claim
     is_fault = claim.topic in (Topic.FAULT, Topic.NETWORK, Topic.MESSAGE) and not claim.failures
-    return is_fault and claim.over_us is None and finding.severity == "error" and finding.basis.names_cause
+    return is_fault and finding.is_current and finding.severity == "error" and finding.basis.names_cause
 
 
 def _changes_machine(change: Change) -> bool:
@@ -243,11 +237,10 @@ def _work_of(change: Change) -> tuple[str, str]:
 
 def fatal_starts(data: ClusterData, causes: Sequence[Finding]) -> list[tuple[str, str]]:
     """Return each resource and node of `causes` whose failed start has banned the resource from all nodes."""
-    failures = (failure for cause in causes for failure in explained_failures(data, cause))
-    fatal = (each for each in failures if each.rc == OcfRc.NOT_CONFIGURED and each.operation == "start")
-    return list(
-        dict.fromkeys((each.resource, each.node) for each in fatal if each.node and not is_cleaned_up(data, each))
-    )
+    records = (*explained_records(data, cause) for cause in causes)
+    fatal = (each.fact for each in records if each.is_fatal and each.is_on_record)
+    starts = (fact for fact in fatal if fact.operation is Operation.START)
+    return list(dict.fromkeys((fact.resource, fact.node) for fact in starts if fact.resource and fact.node))
 
 
 def steps_around_fatal_start(data: ClusterData, resource: str, node: str) -> Steps:

@@ -37,7 +37,7 @@ def with_way_without_dead_nodes(
     if not _waits_for_votes(data, shown) or _vote_command(data) is None:
         return steps
     quorum = quorum_record(data)
-    is_network_blamed = any(_blames_network(finding) for finding in findings if finding.claim.over_us is None)
+    is_network_blamed = any(_blames_network(finding) for finding in findings if finding.is_current)
     if is_network_blamed or not quorum.are_missing_silent:
         return steps
     offer = _offer(data, quorum)
@@ -51,7 +51,7 @@ def with_way_without_dead_nodes(
 
 def _waits_for_votes(data: ClusterData, shown: Sequence[Finding]) -> bool:
     """Say whether a trouble in `shown` lasts, and the cluster is held up by a lack of quorum."""
-    lasting = [finding.claim for finding in shown if finding.claim.over_us is None]
+    lasting = [finding.claim for finding in shown if finding.is_current]
     if not lasting:
         return False
     if (is_blocked := quorum_record(data).is_blocked) is not None:

@@ -127,6 +127,7 @@ class Claim(NamedTuple):
     over_us: int | None = None  # when the problem had ended; None: it is ongoing, or unknown
     is_past: bool = False  # it explains nothing that holds at the end of the files; no rule sets this
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
+    was_survived: bool = False  # these have all run again since, so it only keeps them off a node
     at_end: StateAtEnd = StateAtEnd()
     scope: ClaimScope = ClaimScope()
     reasoning: Reasoning = Reasoning()

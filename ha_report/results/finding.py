@@ -54,6 +54,11 @@ class Finding(NamedTuple):
         return self.claim.over_us is None and not self.claim.is_past
 
     @property
+    def keeps_down(self) -> bool:
+        """Whether resources are down because of it, and have not all run again since."""
+        return bool(self.claim.outages) and not self.claim.was_survived
+
+    @property
     def title(self) -> str:
         """A sentence with subject, place and cause."""
         return self.wording.title

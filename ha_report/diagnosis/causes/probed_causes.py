@@ -38,9 +38,11 @@ from ha_report.evidence.troubles import from_failures
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.validity.node_facts import is_from_repair
 from ha_report.history.changes.earlier_settings import parameters_at
+from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.address_failures import is_address
 from ha_report.history.operations.folded_failures import failures_of_resource
+from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
@@ -255,6 +257,8 @@ def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def start_obstacles(data: ClusterData, resource: str, node: str) -> tuple[Fault, ...]:
     """Return the faults of a start on a node, with the unmet needs if these were recorded."""
+    if history_of(data).disabled_or_removed(resource) == REMOVED:  # an earlier configuration may still have it
+        return ()
     if not system_of(data, node).needs:
         return start_faults(data, resource, node)
     return spare_faults(data, resource, node)

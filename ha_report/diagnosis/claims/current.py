@@ -8,6 +8,7 @@ start that was cleaned up last week is not current, although no later start on t
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.diagnosis.claims.resolved import is_lifted_lock, is_outdated_attempt, is_reconfigured_since
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
 from ha_report.incidents.failure_records import failure_record
 from ha_report.incidents.their_findings import incidents_about
 from ha_report.results.claim import StateAtEnd, Topic
@@ -27,7 +28,8 @@ def _is_current(data: ClusterData, finding: Finding) -> bool:
     1. What is known to be over is not current.
     2. What a rule has seen at the end of the files is, such as a setting or a missing replica.
     3. A finding on failures is current if one of them is, unless its cause has gone with the clean-up.
-    4. A finding on other facts is current while one of them lasts, or its incident does.
+    4. A finding on other facts is current while one of them lasts, or its incident is open.  Outside any
+       incident it is, unless it is about a node that has come back.
     """
     claim = finding.claim
     if claim.over_us is not None:
@@ -44,5 +46,6 @@ def _is_current(data: ClusterData, finding: Finding) -> bool:
         return True
     if len(records) == len(facts):
         return not facts
-    incidents = incidents_about(data, finding)
-    return not incidents or any(incident.is_open for incident in incidents)
+    if incidents := incidents_about(data, finding):
+        return any(incident.is_open for incident in incidents)
+    return all(fact.kind is not FactKind.ABSENT for fact in facts)

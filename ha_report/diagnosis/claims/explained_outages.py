@@ -31,7 +31,8 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
         return finding
     names = _affected_and_waiting_resources(data, finding)
     outages = tuple(sorted((names & down) | present_state(data).unreachable.intersection(claim.outages)))
-    has_other_reason = have_run_since(data, outages, finding) or waiting_for_disabled(data).keys() >= set(outages)
+    was_survived = have_run_since(data, outages, finding)
+    has_other_reason = was_survived or waiting_for_disabled(data).keys() >= set(outages)
     if has_other_reason and _bars_no_node(data, finding):
         return finding
     stated = list(claim.stated)
@@ -40,7 +41,7 @@ def with_outages(data: ClusterData, finding: Finding) -> Finding:
             facts = facts_of_resource(data, name, FactKind.DOWN, FactKind.NOT_PROMOTED)
             if facts and facts[-1].lasts:
                 stated.append(facts[-1].id)
-    return finding._replace(claim=claim._replace(outages=outages, stated=tuple(stated)))
+    return finding._replace(claim=claim._replace(outages=outages, was_survived=was_survived, stated=tuple(stated)))
 
 
 def _affected_and_waiting_resources(data: ClusterData, finding: Finding) -> set[str]:
