@@ -13,7 +13,7 @@ from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
-from ha_report.facts.model import Fact, FactKind
+from ha_report.facts.model import Fact
 from ha_report.facts.of_failures import failed_facts, failures_by_fact
 from ha_report.history.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.history.operations.model import Failure
@@ -106,14 +106,18 @@ def _is_missed(data: ClusterData, failure: Failure) -> bool:
     """Say whether the resource may still be missing because of the incident of `failure`.
 
     Once that incident is over, a clean-up counts as the repair, even if the resource has not been tried on that node
-    again.  But a clone is meant to run on each node, and a resource may be down although no outage of it is known.
+    again.  But a clone is meant to run on each node, and a resource may be down although no incident of it lasts.
     """
     name, fact, present = failure.resource, failed_facts(data)[failure], present_state(data)
     if name in multi_node_resources(data) or fact.id in _open_troubles(data):
         return True
-    has_outage = present.facts_of_resource(name, FactKind.DOWN, FactKind.UNSEEN)
     has_run = max(_run_begins_us(data, name), default=0) > fact.span[1]
-    return name in present.impaired and not (has_outage or has_run)
+    return name in present.impaired and not (has_run or name in _resources_of_lasting_incidents(data))
+
+
+@per_cluster
+def _resources_of_lasting_incidents(data: ClusterData) -> set[str | None]:
+    return {fact.resource for incident in incidents_of(data) if incident.lasts for fact in incident.facts}
 
 
 @per_cluster
