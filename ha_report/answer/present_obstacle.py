@@ -226,7 +226,7 @@ def is_unrelated_past_failure(data: ClusterData, finding: Finding, obstacle: Fin
         return False
     if not blocking or {each.fact.operation for each in failures} != {Operation.MONITOR}:
         return False
-    return all(is_later(blocking[0].fact.time_us, each.ran_again_us) for each in failures)
+    return all(is_later(blocking[0].fact.time_us, each.ran_again_us or END_OF_TIME) for each in failures)
 
 
 def does_fault_outrank(fault: Finding | None, obstacle: Finding, related: Sequence[RelatedTrouble]) -> bool:
