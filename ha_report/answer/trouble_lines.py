@@ -11,7 +11,7 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_node, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.final_status import NodeOutage
+from ha_report.history.model import NodeOutage
 from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.lasting_troubles import LastingTrouble, nodes_in_trouble, services_in_trouble
 from ha_report.incidents.present_state import present_state

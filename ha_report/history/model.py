@@ -128,6 +128,38 @@ class NodePeriod(NamedTuple):
     source: Source | None
 
 
+class NodeOutage(NamedTuple):
+    """A node that is not an active member at the end of the files."""
+
+    name: str
+    is_confirmed_down: bool  # False: it may still run
+    since_us: int | None
+    is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
+    is_unseen: bool = False  # only nodes that are cut off or started alone miss it, so it may be with the others
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether a status or a log shows that the other nodes lost this node, which may still be running."""
+        return not (self.is_confirmed_down or self.is_merely_offline or self.is_unseen)
+
+
+class Members(NamedTuple):
+    """The nodes of the cluster at the end of the files."""
+
+    total: int
+    online: int  # known to be up
+    down: tuple[NodeOutage, ...] = ()
+    standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
+    sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
+    is_total_known: bool = True  # False: there may be more nodes than the logs name
+    starting: tuple[str, ...] = ()  # nodes whose cluster has just started, and has not joined the others
+
+    @property
+    def is_split(self) -> bool:
+        """Whether parts of the cluster are up, but do not see each other."""
+        return bool(self.sides)
+
+
 def begin_order(period: ResourcePeriod | NodePeriod) -> int:
     """Return the sort key for periods: one without a time counts as the oldest."""
     return period.begin_us or START_OF_TIME

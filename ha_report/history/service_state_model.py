@@ -3,8 +3,7 @@
 from typing import Literal, NamedTuple
 
 from ha_report.history.degraded_and_flapping import Degraded, Flapping
-from ha_report.history.final_status import Members
-from ha_report.history.model import PeriodCause
+from ha_report.history.model import Members, PeriodCause
 from ha_report.history.recent_failures import InDoubt
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
