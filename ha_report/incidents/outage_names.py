@@ -6,14 +6,14 @@ An `Outage` is one resource or group in trouble now. Its `trouble` is the kind, 
 from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.config.lookups import parents_of, primitives_in
+from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.service_state_model import Outage
-from ha_report.incidents.client_services import is_supporting, service_around, service_name
+from ha_report.incidents.client_services import is_supporting, service_around, service_name, top_of
 
 _OF_ONE_RESOURCE = ("runs twice", "not promoted")  # these troubles are named by the resource, not by the service
 _MAX_SHOWN = 3  # a longer list is cut, so it begins with the services that have failed
@@ -80,4 +80,5 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
 
 
 def _is_member(data: ClusterData, part: str, name: str) -> bool:
-    return part in primitives_in(data, name) or any(parent.id == name for parent in parents_of(data, part))
+    """Say whether `part` is in the group or clone `name`, by a configuration or by a status."""
+    return part in primitives_in(data, name) or top_of(data, part) == name

@@ -98,3 +98,12 @@ def test_an_application_that_is_down_beside_its_group_is_named_in_all_outputs(re
     assert name in case.report.answer.state_lines[0].text
     assert case.report.postmortem.title.startswith(f"{name} down")
     assert differences(case) == []
+
+
+def test_a_member_of_a_group_that_only_a_status_shows_is_named_by_the_group(read, tmp_path):
+    group = " Resource Group: shop\n    " + row("vip", "Started red") + "    " + row("web", "Stopped")
+    failure = result(100, "monitor", 7), stop(101), result(102, "start", 1), stop(103)
+    files = {"crm_mon.txt": status(group, second=200, nodes="Online: [ red ]")}
+    case = Diagnosed(tmp_path, read(start(0, "vip"), start(1), *failure, files=files))
+    assert services_text(case.report.main_incident) == "shop"
+    assert case.report.answer.state_lines[0].names == ("part of shop (web)",)
