@@ -223,6 +223,19 @@ class PeriodRecorder:
                 self._add_status_observation(
                     status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
                 )
+            elif node in status.unobserved_nodes and self._was_stopped_after_failure(status, name, node):
+                self._add_status_observation(status, unknown._replace(state=State.STOPPED))
+
+    def _was_stopped_after_failure(self, status: ClusterStatus, name: str, node: str) -> bool:
+        """Say whether `status` shows that the resource `name`, which failed on `node`, was stopped before its loss.
+
+        Until it is fenced, a cluster with quorum goes on listing whatever may be active on an unclean node.
+        """
+        is_unclean = "unclean" in status.node_states.get(node, "") and status.snapshot.cluster.quorum is True
+        if not is_unclean or self.periods[name][node][-1].cause is not PeriodCause.FAILURE:
+            return False
+        rows = [row for row in status.snapshot.resources if row.id == name]
+        return bool(rows) and not any(row.runs or row.failed for row in rows)
 
     def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
         """Record `observation` from `status`, unless the logs know better.

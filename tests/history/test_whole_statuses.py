@@ -2,11 +2,16 @@
 
 import pytest
 
+from ha_report.facts.model import FactKind
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
+from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.present_state import present_state
-from tests.support.excerpts import result, row, start, status, stop
+from tests.support.excerpts import controller, lost, result, row, start, status, stop
 
 FULL, ACTIVE = "Full list of resources:", "Active resources:"
 WEB = row("web", "Started red")
@@ -72,3 +77,19 @@ def test_a_failure_that_a_whole_status_lacks_is_over(read, count, is_over):
     data = read(result(0, "start", 1, node="blue"), stop(1, node="blue"), start(2), files=output(WEB, count, FULL))
     [failure] = failures_of_resource(data, "web")
     assert is_cleaned_up(data, failure) is is_over
+
+
+@pytest.mark.parametrize(("shown", "is_down"), [("Stopped", True), ("FAILED blue (UNCLEAN)", None)])
+def test_a_status_ends_the_doubt_about_a_failed_start_on_a_node_that_was_lost_later(read, shown, is_down):
+    failed = controller(10, "red", "Transition 3 action 5 (web_start_0 on blue): expected 'ok' but got 'error'")
+    files = {"crm_mon.txt": status(row("web", shown), second=90, nodes="Node blue: UNCLEAN (offline)\nOnline: [ red ]")}
+    data = read(result(0, "monitor", 7), failed, lost(40, "blue"), files=files)
+    assert present_state(data).is_down("web") is is_down
+
+
+def test_the_account_of_a_deleted_resource_ends_with_the_deletion_and_gives_it_no_state(read):
+    data = read(*FAILED_TO_START, files=output(WEB, "1 resource configured", FULL))
+    [incident] = incidents_of(data)
+    links = account_of(data, incident, (), RecoveryCourse()).links
+    assert (links[-1].role, links[-1].kind) == (LinkRole.REPAIR, FactKind.HELD)
+    assert not any(link.holds for link in links)

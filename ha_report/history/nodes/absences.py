@@ -230,7 +230,9 @@ def _with_onset_and_bounds(data: ClusterData, absence: Absence, run: AwayPeriods
     absence = absence._replace(last_sign=last_sign_of_life(data, absence.node, until_us or END_OF_TIME - 1))
     absence = absence._replace(onset=_onset(data, absence, run), end=_end_bounds(data, absence, run))
     begin = _begin_bounds(data, absence, run)
-    return absence._replace(begin=begin, halt=frozen_since(data, absence.node, begin, _halt_bounds(absence, begin)))
+    return absence._replace(
+        begin=begin, halt=frozen_since(data, absence.node, begin, _halt_bounds(data, absence, begin))
+    )
 
 
 def _restart_us(absence: Absence) -> int | None:
@@ -401,7 +403,7 @@ def _in_contact_until(data: ClusterData, absence: Absence, alive_us: int | None)
     return min(alive_us, in_ring_us or (last.time_us or alive_us) - loss_detection_us(data))
 
 
-def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
+def _halt_bounds(data: ClusterData, absence: Absence, begin: Bounds) -> Bounds:
     """Return when the node's resources stopped running in `absence`, which began at `begin`.
 
     If the node crashed, or ran until it was fenced, they stopped as the absence began. Otherwise they may have run on
@@ -409,7 +411,7 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
 
     A node that went silent and then had to be fenced counts as crashed, unless a line shows that it lived on.
     """
-    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED) or _was_silent_until_fenced(absence, begin):
+    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED) or _was_silent_until_fenced(data, absence, begin):
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
     fenced = absence.fenced
@@ -422,12 +424,17 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
     )
 
 
-def _was_silent_until_fenced(absence: Absence, begin: Bounds) -> bool:
-    """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`."""
+def _was_silent_until_fenced(data: ClusterData, absence: Absence, begin: Bounds) -> bool:
+    """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`.
+
+    If its own log is there and shows no crash, it may have lost only its corosync, and kept its services.
+    """
     if absence.onset is not Onset.LOST or absence.fenced is None or begin.latest_us is None:
         return False
+    own_line = last_event_logged_by(data, absence.node, absence.fenced.end_us)
+    has_own_log = own_line is not None and is_same_or_later(own_line.time_us, begin.earliest_us or START_OF_TIME)
     was_reset = any(end.how is ShutdownKind.FENCING for end in absence.boots[:1])
-    return not (was_reset or is_later(_last_alive_us(absence), begin.latest_us))
+    return not (has_own_log or was_reset or is_later(_last_alive_us(absence), begin.latest_us))
 
 
 def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:

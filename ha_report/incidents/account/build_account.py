@@ -23,7 +23,7 @@ from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.delays import recorded_delays
 from ha_report.incidents.account.faulty_changes import broke_only_restart, faulty_change
 from ha_report.incidents.account.hindrances import hindrances_of, planned_stop_of
-from ha_report.incidents.account.interventions import is_uncorrected, repair_links, trigger_links
+from ha_report.incidents.account.interventions import deletion_links, is_uncorrected, repair_links, trigger_links
 from ha_report.incidents.account.later_troubles import with_setback_marked
 from ha_report.incidents.account.model import (
     AccountLink,
@@ -58,6 +58,7 @@ def account_of(
     fault, *troubles = trouble_links(data, incident, findings)
     triggers = sorted(_with_new_facts(trigger_links(data, incident, fault.finding), []), key=position_of)
     repairs = list(_with_new_facts(repair_links(data, incident, course, findings), triggers))
+    repairs += list(deletion_links(data, incident, repairs))
     obstacles = list(_obstacle_links(data, incident, course, [fault, *troubles]))
     consequences = list(_consequence_links(data, incident, fault.link, repairs))
     if obstacles and incident.lasts:  # these also say who put a node in standby

@@ -17,10 +17,10 @@ from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.evidence.used_things import used_things
 from ha_report.evidence.voice import voice_of_resource
-from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of
+from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.facts.specifics import Operation
+from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.model import BanCause
 from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations import folded_failures
@@ -312,6 +312,16 @@ def _is_same_clean_up(ending: Fact, cleaned_up_us: int) -> bool:
     """Say whether `ending`, which ended the outage, is the clean-up at `cleaned_up_us` or the command behind that."""
     can_clean_up = ending.change_kind == COMMAND or ending.kind is FactKind.CLEANED_UP
     return can_clean_up and abs(cleaned_up_us - order_of(ending)) <= SLOW_COMMAND
+
+
+def deletion_links(data: ClusterData, incident: Incident, repairs: Sequence[AccountLink]) -> Iterator[AccountLink]:
+    """Yield a link for each resource that failed in `incident` and no longer exists, unless `repairs` have that edit."""
+    edits = [link.time for link in repairs if link.kind is FactKind.CHANGED]
+    for name in dict.fromkeys(trouble.resource for trouble in incident.troubles if trouble.resource):
+        for hold in facts_of_resource(data, name, FactKind.HELD):
+            is_deletion = hold.lasts and hold.hold_cause is HoldCause.REMOVED
+            if is_deletion and not any(hold.begin.is_near(edit, SLOW_COMMAND) for edit in edits):
+                yield _action_link(data, LinkRole.REPAIR, [hold])._replace(holds=False)
 
 
 def _action_link(data: ClusterData, role: LinkRole, facts: Sequence[Fact]) -> AccountLink:

@@ -13,6 +13,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_re
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import Operation, Run
+from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.periods import history_of
 from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
@@ -77,10 +78,17 @@ def present_facts(data: ClusterData, incident: Incident) -> list[Fact]:
             ended.setdefault(fact.resource, []).append(fact)
     for name in failed:
         present += _final_state(data, incident, name, ended.get(name, ()))
+    present = [fact for fact in present if not _is_of_deleted(data, fact)]
     if of_kind(present, FactKind.DOWN):
         failed_on = {fact.node for fact in incident.troubles if fact.operation is Operation.START}
         present += [fact for fact in _unavailable_nodes(data) if fact.node not in failed_on]
     return sorted(_without_implied(present), key=lambda fact: fact.kind not in OUTAGES)
+
+
+def _is_of_deleted(data: ClusterData, fact: Fact) -> bool:
+    """Say whether `fact` is about a resource that no longer exists, and so has no state.  An orphan may still run."""
+    is_deleted = fact.resource is not None and history_of(data).disabled_or_removed(fact.resource) == REMOVED
+    return is_deleted and not states_of(data, str(fact.resource))
 
 
 def _without_implied(facts: Collection[Fact]) -> Iterator[Fact]:
