@@ -1,19 +1,21 @@
-"""This checkout and each release, as programs."""
+"""This checkout, at work in a folder with what one release has stored."""
+
+import json
+import tarfile
 
 import pytest
 
-from tests.contracts.releases import RELEASES, Program, unpack
-from tests.support.paths import ROOT
+from tests.contracts.releases import RELEASES, STORED, Program
 
 
-@pytest.fixture(scope="session")
-def new(tmp_path_factory):
-    return Program(ROOT, tmp_path_factory.mktemp("new"))
+@pytest.fixture(params=RELEASES)
+def read_then(request, tmp_path):
+    """What a release read from its own files, which are unpacked into `tmp_path`."""
+    with tarfile.open(STORED / f"{request.param}.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    return json.loads((tmp_path / "read.json").read_text())
 
 
-@pytest.fixture(scope="session", params=RELEASES)
-def old(request, tmp_path_factory):
-    sources = unpack(request.param, tmp_path_factory.mktemp("release"))
-    program = Program(sources, tmp_path_factory.mktemp("old"))
-    assert program.python("-c", "import ha_report; print(ha_report.__file__)").stdout.startswith(str(sources))
-    return program
+@pytest.fixture
+def program(tmp_path):
+    return Program(tmp_path)

@@ -1,77 +1,36 @@
-"""Takes the releases from the history of this repository, and runs them with the packages of this environment."""
+"""What each release has stored, with what it read from it.  `python -m tests.contracts.releases VERSION` adds this checkout's."""
 
 import json
 import os
+import shutil
 import subprocess
 import sys
-from functools import cache
-
-import pytest
+import tarfile
+import tempfile
+from pathlib import Path
 
 from tests.support.paths import ROOT
 
-RELEASES = {
-    "0.11.0": "f7ab537bdfc5f2da2e1bcdf91b493e83f52af0df",
-    "0.10.0": "545354531ae431bee68d14ee7f995a35474da7ff",
-    "0.9.0": "c9c3f06e7150108e51a6631883ec1d441d560aa1",
-    "0.8.0": "5cc31bea7579430e2960fe517854f9eb9195e8b2",
-    "0.7.0": "93c11803786b71aa4c80b50709cdce6590e91254",
-    "0.6.0": "9e9783c3dd2c4fd7f795cb5a2403ca1d494e4e7a",
-    "0.5.0": "481c963c2e7fe03443799acbf5c17bf7d1421b1d",
-    "0.4.0": "b8b0195a92f8a870be065bb3cea69ad5c0c6b080",
-    "0.3.0": "e390e8b4de01725faf69130496836afb35aa30fd",
-    "0.2.0-75c469a1": "75c469a1db774ac00bac9f2fd3d95b670aa3fba6",
-    "0.2.0-812ee10e": "812ee10e5023d91e2272543c8a5d4bee58647028",
-    "0.2.0-ceafe9dc": "ceafe9dcc0838e10e421835f9bfc34f95e28a379",
-    "0.1": "04017596a2aedb9b1d9afce45d35eefb729da7c5",
-}
-PACKAGES = ("ha_report", "collectors", "parsers", "reports")
+STORED = ROOT / "tests/data/releases"
+RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in STORED.glob("*.tar.xz"))
 # Bundles that all releases read.  The second is from `collect`.
-SAMPLES = (ROOT / "ha_report/demo/nic", ROOT / "tests/data/field/live/node-reset/in/bundle.tar.xz")
-MAIN = "import sys; from ha_report.__main__ import main; sys.argv[0] = 'ha-report'; sys.exit(main())"
-
-
-def releases_missing(repository=ROOT):
-    """Say which releases the history lacks, and what to do; None if it has all."""
-
-    def is_there(commit):
-        ask = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
-        return subprocess.run(ask, cwd=repository, capture_output=True, check=False).returncode == 0
-
-    if not (repository / ".git").exists():
-        return "the releases are taken from the history, and this is no clone of the repository"
-    if absent := [name for name, commit in RELEASES.items() if not is_there(commit)]:
-        return f"this clone lacks the commits of {', '.join(absent)}; if it is shallow, run `git fetch --unshallow`"
-    return None
-
-
-def unpack(release, folder):
-    if reason := releases_missing():
-        pytest.fail(f"The contracts cannot be checked: {reason}.", pytrace=False)
-    archive = subprocess.run(
-        ["git", "archive", RELEASES[release], *PACKAGES], cwd=ROOT, capture_output=True, check=True
-    )
-    subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
-    return folder
+SAMPLES = {"demo": ROOT / "ha_report/demo/nic", "collected": ROOT / "tests/data/field/live/node-reset/in/bundle.tar.xz"}
+COPIES = {"masked": (), "anonymous": ("--anonymize",)}  # of the demo, by the options of `redact`
+QUESTIONS = ("top-causes", "by-agent", "by-cluster", "by-version", "after-update", "trend")
+INDEX_OPTIONS = ("--processes", "1", "-q")
 
 
 class Program:
-    """One version of ha-report, with a folder to work in.  It runs each call once, so that all releases share the answer."""
+    """ha-report, with a folder to work in."""
 
-    def __init__(self, sources, folder):
-        self.sources, self.folder = sources, folder
-        self.python = cache(self._python)
+    def __init__(self, folder, sources=ROOT):
+        self.folder, self.sources = folder, sources
 
-    def _python(self, *arguments):
+    def run(self, *arguments):
         inherited = {name: value for name, value in os.environ.items() if not name.startswith(("HA_REPORT", "PYTHON"))}
-        own = {
-            "PYTHONPATH": str(self.sources),
-            "HA_REPORT_NO_SITE_KNOWLEDGE": "1",
-            "COLUMNS": "200",
-            "LC_ALL": "C.UTF-8",
-        }
+        own = {"PYTHONPATH": str(self.sources), "HA_REPORT_NO_SITE_KNOWLEDGE": "1", "LC_ALL": "C.UTF-8"}
         done = subprocess.run(
-            [sys.executable, *map(str, arguments)],
+            [sys.executable, "-m", "ha_report", *map(str, arguments)],
             cwd=self.folder,
             env=inherited | own,
             input="",
@@ -79,20 +38,62 @@ class Program:
             errors="replace",
             check=False,
         )
-        assert self.sources != ROOT or "Traceback (most recent" not in done.stderr, done.stderr
+        assert "Traceback (most recent" not in done.stderr, done.stderr
         return done
 
-    def run(self, *arguments):
-        return self.python("-c", MAIN, *arguments)
-
     def json(self, *arguments):
-        """Return what a command prints with `--format json`; None if this version lacks the command or the format."""
+        """Return what a command prints with `--format json`; None if it lacks the command or the format."""
         text = self.run(*arguments, "--format", "json").stdout
         return json.loads(text) if text.startswith(("{", "[")) else None
 
-    def analyze(self, source):
-        """Return the exit status, the folder of the report, and its report.json."""
-        folder = self.folder / "-".join(("report", *source.parts[-3:]))
-        done = self.run("analyze", source, "-q", "-o", folder)
-        assert (folder / "report.json").exists(), done.stderr
-        return done.returncode, folder, json.loads((folder / "report.json").read_text())
+    def reading_of(self, source, report="report"):
+        """Return the exit status of `analyze`, and the files, nodes, resources and failures that it read."""
+        done = self.run("analyze", source, "-q", "-Z", "-o", report)
+        assert (self.folder / report / "report.json").exists(), done.stderr
+        contents = _contents_of(json.loads((self.folder / report / "report.json").read_text()))
+        return {"status": done.returncode, "contents": contents}
+
+    def rows_in(self, index):
+        """Return the rows of a fleet's index, each after the name of its table."""
+        tables = sorted(path.name for path in (self.folder / index).iterdir() if path.is_dir())
+        selections = (f"SELECT '{name}' AS name, to_json(x)::VARCHAR AS row FROM {name} x" for name in tables)  # noqa: S608
+        sql = " UNION ALL ".join(selections)
+        return [(each["name"], json.loads(each["row"])) for each in self.json("fleet", "query", index, "--sql", sql)]
+
+
+def _contents_of(report):
+    # Some releases took files of settings for logs.
+    logs = (each for each in report["inputs"] if not (each["path"].endswith(".env") and each["format"] == "headless"))
+    return [
+        *(f"file {each['path']}" for each in logs if each["format"] and not each["skipped"]),
+        *(f"node {each['name']}" for each in report["nodes"]),
+        *(f"resource {each['id']}" for each in report["resources"]),
+        *("{resource} {operation} {node} {rc}".format_map(each) for each in report["failed_operations"]),
+    ]
+
+
+def store(release, sources=ROOT):
+    """Store a report, redacted copies and a fleet's index of the demo, and in `read.json` what the release reads."""
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        program = Program(folder, sources)
+        shutil.copytree(SAMPLES["demo"], folder / "nic")
+        read = {"demo": program.reading_of("nic"), "collected": program.reading_of(SAMPLES["collected"], "other")}
+        for copy, options in COPIES.items():
+            program.run("redact", "-q", *options, "nic", f"{copy}.tar.xz")
+            read[copy] = program.reading_of(f"{copy}.tar.xz", "other")
+        made = program.run("fleet", "index", "nic", "--into", "index", *INDEX_OPTIONS)
+        answers = {question: program.json("fleet", "query", "index", question) for question in QUESTIONS}
+        read["index"] = {
+            "status": made.returncode,
+            "rows": program.rows_in("index"),
+            "answer_rows": {question: len(rows) for question, rows in answers.items() if rows is not None},
+        }
+        (folder / "read.json").write_text(json.dumps(read, indent=1))
+        with tarfile.open(STORED / f"{release}.tar.xz", "w:xz") as archive:
+            for member in ("read.json", "report", "index", *(f"{copy}.tar.xz" for copy in COPIES)):
+                archive.add(folder / member, member)
+
+
+if __name__ == "__main__":
+    store(sys.argv[1])

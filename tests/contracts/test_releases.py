@@ -1,57 +1,38 @@
 """What any release has stored opens whole."""
 
 import json
-import shutil
 
 import pytest
 
-from tests.contracts.releases import SAMPLES
+from ha_report import __version__
+from tests.contracts.releases import COPIES, INDEX_OPTIONS, SAMPLES, Program
 
 pytestmark = pytest.mark.sweeps
 
-FIRST = SAMPLES[0]
-QUESTIONS = ("top-causes", "by-agent", "by-cluster", "by-version", "after-update", "trend")
+
+@pytest.fixture(scope="module", params=SAMPLES)
+def sample(request, tmp_path_factory):
+    return request.param, Program(tmp_path_factory.mktemp("sample")).reading_of(SAMPLES[request.param])
 
 
-def contents_of(report):
-    """Return the files that were read, and the nodes, resources and failures."""
-    # Some releases took files of settings for logs.
-    logs = (each for each in report["inputs"] if not (each["path"].endswith(".env") and each["format"] == "headless"))
-    return {
-        *(("file", each["path"]) for each in logs if each["format"] and not each["skipped"]),
-        *(("node", each["name"]) for each in report["nodes"]),
-        *(("resource", each["id"]) for each in report["resources"]),
-        *((each["resource"], each["operation"], each["node"], each["rc"]) for each in report["failed_operations"]),
-    }
+def test_a_bundle_gives_the_same_files_nodes_resources_and_failures(sample, read_then):
+    name, now = sample
+    assert now["status"] == read_then[name]["status"]
+    assert set(read_then[name]["contents"]) - set(now["contents"]) == set()
 
 
-@pytest.mark.parametrize("sample", SAMPLES, ids=["demo", "collected"])
-def test_a_bundle_gives_the_same_files_nodes_resources_and_failures(old, new, sample):
-    (old_status, _, before), (status, _, after) = old.analyze(sample), new.analyze(sample)
-    assert status == old_status
-    assert contents_of(before) - contents_of(after) == set()
+@pytest.mark.usefixtures("read_then")
+def test_the_folder_of_an_old_report_can_be_replaced(program, tmp_path):
+    assert program.run("analyze", SAMPLES["demo"], "-q", "-Z", "-o", "report").returncode == 0
+    assert __version__ in str(json.loads((tmp_path / "report/report.json").read_text())["generator"])
 
 
-def test_the_folder_of_an_old_report_can_be_replaced(old, new, tmp_path):
-    folder = shutil.copytree(old.analyze(FIRST)[1], tmp_path / "report")
-    new.run("analyze", FIRST, "-q", "-Z", "-o", folder)
-    assert json.loads((folder / "report.json").read_text())["generator"] == new.analyze(FIRST)[2]["generator"]
-
-
-@pytest.mark.parametrize("options", [[], ["--anonymize"]], ids=["masked", "anonymous"])
-def test_a_redacted_bundle_opens_whole(old, new, options, tmp_path):
-    bundle = tmp_path / "redacted.tar.xz"
-    old.run("redact", "-q", *options, FIRST, bundle)
-    (old_status, _, before), (status, _, after) = old.analyze(bundle), new.analyze(bundle)
-    assert status in (0, old_status)
-    assert contents_of(before) - contents_of(after) == set()
-    assert new.run("redact", "-q", bundle, tmp_path / "again.tar.xz").returncode == 0
-
-
-def rows_in(program, index):
-    tables = sorted(path.name for path in index.iterdir() if path.is_dir())
-    sql = " UNION ALL ".join(f"SELECT '{name}' AS name, to_json(x)::VARCHAR AS row FROM {name} x" for name in tables)  # noqa: S608
-    return [(each["name"], json.loads(each["row"])) for each in program.json("fleet", "query", index, "--sql", sql)]
+@pytest.mark.parametrize("copy", COPIES)
+def test_a_redacted_bundle_opens_whole(read_then, program, copy):
+    now = program.reading_of(f"{copy}.tar.xz", "new-report")
+    assert now["status"] in (0, read_then[copy]["status"])
+    assert set(read_then[copy]["contents"]) - set(now["contents"]) == set()
+    assert program.run("redact", "-q", f"{copy}.tar.xz", "again.tar.xz").returncode == 0
 
 
 def lost_rows(before, after):
@@ -62,21 +43,17 @@ def lost_rows(before, after):
     ]
 
 
-def test_a_fleet_s_index_opens_whole_and_can_be_added_to(old, new, tmp_path):
-    index, options = tmp_path / "index", ("--processes", "1", "-q")
-    made = old.run("fleet", "index", FIRST, "--into", index, *options)
-    before = rows_in(old, index)
-    assert before
-    assert lost_rows(before, rows_in(new, index)) == []
-    for question in QUESTIONS:
-        if (answer := old.json("fleet", "query", index, question)) is not None:
-            new_answer = new.json("fleet", "query", index, question)
-            assert (question, len(new_answer)) == (question, len(answer))
+def test_a_fleet_s_index_opens_whole_and_can_be_added_to(read_then, program, tmp_path):
+    then = read_then["index"]
+    assert then["rows"]
+    assert lost_rows(then["rows"], program.rows_in("index")) == []
+    for question, count in then["answer_rows"].items():
+        assert (question, len(program.json("fleet", "query", "index", question))) == (question, count)
 
-    index = index.rename(tmp_path / "grown")  # the answers above are remembered by their path
-    assert new.run("fleet", "index", *SAMPLES, "--into", index, *options).returncode in (0, made.returncode)
-    after = rows_in(new, index)
-    assert lost_rows(before, after) == []
+    added = program.run("fleet", "index", SAMPLES["collected"], "--into", "index", *INDEX_OPTIONS)
+    assert added.returncode in (0, then["status"])
+    after = program.rows_in("index")
+    assert lost_rows(then["rows"], after) == []
     assert sum(name == "bundles" and not row["error"] for name, row in after) == len(SAMPLES)
-    new.run("fleet", "report", index, "-o", tmp_path / "page", "--reports", "0", "-q")
+    program.run("fleet", "report", "index", "-o", "page", "--reports", "0", "-q")
     assert (tmp_path / "page/fleet.json").exists()

@@ -2,7 +2,6 @@
 
 import sys
 
-from tests.contracts.releases import releases_missing
 from tests.plugins.suites import OUTSIDE_FOLDERS, PACKAGES, SUITES
 from tests.support.paths import SHARED, programs_missing
 
@@ -13,7 +12,6 @@ def main():
     needs = [(suite.what, suite.missing(), suite.remedy) for suite in SUITES]
     needs.append(("other tests", programs_missing(*PROGRAMS), PACKAGES))
     needs.append(("the portable tarball", programs_missing("micromamba"), "see docs/reference/downloads.md"))
-    needs.append(("the contracts of the releases", releases_missing(), "see tests/README.md"))
     if absent := [name for name in OUTSIDE_FOLDERS if not (SHARED / name).is_dir()]:
         sys.stderr.write(f"Tests of outside data will be left out (not found in {SHARED}: {', '.join(absent)}).\n")
     if lines := [f"  {what} ({missing}): {remedy}" for what, missing, remedy in needs if missing]:
