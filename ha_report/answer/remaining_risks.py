@@ -22,9 +22,8 @@ from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
 from ha_report.history.service_state_model import ServiceState
-from ha_report.history.transcripts import ends_with_interruption, nodes_being_started
-from ha_report.history.unlogged_operations import last_witness_left_us
 from ha_report.incidents.client_services import service_name
+from ha_report.incidents.end_record import end_record
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import ServiceRecord, service_records
@@ -56,7 +55,8 @@ def spare_node_lines(data: ClusterData, state: ServiceState, of_answer: Sequence
     There is none without a status, for a cluster that is split, or while
     a pasted session is starting nodes or ends with an interruption.
     """
-    if nodes_being_started(data) or ends_with_interruption(data) or state.members.is_split or not state.has_status:
+    end = end_record(data)
+    if end.starting_nodes or end.is_interrupted or state.members.is_split or not state.has_status:
         return
     if not any(own.last_node for own in of_answer):
         return
@@ -95,7 +95,7 @@ def _still_running_lines(
     is_status_unreliable = (
         state.drbd_blocked or state.ailing or any(outage.trouble == "not monitored" for outage in state.outages)
     )
-    if is_status_unreliable or ends_with_interruption(data):
+    if is_status_unreliable or end_record(data).is_interrupted:
         return
     # A resource that the status does not name may be a member of any group.
     if state.hidden_may_run or not state.has_trouble:
@@ -117,8 +117,7 @@ def _unaffected_services(data: ClusterData, state: ServiceState, with_outage: se
     without a promoted instance, which mostly just support other services. If a service has a stopped member, its
     running members are named instead of the service.
     """
-    # Once the last node with a log has left the cluster, the files no longer show what runs on the others.
-    if last_witness_left_us(data):
+    if not end_record(data).has_witness:
         return []
     present = present_state(data)
     affected = set(with_outage)

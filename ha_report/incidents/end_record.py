@@ -20,8 +20,14 @@ from ha_report.history.pending_operations import operations_under_way
 from ha_report.history.recent_failures import age_of_unanswered_failure_us
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.transcripts import change_by, ends_with_interruption, ends_without_time, open_commands
-from ha_report.history.unlogged_operations import long_gaps, nodes_with_controller
+from ha_report.history.transcripts import (
+    change_by,
+    ends_with_interruption,
+    ends_without_time,
+    nodes_being_started,
+    open_commands,
+)
+from ha_report.history.unlogged_operations import last_witness_left_us, long_gaps, nodes_with_controller
 from ha_report.incidents.present_state import present_state
 
 
@@ -44,6 +50,9 @@ class EndRecord(NamedTuple):
     open_commands: tuple[TypedCommand, ...]
     open_command_facts: tuple[str, ...]  # their ids
     released: tuple[str, ...]  # a group or clone stands for its members, if all are released
+    is_interrupted: bool  # an open command stops something
+    starting_nodes: frozenset[str]  # an open command starts the cluster on these
+    has_witness: bool  # a node with a log is still in the cluster, so the files would show what stops
     is_overtaken: bool  # a typed command may have stopped or started something since the last status
 
 
@@ -64,6 +73,9 @@ def end_record(data: ClusterData) -> EndRecord:
         open_commands=commands,
         open_command_facts=ids_of(*(change_facts(data).get(change_by(command)) for command in commands)),
         released=released,
+        is_interrupted=ends_with_interruption(data),
+        starting_nodes=frozenset(nodes_being_started(data)),
+        has_witness=not last_witness_left_us(data),
         is_overtaken=bool(released) or ends_with_interruption(data),
     )
 

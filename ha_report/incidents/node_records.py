@@ -13,6 +13,7 @@ from ha_report.history.last_state import cluster_nodes, current_away_periods, ha
 from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.history.nodes.node_views import last_views
+from ha_report.history.settings.folds import nodes_in_standby
 
 _MACHINE_RUNS = (Membership.STARTING, Membership.PENDING, Membership.CUT_OFF, Membership.BOOTED)
 
@@ -24,6 +25,7 @@ class NodeRecord(NamedTuple):
     is_remote: bool  # a Pacemaker Remote node, which has no vote
     is_up: bool | None  # it runs the cluster, if only on its own side of a split; None: not known, as for a lost node
     is_away: bool  # it is known to be no member of the cluster
+    is_in_standby: bool  # for any reason, or it will be on rejoining
     shows_life: bool  # it is up, or its machine may have been running after it left the cluster
     side: frozenset[str] | None  # the members by its own last status; None if there is none
     kernel: str | None  # of its last boot
@@ -45,6 +47,7 @@ def node_record(data: ClusterData, name: str) -> NodeRecord:
         is_remote=name in remote_nodes(data),
         is_up=is_up,
         is_away=bool(away),
+        is_in_standby=name in nodes_in_standby(data),
         shows_life=is_up or _shows_life(data, name, away),
         side=next((frozenset(view.members) for view in last_views(data) if view.node == name), None),
         kernel=boots[-1].kernel if boots else None,

@@ -1,30 +1,25 @@
 """Drops the commands that would change nothing, by trying each step on a copy of the settings.  This needs no CIB.
 
-The "settings" are what is known of the standbys, bans, target roles, maintenance modes and recorded failures. Trying an
-action on them gives an `Outcome`. Two outcomes make the action needless:
-- VOID: everything already has the value that the action sets, as when a node that is online is taken out of standby.
-- REQUESTED: the user has already typed the same command, and no later status shows the result.
+The "settings" are what is known of the standbys, bans, target roles, maintenance modes and recorded failures. An action is
+needless if all that it sets has that value already, or if the user has just typed the same command.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.reason_chain.remedies import remedies
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE
-from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.settings.present import Outcome, Settings
-from ha_report.incidents.present_state import present_state
-from ha_report.knowledge.actions import Action, Verb
+from ha_report.incidents.current_cib import current_cib
+from ha_report.incidents.end_record import end_record
+from ha_report.incidents.settings_trial import SettingsTrial, settings_trial
+from ha_report.knowledge.actions import Verb
 from ha_report.placement.reasons.reason import Reason
 from ha_report.plan.procedures import resumes
-from ha_report.plan.starting_state import down_services, starting_state
+from ha_report.plan.starting_state import down_services
 from ha_report.results.command import Command
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
-
-_NEEDLESS = (Outcome.VOID, Outcome.REQUESTED)
 
 
 def effective_steps(data: ClusterData, steps: Steps) -> Steps:
@@ -33,31 +28,23 @@ def effective_steps(data: ClusterData, steps: Steps) -> Steps:
     Each step is tried on the settings that the steps before it leave. Steps that the user has just typed are replaced
     by one check of the status. That check is also added if any typed command may have restored a service.
     """
-    settings = present_state(data).settings
+    settings = settings_trial(data)
     kept: list[Step] = []
     already_typed: list[Step] = []
     for index, step in enumerate(steps):
-        outcomes, after = _tried(settings, step.actions)
-        has_needless_action = any(each in _NEEDLESS for each in outcomes.values())
-        if has_needless_action and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
+        after = settings.after(step.actions)
+        if after.needless and (_has_to_stay(step, kept, steps[index + 1 :]) or _changes_cib(data, step, kept)):
             kept.append(step)  # it only looks needless
-        elif Outcome.REQUESTED in outcomes.values() and all(each in _NEEDLESS for each in outcomes.values()):
+        elif after.typed and after.needless.issuperset(step.actions):
             already_typed.append(step)
             kept += _reminder(step, kept)
         else:
             kept += _without_needless_commands(settings, step)
         settings = after
-    was_down = bool(may_have_started(data) or down_services(data))
-    may_be_restored = was_down and any(action.releases for action in settings.requests)
+    end = end_record(data)
+    was_released = any(action.releases for command in end.open_commands for action in command.actions)
+    may_be_restored = was_released and bool(end.released or down_services(data))
     return _with_status_check(data, kept, already_typed) if already_typed or may_be_restored else tuple(kept)
-
-
-def _tried(settings: Settings, actions: Iterable[Action]) -> tuple[dict[Action, Outcome], Settings]:
-    """Apply `actions` to `settings` in turn, and return the outcome of each action and the final settings."""
-    outcomes = {}
-    for action in actions:
-        outcomes[action], settings = settings.tried(action)
-    return outcomes, settings
 
 
 def _has_to_stay(step: Step, earlier: Sequence[Step], later: Steps) -> bool:
@@ -78,7 +65,7 @@ def _changes_cib(data: ClusterData, step: Step, earlier: Sequence[Step]) -> bool
 
     The CIB shows more than the settings, such as defaults and templates.
     """
-    state = starting_state(data)
+    state = current_cib(data)
     before = state and state.after(action for each in earlier for action in each.actions)
     after = before and before.after(step.actions)
     return after is not None and after is not before
@@ -89,23 +76,23 @@ def _is_repair(step: Step) -> bool:
     return step.kind is StepKind.TASK and not resumes(step)
 
 
-def _without_needless_commands(settings: Settings, step: Step) -> Iterator[Step]:
+def _without_needless_commands(settings: SettingsTrial, step: Step) -> Iterator[Step]:
     """Yield `step` with only the commands and alternatives that change `settings`; nothing if none does."""
     choices = [each for choice in (step, *step.alternatives) if (each := _needed_part(settings, choice))]
     if choices:
         yield replace(choices[0].in_place_of(step), alternatives=tuple(choices[1:]))
 
 
-def _needed_part(settings: Settings, choice: Step) -> Step | None:
+def _needed_part(settings: SettingsTrial, choice: Step) -> Step | None:
     """Return the step `choice` without the commands that would leave `settings` as they are.
 
     `choice` is a step of the plan, or one of the step's alternatives. Returns None if commands were dropped and the
     rest only read.
     """
-    outcomes, _ = _tried(settings, choice.actions)
+    needless = settings.after(choice.actions).needless
 
     def is_needed(command: Command) -> bool:
-        return any(outcomes.get(action) not in _NEEDLESS for action in command.actions)
+        return not needless.issuperset(command.actions)
 
     commands = tuple(filter(is_needed, choice.commands))
     if commands == choice.commands:
@@ -115,8 +102,7 @@ def _needed_part(settings: Settings, choice: Step) -> Step | None:
     if choice.is_clean_up:
         # Cleaning up one member of a group can cover the others, whose commands are then dropped.  The sentence should
         # still name each member that has a failure, so each command is tried again by itself.
-        alone = {each: settings.tried(each.action).outcome for each in choice.commands}
-        named = (each for each, outcome in alone.items() if outcome not in _NEEDLESS)
+        named = (each for each in choice.commands if not settings.after([each.action]).needless)
         return replace(choice, sentence=advice.clean_up_step(*named).sentence, commands=commands)
     return replace(choice, commands=commands)
 
@@ -149,9 +135,9 @@ def end_of_maintenance(data: ClusterData, restoring: Sequence[Step]) -> Steps:
     That is so if the cluster is still in maintenance after those steps, and one of them relies on the cluster to start
     a service.
     """
-    _, settings = _tried(present_state(data).settings, (action for step in restoring for action in step.actions))
+    settings = settings_trial(data).after(action for step in restoring for action in step.actions)
     waiting = [step for step in restoring if step.restores and any(action.releases for action in step.actions)]
-    if not (waiting and settings.is_on(CLUSTER_MAINTENANCE)):
+    if not (waiting and settings.is_in_maintenance):
         return ()
     restores = tuple(dict.fromkeys(name for step in waiting for name in step.restores))
     steps = remedies(data, Reason("maintenance-mode", ""))

@@ -6,7 +6,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints
 from ha_report.diagnosis.advice.resources import clear_bans, remove_constraint
-from ha_report.history.last_state import cluster_nodes
+from ha_report.incidents.node_records import node_records
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps, without_void
@@ -51,7 +51,7 @@ def _clearing_of_others(data: ClusterData, resource: str, held_node: str | None)
     If no location constraint is known, every other node is cleared.
     """
     known = {each.id for each in constraints(data, "location") if resource in each.resources}
-    for node in cluster_nodes(data):
+    for node in node_records(data):
         may_be_banned = not known or ban_removal(resource, node).name in known
         if may_be_banned and node != held_node:
             yield clear_bans(data, resource, node)

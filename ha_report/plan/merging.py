@@ -12,12 +12,12 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
+from ha_report.incidents.current_cib import current_cib
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.placement.settings import resource_named
-from ha_report.plan.starting_state import starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps, commands_in, without_void
 
@@ -147,7 +147,7 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
     - More than `_MAX_CLEAN_UPS` commands become a single one for the whole cluster, if they cover every recorded
       failure and this version of Pacemaker can clean up only what has failed.
     """
-    state = starting_state(data)
+    state = current_cib(data)
     asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]
     recorded = _recorded_failures(data)
     recorded_by_resource = grouped(recorded, lambda failure: failure[0])
@@ -169,7 +169,7 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
 
 @per_cluster
 def _recorded_failures(data: ClusterData) -> set[_Failure]:
-    state = starting_state(data)
+    state = current_cib(data)
     return set(recorded_failures(state.cluster)) if state else set()
 
 

@@ -19,13 +19,14 @@ from ha_report.copies.agent_tables import PGSQL
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.incidents.client_services import service_of
+from ha_report.incidents.current_cib import current_cib
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.possible_stops import possible_stops
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
-from ha_report.plan.starting_state import is_in_motion, starting_state
+from ha_report.plan.starting_state import is_in_motion
 from ha_report.plan.unpredicted import Restored, is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
 from ha_report.results.step import Outcome, Step, Steps, Transition, commands_in
@@ -53,7 +54,7 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
     if not any(affects_placement(command.action) for command in commands_in(steps)):
         yield from steps
         return
-    state = starting_state(data)
+    state = current_cib(data)
     can_promise = not is_in_motion(data)  # the rehearsal can still be trusted to say what will happen
     is_modelled = True  # every step so far could be applied to the CIB
     restored = Restored(data)
@@ -142,7 +143,7 @@ def _with_risk_to(data: ClusterData, step: Step, names: Sequence[str]) -> Step:
 
 def _running_among(data: ClusterData, names: Sequence[str], state: SettledCluster) -> list[str]:
     """Return `names` without the resources that are down now, and that no step leading to `state` has started."""
-    operations = operations_between(starting_state(data) or state, state)
+    operations = operations_between(current_cib(data) or state, state)
     started = {each.resource for each in operations if each.task == "start"}
     return [name for name in names if name in started or not present_state(data).is_down(name)]
 

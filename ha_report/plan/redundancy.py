@@ -26,10 +26,8 @@ from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.fixed_commands import databases
 from ha_report.diagnosis.advice.recipes import bundle_around, recipe_agent, steps_to_rejoin
 from ha_report.diagnosis.advice.save_copies import lets_rejoin
-from ha_report.history.last_state import cluster_nodes, is_node_up
-from ha_report.history.operations.folded_failures import failures_at
-from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.history.settings.folds import nodes_in_standby
+from ha_report.incidents.failure_records import failure_records
+from ha_report.incidents.node_records import node_record, node_records
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
 from ha_report.plan.before_starts import before_first_start, repairs_of_copy
@@ -44,7 +42,7 @@ def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]
     """Return `steps` with a recipe added for each copy that needs one, of the resources that the steps deal with."""
     for resource in replicated_resources(data) if steps else ():
         if agent := recipe_agent(data, resource):
-            for node in sorted({*cluster_nodes(data), *copy_history(data, resource)}):
+            for node in sorted({*node_records(data), *copy_history(data, resource)}):
                 if source_for(data, resource, node) or awaited_primary(data, resource, node):
                     steps = _Replica(data, resource, node, agent, findings).added_to(steps)
         elif bundle := bundle_around(data, resource):
@@ -189,9 +187,9 @@ class _Replica:
         data, node = self._data, self._node
         if not (self._has_failure() or node in copy_history(data, self._resource)):
             return False
-        if node in nodes_in_standby(data):
+        if node_record(data, node).is_in_standby:
             return any(self._end_of_standby in step.actions for step in steps)
-        if is_node_up(data, node) is False:
+        if node_record(data, node).is_up is False:
             return any(map(self._brings_node_back, steps))
         lifts_ban = any(self._lifts_ban(action) for step in steps for action in step.actions)
         is_replaced = successor(data, self._resource) is not None and any(map(self._may_start, steps))
@@ -286,7 +284,7 @@ class _Replica:
         return needs_files and bool(erasure and erasure.is_missing)
 
     def _has_failure(self) -> bool:
-        return not all(is_cleaned_up(self._data, each) for each in failures_at(self._data, self._resource, self._node))
+        return any(each.is_on_record for each in failure_records(self._data, self._resource, self._node))
 
     def _is_of_recipe(self, step: Step) -> bool:
         """Say whether `step` is part of a recipe for this copy."""

@@ -7,6 +7,7 @@ the standby is surer than repairing node02. Such a standby or ban is called a cl
 from collections.abc import Sequence
 from dataclasses import replace
 
+from ha_report.cluster.asked_actions import actions_asked_by
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of
@@ -23,12 +24,11 @@ from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.changes.all_changes import changes_of
-from ha_report.history.changes.sudo_commands import actions_asked_by
 from ha_report.incidents.client_services import family_of, service_of, top_of
 from ha_report.incidents.failure_records import FailureRecord, explained_records, failure_records
 from ha_report.incidents.holds.all_holds import holds_of
 from ha_report.incidents.holds.model import Hold
+from ha_report.incidents.input_record import change_record
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.plan.procedures import repairs_of, resumes
@@ -176,7 +176,7 @@ class ClosedNodes:
 
     def _has_changed_since_start(self, closing: Hold) -> bool:
         """Say whether a parameter has changed since `closing`, or the node has got the change that broke another."""
-        if any(self._is_later_parameter(change, closing) for change in changes_of(self._data)):
+        if any(self._is_later_parameter(change, closing) for change in change_record(self._data).changes):
             return True
         return any(self._is_affected_by(closing, self._triggers_of(cause)) for cause in self._causes)
 
@@ -201,7 +201,7 @@ class ClosedNodes:
         if any(self._is_later_parameter(change, closing) for change in triggers):
             return True
         harmful = {_work_of(change) for change in triggers if _changes_machine(change)}
-        own = (change for change in changes_of(self._data) if change.node == closing.node)
+        own = (change for change in change_record(self._data).changes if change.node == closing.node)
         return any(change.time_us > started_us and _work_of(change) in harmful for change in own)
 
     def _triggers_of(self, cause: Finding) -> list[Change]:

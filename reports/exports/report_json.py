@@ -150,6 +150,7 @@ def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
         "reason": fact.reason,
         "count": fact.occurrences,
         "follows": fact.follows,
+        **({"is_requested": True} if fact.is_requested else {}),
         "text": text,
         "sources": [source_entry(source) for source in fact.sources],
     }

@@ -7,9 +7,9 @@ import pytest
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.nodes import node_command
 from ha_report.history.settings.folds import is_put_in_standby, nodes_in_standby
+from ha_report.incidents.current_cib import current_cib
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.effects import effective_steps, end_of_maintenance
-from ha_report.plan.starting_state import starting_state
 from ha_report.results.command import Command
 from ha_report.results.step import Step, commands_in
 from tests.audit.clusters import ban, cib
@@ -165,4 +165,4 @@ def test_a_cib_is_outdated_by_a_later_status_or_command_that_differs(tmp_path, n
         f" app\t(ocf::heartbeat:Dummy):\t Started node01\n[root@node01 ~]# {typed}\n"
     )
     with data_of(tmp_path) as data:
-        assert (starting_state(data) is not None) == is_current
+        assert (current_cib(data) is not None) == is_current

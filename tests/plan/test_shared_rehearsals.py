@@ -3,9 +3,9 @@
 from unittest import mock
 
 from benchmarks.growing import Cluster
+from ha_report.incidents.current_cib import current_cib
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal import settled_cluster
-from ha_report.plan.starting_state import starting_state
 from tests.plan.scheduler.judge import plan_for
 
 CIB = """<cib epoch="1" have-quorum="1" dc-uuid="1"><configuration>
@@ -17,7 +17,7 @@ STOP, START = (Action(Verb.SET_META, "web", name="target-role", value=role) for 
 
 
 def test_the_scheduler_does_not_run_again_for_the_same_steps(read):
-    state = starting_state(read(files={"cib.xml": CIB}))
+    state = current_cib(read(files={"cib.xml": CIB}))
     restarted = state.after([STOP]).after([START])
     with mock.patch.object(settled_cluster, "scheduled", side_effect=AssertionError):
         assert state.after([STOP]).after([START]).result is restarted.result
@@ -26,12 +26,12 @@ def test_the_scheduler_does_not_run_again_for_the_same_steps(read):
 
 def test_a_large_cluster_keeps_few_states(read, monkeypatch):
     monkeypatch.setattr(settled_cluster, "_MAX_KEPT_SCORES", 0)
-    state = starting_state(read(files={"cib.xml": CIB}))
+    state = current_cib(read(files={"cib.xml": CIB}))
     assert len(state.after([STOP]).after([START]).after([STOP]).rehearsed) == 1
 
 
 def test_the_cluster_acts_between_the_commands_of_a_step(read):
-    state = starting_state(read(files={"cib.xml": CIB}))
+    state = current_cib(read(files={"cib.xml": CIB}))
     assert state.after_each([STOP, START]).result is state.after([STOP]).after([START]).result
 
 

@@ -6,10 +6,10 @@ from pathlib import PurePath
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.incidents.current_cib import current_cib
 from ha_report.knowledge.actions import MILD_EFFECTS, Verb
 from ha_report.placement.cib_at_time import scheduler_inputs
 from ha_report.plan.outcomes import interrupted_resources
-from ha_report.plan.starting_state import starting_state
 from ha_report.results.step import Purpose, commands_in
 from ha_report.views.build_summary import build_summary
 from reports.findings.plan_references import PlanReferences
@@ -60,7 +60,7 @@ def gained_harm(case, plan):
     """Yield the commands that the whole bundle's plan lacks, and that do harm by their label or in a rehearsal on its CIB."""
     with_cibs = *case.report.answer.plan, *plan_before_late_inputs(case)
     known = {action for command in commands_in(with_cibs) for action in command.actions}
-    state = starting_state(case.data)
+    state = current_cib(case.data)
     for step in plan:
         after = state and (state.after_each(step.actions) or state)
         interrupts = state and interrupted_resources(case.data, state, after)

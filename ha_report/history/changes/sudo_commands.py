@@ -13,8 +13,6 @@ from ha_report.cluster.time_tolerances import QUICK_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.files.sudo_arguments import LEFT_OUT, SHELL_CALL
-from ha_report.knowledge.actions import Action
-lazy from ha_report.knowledge.typed_commands import meaning_of
 
 # Wrappers such as nice and env, which only run the command that follows.
 _WRAPPERS = lazy_compile(
@@ -52,15 +50,6 @@ def sudo_commands(data: ClusterData) -> list[Change]:
                 # Several logs can have one entry, with and without fractions of a second.
                 distinct[node, command.time_us // SECOND, command.user, command.command] = command._replace(node=node)
     return list(distinct.values())
-
-
-def actions_asked_by(change: Change) -> Sequence[Action]:
-    """Return what the command of `change` asked of the cluster, if the logs show only the command and not its effect."""
-    is_command = change.kind == COMMAND or change.is_unspecified
-    meaning = meaning_of(*change.command_text.split()) if is_command else None
-    if meaning is None:
-        return ()
-    return [action._replace(node=change.node) for action in meaning.actions] if meaning.is_local else meaning.actions
 
 
 def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:

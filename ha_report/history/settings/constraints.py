@@ -46,7 +46,7 @@ def constraint_records(data: ClusterData) -> Iterator[SettingRecord]:
         if is_in_session or (is_current and not has_configuration):  # a configuration has the scores and the rules
             yield from _listed_records(data, placed)
         if is_in_session:
-            yield from _signs_in_runs(data, placed)
+            yield from signs_in_runs(data, placed)
     yield from _configured_records(data)
 
 
@@ -111,7 +111,7 @@ def _listed_records(data: ClusterData, placed: PlacedStatus) -> Iterator[Setting
         yield record._replace(source=source, holders=_BY_MOVE, constraint=constraint)
 
 
-def _signs_in_runs(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingRecord]:
+def signs_in_runs(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingRecord]:
     """Yield the end of a typed ban wherever the `placed` status shows the resource started on the banned node."""
     for row in placed.status.snapshot.resources:
         if row.role == "Started" and row.node and row.managed is not False and not row.failed:

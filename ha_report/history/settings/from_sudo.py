@@ -7,6 +7,7 @@ a configuration shows the result.
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.cluster.asked_actions import actions_asked_by
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import configurations, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, timed_between, timed_events_of
@@ -16,12 +17,13 @@ from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
 from ha_report.history.changes.of_settings import configuration_changes
-from ha_report.history.changes.sudo_commands import actions_asked_by, sudo_commands
+from ha_report.history.changes.sudo_commands import sudo_commands
+from ha_report.history.settings.constraints import signs_in_runs
 from ha_report.history.settings.from_commands import requested_constraint
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
 from ha_report.history.settings.of_actions import records_of_action
-from ha_report.history.settings.order import logged
+from ha_report.history.settings.order import logged, placed_statuses
 from ha_report.history.time_bounds import Bounds, at, within
 from ha_report.knowledge.actions import Action, Verb
 
@@ -43,7 +45,7 @@ def sudo_records(data: ClusterData) -> list[SettingRecord]:
         for record in _records_of(data, request):
             records += _with_effect(data, record) if record.value else [record]
         records += _lifted_from_before_the_log(data, request)
-    return [*records, *_starts_despite_bans(data, records)]
+    return [*records, *_runs_despite_bans(data, records)]
 
 
 def _requests(data: ClusterData) -> list[_Request]:
@@ -157,9 +159,12 @@ def _since_last_run(data: ClusterData, start: TimedEvent) -> Iterator[TimedEvent
             yield result
 
 
-def _starts_despite_bans(data: ClusterData, records: list[SettingRecord]) -> Iterator[SettingRecord]:
-    """Yield the starts that show a ban among `records` to be gone, as when root has cleared it without sudo."""
-    for key in dict.fromkeys(record.key for record in records if record.value and record.key.kind is Kind.BAN):
+def _runs_despite_bans(data: ClusterData, records: list[SettingRecord]) -> Iterator[SettingRecord]:
+    """Yield the starts and statuses that show a ban among `records` to be gone, as when root has cleared it without sudo."""
+    bans = dict.fromkeys(record.key for record in records if record.value and record.key.kind is Kind.BAN)
+    for placed in placed_statuses(data) if bans else ():
+        yield from (sign for sign in signs_in_runs(data, placed) if sign.key in bans)
+    for key in bans:
         for result in _results_of(data, str(key.resource)):
             if (result.operation, result.node) == ("start", key.node):
                 sign = logged(key, Bounds(None, result.time_us), Source(result.file, result.line), value=False)
