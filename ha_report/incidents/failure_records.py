@@ -37,6 +37,7 @@ class FailureRecord(NamedTuple):
     is_current: bool  # it explains something that holds now
     was_restarted: bool  # the resource has since started on that node
     ran_again_us: int | None  # when it next began to run, on any node
+    later_nodes: frozenset[str]  # on which it has begun to run since
 
 
 def failure_record(data: ClusterData, fact_id: str) -> FailureRecord | None:
@@ -66,6 +67,7 @@ def _record_of(data: ClusterData, failure: Failure) -> FailureRecord:
     is_current = not (was_restarted and _has_successor(data, failure)) if unattended else _may_recur(data, failure)
     run_begins_us = _run_begins_us(data, failure.resource)
     later = bisect_right(run_begins_us, fact.span[1])
+    last_runs = _last_run_begins_us(data, failure.resource)
     return FailureRecord(
         fact=fact,
         is_fatal=failure.rc == OcfRc.NOT_CONFIGURED,
@@ -74,12 +76,19 @@ def _record_of(data: ClusterData, failure: Failure) -> FailureRecord:
         is_current=is_current,
         was_restarted=was_restarted,
         ran_again_us=run_begins_us[later] if later < len(run_begins_us) else None,
+        later_nodes=frozenset(node for node, begin_us in last_runs.items() if begin_us > fact.span[1]),
     )
 
 
 @per_cluster
 def _run_begins_us(data: ClusterData, resource: str) -> list[int]:
     return sorted(run.begin_us for run in run_intervals_of(data, resource))
+
+
+@per_cluster
+def _last_run_begins_us(data: ClusterData, resource: str) -> dict[str, int]:
+    runs = sorted(run_intervals_of(data, resource), key=lambda run: run.begin_us)
+    return {run.node: run.begin_us for run in runs}
 
 
 def _has_successor(data: ClusterData, failure: Failure) -> bool:

@@ -12,7 +12,6 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
@@ -23,7 +22,7 @@ from ha_report.diagnosis.reason_chain.obstacles import is_by_design
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import constraint_removal, is_after_failure, remedies
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.history.run_intervals import run_intervals_of
+from ha_report.incidents.failure_records import explained_records
 from ha_report.knowledge.actions import Verb
 from ha_report.placement.reasons.reason import Reason, without_dependencies
 from ha_report.placement.reasons.without_cib import PLAIN_SETTINGS
@@ -227,11 +226,11 @@ class Removals:
         latest = self._by_failure.get((finding.resource, node), finding)
         if latest is not finding and not finding.basis.names_cause:
             return True
-        failures = [fact_with_id(self._data, fact) for fact in finding.claim.failures]
-        failed_us = max(filter(None, (each.time_us for each in failures)), default=END_OF_TIME)
-        nodes = {node, *(each.node for each in failures)}
-        runs = run_intervals_of(self._data, finding.resource or "")
-        return any(run.node in nodes and run.begin_us > failed_us for run in runs)
+        records = explained_records(self._data, finding)
+        if not records:
+            return False
+        nodes = {node, *(record.fact.node for record in records)}
+        return not nodes.isdisjoint(records[-1].later_nodes)
 
     def _remedies(self, reason: Reason) -> Steps:
         """Return the general steps against `reason`, which need no finding, without the steps that save data."""
