@@ -49,7 +49,7 @@ class Compounds:
 
     def _unknown_in_id(self, name: str) -> tuple[Span, ...]:
         """Return the unknown compounds in the id of a resource.  That of vip_sap_prod is sap_prod, and g_web has none."""
-        unknown = []
+        unknown: list[Span] = []
         for run in runs_in(name, tokens_in(name)):
             kinds = {index for index, word in enumerate(run) if len(word.text) == 1 and word.text != "0"}
             kinds |= {index for index, word in enumerate(run) if word.text.lower().rstrip("0") in KINDS_OF_RESOURCES}

@@ -8,12 +8,10 @@ from ha_report.common.safe_regex import lazy_compile
 
 UNIT = r"(?:[kKMGTPE]i?(?:[Bb](?:it|ps)?)?|[kmgt]b?|[Bb]|[mun]?s(?:ec)?s?|min|[hdwy]|[kMG]?Hz|bits?|bytes|st|nd|rd|th)"
 _DEVICE = (
-    r"(?:eth|e[mn]|en[opsPX]|wl[ops]|ibp?|bond|team|br|vlan|tap|tun|vnet|virbr|nvme|dm|md|drbd|loop|tty[A-Z]{0,3}|cpu|CPU|irq|ata"
-    r"|scsi|port|pid|session|connection)\d{1,5}(?:[a-z]{1,2}\d{1,4}){0,4}|p\d\d?p\d\d?|(?:[shv]d|xvd|dasd)[a-z]\d{0,2}|mpath[a-z]{1,2}\d?"
+    r"(?:eth|e[mn]|en[opsPX]|wl[ops]|ibp?|br|vlan|tap|tun|vnet|virbr|nvme|dm|md|drbd|loop|tty[A-Z]{0,3}|cpu|CPU|irq|ata"
+    r"|scsi|pid)\d{1,5}(?:[a-z]{1,2}\d{1,4}){0,4}|(?:bond|port|session|connection)\d\d?|team\d|p\d\d?p\d\d?|(?:[shv]d|xvd|dasd)[a-z]\d{0,2}|mpath[a-z]{1,2}\d?"
 )
-_RELEASE = (
-    r"\d{0,4}(?:(?:deb|el|fc|ubuntu|build|sp|SP|rc|bpo|dfsg|nmu|amzn|pgdg|lp|uek)\d{1,3}(?:[a-z]{1,3}\d{0,2})?){1,2}"
-)
+_RELEASE = r"(?!(?:ubuntu|build)\d\d)\d{0,4}(?:(?:deb|el|fc|ubuntu|build|sp|SP|rc|bpo|dfsg|nmu|amzn|pgdg|lp|uek)\d{1,3}(?:[a-z]{1,3}\d{0,2})?){1,2}"
 _SAP_INSTANCE = r"(?:HDB|ASCS|SCS|ERS|DVEBMGS)\d\d"
 _ERROR_CODE = r"AH\d{5}|(?:SQL|ADM|DB)\d{4,5}[A-Z]|HY\d{3}|AADSTS\d{5,7}"  # of Apache, Db2, ODBC and Azure
 _STATE_OF_PROCESS = r"[DRSTZI]N?L?s?l?"

@@ -35,6 +35,11 @@ _LABEL_OF_DURATION = lazy_compile(
     r"(?:interval|timeout|delay|delay[_-](?:base|max)|dampen|lifetime)(?:\" value)?(?:=|: )[\"']?\Z"
 )
 _PSEUDONYM = lazy_compile(r"(?i)(?:host|user|domain|cluster|org|account|(?<!pass)word)\d+")
+# The software has some of these as variables and examples.
+_LIKE_HOST_OR_PASSWORD = lazy_compile(
+    r"(?i)(?:admin|agent|data|engine|fake|foobar|instance|key|magic|master|pass|power|redis|server|service|simple|standby|super"
+    r"|system|test)\d+"
+)
 _DESCRIPTION = lazy_compile(r"description\d{1,4}")
 _LIKE_STAND_IN = lazy_compile(STAND_IN)
 _REST_OF_SEGMENT = lazy_compile(r"[\w.+-]{0,255}?(?:(?P<folder>/)|(?P<suffix>\.[a-z]{2,7})?(?![\w.+-]))")
@@ -181,7 +186,8 @@ class WordFinder:
 
     def _unknown_parts_of(self, word: str) -> list[tuple[int, int, Kind | None]]:
         """Return the spans of a `word` with digits that need stand-ins; a pseudonym inside it stays."""
-        is_known = word in self._vocabulary.free or is_term(word, self._vocabulary) or word.lower() in self._pseudonyms
+        is_free = word in self._vocabulary.free and not _LIKE_HOST_OR_PASSWORD.fullmatch(word)
+        is_known = is_free or is_term(word, self._vocabulary) or word.lower() in self._pseudonyms
         if is_known and _LIKE_STAND_IN.fullmatch(word):
             return [(0, len(word), Kind.LIKE_STAND_IN)]
         if is_known or (_HEXADECIMAL.fullmatch(word) and _POSITION_OR_DIGEST.fullmatch(word)):

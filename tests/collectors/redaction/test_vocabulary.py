@@ -68,7 +68,7 @@ def test_the_words_of_the_software_stay(row):
         "mysql -u«marigold»; this and «shutdowns»",
         "«ghost123» and «marigold»host1",
         "backend «sap-prod-db» «us-east-db-02» «dc2-esx-14» «uk-dc1-fs» «web01» «test-01» «mail_server» «nfs-server-01» «db-node1» «r12-u07» «open.file.server»",
-        "tried «Master_0815», «admin@2024», «oracle_2019», «Postgres15»! «manager1» «backup-20240101» «system#1» «root$ok»",
+        "tried «Master_0815», «admin@2024», «oracle_2019», «Postgres15»! «manager1» «system1» «server2» «bond007» «team2024» «ubuntu123» «backup-20240101» «system#1» «root$ok»",
         "«prod-db»_start_0 fail-count-«prod-db»#monitor_10000 /var/log/«order-entry».log.1",
         "user «mark» has left, and so has user «build»; user=«stone»; connect to host «backup» port 22",
         "«00000000  9e 41 c7 0b 5d f2 38 a6  e1 7c 04 bb 63 d9 2f 85  |.A..].8..|..c./.|»",
