@@ -3,12 +3,13 @@
 A command reserves all that it will write before it checks what is there, and until its result is in place.
 """
 
-import fcntl
 import os
 import zlib
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from importlib.util import find_spec
 from pathlib import Path
+lazy import fcntl
 
 from ha_report.errors import DestinationExists
 
@@ -21,6 +22,8 @@ def reserved(*destinations: Path | None) -> Iterator[None]:
 
     The lock ends with the process, so a file that a crash leaves behind reserves nothing.
     """
+    if find_spec("fcntl") is None:  # only POSIX has it, and reading files needs no POSIX
+        destinations = ()
     with ExitStack() as stack:
         for dest in dict.fromkeys(filter(None, destinations)):
             try:
