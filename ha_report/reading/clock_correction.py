@@ -127,11 +127,16 @@ def _skew_caveat(skew: ClockSkew) -> str:
 def _step_caveats(events: Sequence[Event]) -> Iterator[str]:
     for step in sorted(steps_in_running_cluster(events))[-_MAX_STEPS:]:
         length, time = offset_text(step.size_us / SECOND), TimeWord(step.time_us, dated=True)
-        if not step.is_measured:
-            is_forwards = step.size_us > 0
-            length = (
-                Phrase("up to {length}", length=length) if is_forwards else Phrase("{length} or more", length=length)
+        if not step.is_measured and step.size_us > 0:  # a node is also silent while nothing happens
+            yield Phrase(
+                "the clock on {node} may have been stepped by up to {length} at {time}; downtimes allow for this, other durations do not",
+                node=step.node,
+                length=length,
+                time=time,
             )
+            continue
+        if not step.is_measured:
+            length = Phrase("{length} or more", length=length)
         yield Phrase(
             "the clock on {node} was stepped by {length} at {time}; downtimes allow for this, other durations do not",
             node=step.node,

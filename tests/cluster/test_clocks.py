@@ -192,7 +192,7 @@ def test_a_step_of_unknown_size_makes_the_downtime_a_range(tmp_path, messages):
     least, most, [caveat] = outage_across(tmp_path, 3600, *messages)
     assert 0 < least <= 10
     assert most >= 3610
-    assert "stepped by up to" in caveat
+    assert "may have been stepped by up to" in caveat
 
 
 def test_a_clock_that_is_set_without_a_jump_changes_nothing(tmp_path):
