@@ -85,6 +85,7 @@ _ONSET_BY_STATE = {
     Membership.CUT_OFF: Onset.CUT_OFF,
     Membership.LOST: Onset.LOST,
 }
+_EXIT_KINDS = ("connection-lost", "daemon-exited")
 _CRASH_ONSETS = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 
 
@@ -323,7 +324,7 @@ def _has_fallen_silent(data: ClusterData, absence: Absence, departure: Departure
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(data, departure)
     since_us = in_ring_until(data, departure) or silent_us - ONE_MOMENT
-    has_exit_messages = logged_by(data, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited")
+    has_exit_messages = logged_by(data, absence.node, since_us, departure.time_us, *_EXIT_KINDS)
     slack_us = -ROUNDING if absence.node in remote_nodes(data) else CLOCK_SKEW  # a closed connection shows at once
     return has_log and not has_exit_messages and not is_later(_last_alive_us(absence), silent_us + slack_us)
 
@@ -427,14 +428,13 @@ def _halt_bounds(data: ClusterData, absence: Absence, begin: Bounds) -> Bounds:
 def _was_silent_until_fenced(data: ClusterData, absence: Absence, begin: Bounds) -> bool:
     """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`.
 
-    If its own log is there and shows no crash, it may have lost only its corosync, and kept its services.
+    A node whose daemons logged their exit has lost only the cluster, and kept its services.
     """
     if absence.onset is not Onset.LOST or absence.fenced is None or begin.latest_us is None:
         return False
-    own_line = last_event_logged_by(data, absence.node, absence.fenced.end_us)
-    has_own_log = own_line is not None and is_same_or_later(own_line.time_us, begin.earliest_us or START_OF_TIME)
+    exits = logged_by(data, absence.node, begin.earliest_us or START_OF_TIME, absence.fenced.end_us, *_EXIT_KINDS)
     was_reset = any(end.how is ShutdownKind.FENCING for end in absence.boots[:1])
-    return not (has_own_log or was_reset or is_later(_last_alive_us(absence), begin.latest_us))
+    return not (exits or was_reset or is_later(_last_alive_us(absence), begin.latest_us))
 
 
 def _end_bounds(data: ClusterData, absence: Absence, run: AwayPeriods) -> Bounds | None:
