@@ -40,6 +40,7 @@ def recent_failures_on_record(data: ClusterData) -> list[Fact]:
         if is_harmless or fact.span[1] < since_us:
             continue
         is_asked_for = fact.time_us is None or data.asked.meets(*fact.span)
-        if is_asked_for and (record := failure_record(data, fact.id)) and record.is_unattended:
+        record = failure_record(data, fact.id) if is_asked_for else None
+        if record and record.is_unattended:
             facts.append(fact)
     return facts

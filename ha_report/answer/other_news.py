@@ -232,6 +232,8 @@ def _untold_bans(data: ClusterData, told: Told) -> list[Hold]:
 
 def _is_left_behind(data: ClusterData, ban: Hold) -> bool:
     """Say whether a running service is still banned from a node, after failures or by a manual ban."""
-    if ban.resource is None or ban.node is None or ban.kind is HoldKind.CONFIGURED_BAN:
+    if ban.resource is None or ban.node is None:
+        return False
+    if ban.kind is HoldKind.CONFIGURED_BAN:
         return False
     return is_user_service(data, ban.resource) and present_state(data).location(ban.resource).runs

@@ -140,8 +140,10 @@ def _trouble_after_repair(data: ClusterData, fault: Finding | None, findings: Se
     latest, latest_us = None, fault.claim.over_us or (microseconds(fault.time) if fault.time else END_OF_TIME)
     for finding in explanatory_findings(findings):
         root = root_of(finding, findings)
+        if cause_key(root) == cause_key(fault):
+            continue
         for record in explained_records(data, finding):
-            if record.is_on_record and is_later(record.fact.time_us, latest_us) and cause_key(root) != cause_key(fault):
+            if record.is_on_record and is_later(record.fact.time_us, latest_us):
                 latest, latest_us = root, order_of(record.fact)
     return latest
 

@@ -265,7 +265,7 @@ def _matters_now(data: ClusterData, incident: Incident, findings: Sequence[Findi
     for fact in incident.troubles:
         if fact.kind is FactKind.ABSENT and fact.span[1] >= asked_us:
             return True
-    if any(each.is_current and (_harms_service(each) or _endangers_data(each)) for each in findings):
+    if any(_harms_service(each) or _endangers_data(each) for each in findings if each.is_current):
         return True
     records = (failure_record(data, fact.id) for fact in incident.troubles)
     return any(record and record.is_unattended for record in records)

@@ -102,7 +102,9 @@ def _has_successor(data: ClusterData, failure: Failure) -> bool:
 
 def _may_recur(data: ClusterData, failure: Failure) -> bool:
     """Say whether `failure`, which was cleaned up, may still be why the resource does not run on that node."""
-    if not _is_missed(data, failure) or end_of_failures(data, [failure]) or not trouble_of_failure(data, failure).lasts:
+    if not _is_missed(data, failure):
+        return False
+    if end_of_failures(data, [failure]) or not trouble_of_failure(data, failure).lasts:  # it has worked again
         return False
     if failure.operation == "start":  # a later attempt that was no mere repeat shows what is wrong now
         latest = failures_at(data, failure.resource, failure.node)[-1]
@@ -121,7 +123,8 @@ def _is_missed(data: ClusterData, failure: Failure) -> bool:
     if name in multi_node_resources(data) or fact.id in _open_troubles(data):
         return True
     has_run = max(_run_begins_us(data, name), default=0) > fact.span[1]
-    return name in present.impaired and not (has_run or name in _resources_of_lasting_incidents(data))
+    has_other_reason = has_run or name in _resources_of_lasting_incidents(data)
+    return name in present.impaired and not has_other_reason
 
 
 @per_cluster
@@ -137,8 +140,8 @@ def _open_troubles(data: ClusterData) -> set[str]:
 
 def _may_have_run_unseen(data: ClusterData, failure: Failure) -> bool:
     """Say whether no log would show a later run on the node of `failure`."""
-    end_us = data.window_us[1]
-    if not (failure.node and failure.time_us and end_us):
+    if failure.node is None or failure.time_us is None:
         return False
+    end_us = data.window_us[1] or failure.time_us
     unobserved = unobserved_times(data, failure.resource, failure.node, failure.time_us, end_us)
     return any(last_us - first_us > SETTLED for first_us, last_us in unobserved)

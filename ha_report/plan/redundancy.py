@@ -52,7 +52,7 @@ def with_redundancy(data: ClusterData, steps: Steps, findings: Sequence[Finding]
 
 def _with_limit_stated(steps: Steps, resource: str, bundle: str, findings: Sequence[Finding]) -> Steps:
     """Return `steps` with a caution that there is no recipe, if a copy of `resource` in `bundle` is broken."""
-    lasting = (each for each in findings if each.resource == resource and each.claim.over_us is None)
+    lasting = (each for each in findings if each.resource == resource and each.is_current)
     broken = (each for each in lasting if each.claim.failures or each.claim.at_end.lacks_redundancy)
     told = {step.key for step in steps}
     nodes = [each.node for each in broken if each.node and any(step.key in told for step in each.steps)]
@@ -76,7 +76,7 @@ class _Replica:
         self._data, self._resource, self._node = data, resource, node
         self._names = set(name_and_parent_names(data, resource))
         self._end_of_standby = Action(Verb.SET_NODE_ATTRIBUTE, node=node, name="standby")
-        self._lasting = [each for each in findings if each.claim.over_us is None]
+        self._lasting = [each for each in findings if each.is_current]
         # `_own` are the lasting findings on this copy, and `_damage` are those of them that new data would cure.
         self._own = [each for each in self._lasting if (each.resource, each.node) == (resource, node)]
         self._damage = [each for each in self._own if each.symptom in recipe_for(agent).cured_by_copy]

@@ -25,16 +25,14 @@ def with_currency(data: ClusterData, finding: Finding) -> Finding:
 def _is_current(data: ClusterData, finding: Finding) -> bool:
     """The first case that applies decides.
 
-    1. What is known to be over is not current.
+    1. What is known to be over is not current, nor is a cleaned-up failure whose cause has gone.
     2. What a rule has seen at the end of the files is, such as a setting or a missing replica.
-    3. A finding on failures is current if one of them is, unless its cause has gone with the clean-up.
+    3. A finding on failures is current if one of them is.
     4. A finding on other facts is current while one of them lasts, or its incident is open.  Outside any
        incident it is, unless it is about a node that has come back.
     """
     claim = finding.claim
-    if claim.over_us is not None:
-        return False
-    if is_lifted_lock(data, finding) or is_outdated_attempt(data, finding) or is_reconfigured_since(data, finding):
+    if claim.over_us is not None or _has_lost_its_cause(data, finding):
         return False
     if claim.at_end != StateAtEnd() or claim.topic is Topic.HELD_BACK:
         return True
@@ -49,3 +47,8 @@ def _is_current(data: ClusterData, finding: Finding) -> bool:
     if incidents := incidents_about(data, finding):
         return any(incident.is_open for incident in incidents)
     return all(fact.kind is not FactKind.ABSENT for fact in facts)
+
+
+def _has_lost_its_cause(data: ClusterData, finding: Finding) -> bool:
+    """Say whether the failures of `finding` were cleaned up, and the files show that they would not recur as they were."""
+    return is_lifted_lock(data, finding) or is_outdated_attempt(data, finding) or is_reconfigured_since(data, finding)
