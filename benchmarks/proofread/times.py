@@ -6,10 +6,10 @@ from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.common.time_spans import SpanUs, subtract_spans
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import words_in
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.history.coverage.spans import SpanUs, subtract_spans
 from ha_report.incidents.client_services import service_of, services_of
 from ha_report.wording.times import for_how_long
 from reports.content.report_data import Bar, Report

@@ -6,9 +6,9 @@ An "all-clear" is the line "Nothing is down".
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Question
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.history.client_path.model import Question
 from ha_report.incidents.check_records import AddressChecks, address_checks
 from ha_report.wording.path_clauses import port_clause
 from reports.summary.answer_data import StateLine

@@ -20,10 +20,10 @@ from ha_report.answer.trouble_lines import outage_lines
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.service_state import Outage, ServiceState
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.client_services import service_name
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.survived_troubles import have_run_since

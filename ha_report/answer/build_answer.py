@@ -21,9 +21,9 @@ from ha_report.answer.remaining_risks import remaining_risk_lines, spare_node_li
 from ha_report.answer.state_lines import state_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.copies.data_warnings import DataWarning
 from ha_report.copies.replicated import replicated_resources
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount

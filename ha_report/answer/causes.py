@@ -25,9 +25,9 @@ from ha_report.answer.present_obstacle import (
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, order_of
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident

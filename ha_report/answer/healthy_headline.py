@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import LIVE_CIB, ClusterData
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.core import EMPTY_FILE, NO_CONTENT, OUTSIDE_WINDOW, InputFile
 from ha_report.cluster.model.file_formats import is_log_format
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.cluster.nodes.drbd_status import devices_in_sync
 from ha_report.cluster.requested_window import misses_files
 from ha_report.common.phrases import listed
@@ -15,7 +16,6 @@ from ha_report.common.times import local
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.all_incidents import incidents_of

@@ -13,13 +13,13 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.service_state import ServiceState
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_failures import migration_threshold
 from ha_report.facts.specifics import Operation
-from ha_report.history.model import BanCause
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.fault import cause_key
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.holds.model import Hold, HoldKind

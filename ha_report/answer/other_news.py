@@ -16,13 +16,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.cluster.time_tolerances import JUST_NOW
 from ha_report.common.phrases import abbreviated_list, format_time
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, ids_of
-from ha_report.history.service_state_model import ServiceState
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_name

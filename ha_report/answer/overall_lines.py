@@ -9,10 +9,10 @@ from ha_report.answer.address_checks import address_lines
 from ha_report.answer.service_checks import all_clear_basis, unasked_lines, unmanaged_service_names
 from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.end_record import StatusGap, end_record
 from ha_report.incidents.present_state import present_state

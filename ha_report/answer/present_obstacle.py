@@ -11,11 +11,11 @@ from ha_report.answer.headline import finding_on_fault
 from ha_report.answer.subject import Choice
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.model import Fact, order_of
 from ha_report.facts.specifics import FailureMode, Operation
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.fault import cause_key, explanatory_findings, root_of
 from ha_report.incidents.account.in_the_way import stands_in_the_way
 from ha_report.incidents.failure_records import explained_records

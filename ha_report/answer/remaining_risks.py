@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.cluster.service_names import has_hana
 from ha_report.common.translation import Phrase
@@ -21,7 +22,6 @@ from ha_report.copies.drbd_health import diskless_nodes
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.copies.takeover import competes_after_loss
 from ha_report.facts.model import FactKind
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.client_services import service_name
 from ha_report.incidents.end_record import end_record
 from ha_report.incidents.model import Incident

@@ -9,12 +9,12 @@ from collections.abc import Iterable, Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import unnoticed_faults
 from ha_report.evidence.unnoticed.model import PAUSES
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind, ids_of
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.check_records import database_checks
 from ha_report.incidents.client_services import service_name
 from reports.summary.answer_data import StateLine

@@ -13,11 +13,11 @@ from ha_report.answer.service_checks import ailing_lines
 from ha_report.answer.trouble_lines import degraded_lines, node_lines, outage_lines, starting_lines
 from ha_report.answer.unread_failures import unread_failure_lines
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.cluster.time_order import known_times
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND, TimeWord, instant, microseconds
 from ha_report.common.translation import Phrase
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.of_transcripts import session_links
 from ha_report.incidents.end_record import end_record
 from ha_report.incidents.lasting_troubles import outage_facts

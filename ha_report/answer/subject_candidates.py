@@ -10,14 +10,14 @@ from ha_report.answer.subject import Question, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.cluster.model.service_state import ServiceState
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import PERIODIC_REPORT, QUICK_RECOVERY, RECENT_PAST
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failures_by_fact
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.failure_records import failure_record
 from ha_report.incidents.model import Incident

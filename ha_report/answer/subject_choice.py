@@ -15,10 +15,10 @@ from ha_report.answer.remaining_risks import resources_without_replica
 from ha_report.answer.subject import Choice, Question, Subject
 from ha_report.answer.subject_candidates import Candidates, is_recovered_fence_device, time_order, was_disruptive
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData
+from ha_report.cluster.model.service_state import ServiceState
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import HoldCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.account.fault import is_harmless_hold
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident

@@ -10,13 +10,13 @@ back.
 from collections.abc import Collection, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, RECENT_PAST
+from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of

@@ -5,14 +5,13 @@ from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.service_state import NodeOutage, Outage, ServiceState
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.phrases import duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_node, facts_of_services
 from ha_report.facts.model import Fact, FactKind, ids_of
-from ha_report.history.model import NodeOutage
-from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.incidents.lasting_troubles import LastingTrouble, nodes_in_trouble, services_in_trouble
 from ha_report.incidents.present_state import present_state
 from ha_report.wording.times import common_since_phrase, since_phrase, time_formatter

@@ -9,12 +9,12 @@ from ha_report.cluster.model.core import TIMED_OUT, FailedOperation, base_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, TROUBLE_ONSET
 from ha_report.commands.status_old_failures import failure_time_us, is_banning
 from ha_report.commands.status_scope import SCOPE_MARGIN_S, CloseLook, has_absent_node, needs_look_at_nodes
+from ha_report.common.time_spans import subtract_spans
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.history.changes.machines import node_changes
-from ha_report.history.coverage.spans import subtract_spans
 from ha_report.incidents.present_state import present_state
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding

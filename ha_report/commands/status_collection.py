@@ -23,10 +23,10 @@ from ha_report.commands.collect_progress import passing_progress
 from ha_report.commands.load_ahead import load_diagnosis
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_scope import CloseLook, Scope, Span
+from ha_report.common.time_spans import subtract_spans
 from ha_report.common.times import SECOND, instant
 from ha_report.errors import NotANode, UserError
 from ha_report.files.bundle_format import UNREACHABLE, Manifest, NotExamined, period_text
-from ha_report.history.coverage.spans import subtract_spans
 
 MASKING_WARNINGS = "masking-warnings.txt"  # beside the bundle; they matter only if it is kept
 

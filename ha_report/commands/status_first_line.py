@@ -6,11 +6,11 @@ from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.overall_lines import IN_DOUBT, UNKNOWN_STATE, nodes_text, nothing_down_text
 from ha_report.answer.service_checks import ailing_lines, unmanaged_service_names
 from ha_report.answer.trouble_lines import LABELS, absent_nodes_by_label
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.history.recent_failures import services_in_doubt
-from ha_report.history.service_state_model import ServiceState
 from ha_report.incidents.outage_names import named_outages
 from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.common.times import instant, local_zone, microseconds
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cleanup
 from ha_report.facts.model import FactKind
-from ha_report.history.model import BanCause
 from ha_report.incidents.present_state import present_state
 from ha_report.masking.mask import Mask
 from ha_report.plan.outcomes import with_outcomes

@@ -7,10 +7,10 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.common.time_spans import subtract_spans
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.sources import has_server
-from ha_report.history.coverage.spans import subtract_spans
 from ha_report.history.nodes.database_samples import database_instances
 from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.incidents.present_state import present_state

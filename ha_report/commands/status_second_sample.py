@@ -9,6 +9,7 @@ from pathlib import Path
 from collectors import live_status
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.client_path import Question, Verdict
 from ha_report.commands.login_options import Login
 from ha_report.commands.status_queries import LiveState, NodeFiles, live_state, output_of
 from ha_report.commands.status_samples import look_at, only_files, with_files
@@ -16,7 +17,6 @@ from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ADDRESS_LOOK_FILE, DATABASES_FILE
 from ha_report.files.destination import write_private
-from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.network import check_alone
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.nodes.address_look import unconfirmed_note

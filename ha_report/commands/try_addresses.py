@@ -8,6 +8,7 @@ from collectors.address_tries import ArpProbe, Connect, tries_item
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.client_path import Path, Question, Verdict
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.login_options import Login
@@ -17,7 +18,6 @@ from ha_report.commands.status_second_sample import has_stayed_settled, is_chang
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import ADDRESS_TRIES_FILE
 from ha_report.files.destination import temporary_folder
-from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.ties import tie_of
 

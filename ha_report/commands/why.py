@@ -23,11 +23,11 @@ from ha_report.commands.progress import progress_bar
 from ha_report.commands.why_json import answers_as_data, as_json, moves_as_data
 from ha_report.commands.why_text import WhyText
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import last_of
 from ha_report.common.times import SECOND, guess_mark, instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
-from ha_report.history.time_bounds import last_of
 from ha_report.incidents.choice import chosen_incident, period_of
 from ha_report.incidents.claim_subjects import affected_resources
 from ha_report.incidents.model import Incident

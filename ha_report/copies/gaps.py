@@ -6,6 +6,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_COLLECTION, REPLICA_RETRIES, REPLICATION_REPORTED, ROUNDING, SETTLED
+from ha_report.common.time_bounds import last_of
 from ha_report.copies.agent_tables import HANA
 from ha_report.copies.copy_runs import has_ended_unseen, running_nodes, runs_during
 from ha_report.copies.drbd_health import diskless_nodes
@@ -14,7 +15,6 @@ from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import copy_at, copy_history, states_between
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.time_bounds import last_of
 
 
 class _Lapse(NamedTuple):

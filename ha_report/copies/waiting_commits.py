@@ -11,7 +11,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.model.core import PROMOTED
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import MONITOR_RUN, ROUNDING
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import MILLISECOND
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL
@@ -22,8 +24,6 @@ from ha_report.copies.states import copy_history
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import FactKind, order_of
 from ha_report.facts.of_runs import BoundedRun, runs_of
-from ha_report.history.model import PeriodCause
-from ha_report.history.time_bounds import Bounds
 
 
 def waiting_commits(data: ClusterData) -> Iterator[Lapse]:

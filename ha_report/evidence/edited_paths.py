@@ -7,8 +7,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND, EDITORS, FILE, Change
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later
 from ha_report.files.sudo_arguments import LEFT_OUT
-from ha_report.history.time_bounds import is_later
 
 _EDITS_IN_PLACE = lazy_compile(r"sed (?:.* )?(?:-[a-zA-Z]*i|--in-place)|tee ")
 _COPY_TOOLS = ("cp", "mv", "install")

@@ -3,8 +3,8 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import logged_about
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.facts.episodes import Episode
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import leave_message
 from ha_report.wording.recorded_absences import LaterFencing, MissedLeave, OrderlyLeave
 

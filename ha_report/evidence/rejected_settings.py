@@ -11,10 +11,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.time_order import TimeRange
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later
 from ha_report.copies.postgresql_layout import settings_files
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.run_intervals import next_start
-from ha_report.history.time_bounds import is_later
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.input_logs import end_of_logs
 from ha_report.logs.reader.message import LogMessage

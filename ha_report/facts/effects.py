@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import constraint_edges, linked_resources
 from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import TimeIndex
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import (
     CAUSE_TO_SPLIT,
     CLOCK_SKEW,
@@ -21,7 +22,6 @@ from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_fencing import request_facts, result_facts
 from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import Operation, StopCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.stop_causes import shutdown_request_us, was_decided_before
 from ha_report.history.waiting_resources import waiting_for

@@ -4,8 +4,8 @@ The log and the saved CIB of a node that has left show nothing of what the other
 """
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.time_bounds import Bounds, last_of
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.history.unlogged_operations import last_witness_left_us
 
 _KINDS_OTHER_NODES_CAN_END = (

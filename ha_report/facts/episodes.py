@@ -5,7 +5,9 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import longest_detection_us, loss_detection_us, one_fencing_us
 from ha_report.cluster.event_lookups import TimeIndex, timed_between, written_by
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP, POWER_CYCLE, ROUNDING
+from ha_report.common.time_bounds import at, within
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -14,7 +16,7 @@ from ha_report.facts.of_fencing import request_facts, result_facts
 from ha_report.facts.of_nodes import absent_facts
 from ha_report.facts.of_stalls import stall_before, stall_of_reporter
 from ha_report.facts.specifics import NodeExit, Operation
-from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences
+from ha_report.history.nodes.absences import Absence, absence_at, absences
 from ha_report.history.nodes.boots import Boot
 from ha_report.history.nodes.daemon_deaths import causing_death
 from ha_report.history.nodes.departures import Departure, departures
@@ -28,7 +30,6 @@ from ha_report.history.nodes.reboot_causes import (
 )
 from ha_report.history.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.history.operations.fenced_for_failure import blamed_failure
-from ha_report.history.time_bounds import at, within
 
 _ONSET_BY_KIND = {"shutdown": Onset.REQUEST, "left": Onset.LEFT, "cut off": Onset.CUT_OFF}
 

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterable, Sequence
 
 from ha_report.cluster.clocks.steps import joint_stopwatch
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.model import Fact, order_of
-from ha_report.history.time_bounds import Bounds
 
 
 def interruptions(

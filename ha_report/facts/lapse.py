@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
-from ha_report.history.time_bounds import Bounds
+from ha_report.common.time_bounds import Bounds
 
 
 class Lapse(NamedTuple):

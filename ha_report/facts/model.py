@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.cluster.clocks.steps import STEADY, Stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.state_causes import BanCause, Onset
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.specifics import (
     ChangeSummary,
     FailureMode,
@@ -21,9 +23,6 @@ from ha_report.facts.specifics import (
     StopCause,
     how_and_detail,
 )
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import Bounds
 
 _INTENDED = (StopCause.DISABLED, StopCause.REMOVED, HoldCause.DISABLED, HoldCause.REMOVED)
 

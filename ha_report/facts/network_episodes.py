@@ -9,6 +9,7 @@ from ha_report.cluster.configured_tolerances import attribute_reaction_us, longe
 from ha_report.cluster.event_lookups import START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.membership_changes import name_if_known, node_names
 from ha_report.cluster.time_order import follows_within, is_after
 from ha_report.cluster.time_tolerances import CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_BOOT, ONE_MOMENT, ROUNDING
@@ -19,7 +20,7 @@ from ha_report.facts.episodes import episodes, episodes_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.specifics import BrokenLink
-from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.partitions import Partition
 from ha_report.logs.lines.timestamps import stamp_of
 from ha_report.logs.reader.pasted_text import pasted_text

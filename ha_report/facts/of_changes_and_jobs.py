@@ -3,12 +3,12 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.changes import BOOT, CONFIGURATION_KINDS, TICKET, Change
 from ha_report.cluster.model.core import Source
+from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.specifics import ChangeSummary, NamedJob
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
-from ha_report.history.time_bounds import Bounds, at, within
 from ha_report.history.transcripts import change_by, typed_commands
 from ha_report.logs.reader.scheduled_jobs import ScheduledJob
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Question, Verdict
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.specifics import BrokenPath
-from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.unreachable import Cut, cuts_of, onset_of
 

@@ -7,11 +7,22 @@ from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times, label_for_node_id, node_names
 from ha_report.cluster.nodes.token_timeout import token_timeout
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import (
+    Bounds,
+    at,
+    first_bounds,
+    first_of,
+    is_later,
+    is_same_or_later,
+    last_of,
+    within,
+)
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
 from ha_report.facts.of_nodes import all_absence_facts
@@ -19,7 +30,7 @@ from ha_report.facts.specifics import BrokenLink, FoundApart, Ticket
 from ha_report.history.changes.tickets_and_dates import ticket_changes
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.model import Membership
-from ha_report.history.nodes.absences import Onset, absence_at, absences_of
+from ha_report.history.nodes.absences import absence_at, absences_of
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
 from ha_report.history.nodes.node_views import nodes_with_contact, settled_views
 from ha_report.history.nodes.partitions import Partition, partitions, quorum_regained_us
@@ -30,16 +41,6 @@ from ha_report.history.settings.from_logs import record_of_change
 from ha_report.history.settings.model import Kind, SettingKey, SettingRecord
 from ha_report.history.settings.order import logged, shown
 from ha_report.history.statuses import ClusterStatus
-from ha_report.history.time_bounds import (
-    Bounds,
-    at,
-    first_bounds,
-    first_of,
-    is_later,
-    is_same_or_later,
-    last_of,
-    within,
-)
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
 _LINK_DOWN_STATES, _LINK_UP_STATES = ("down", "dead", "faulty"), ("up", "recovered")

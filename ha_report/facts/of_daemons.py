@@ -7,6 +7,7 @@ from ha_report.cluster.event_lookups import START_OF_TIME, distinct_events, even
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, POWER_CYCLE, RETRY_PAUSE, ROUNDING
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.facts.of_fencing import result_facts
 from ha_report.facts.specifics import DaemonDeath, DaemonEnding, FencingSurvival
@@ -14,7 +15,6 @@ from ha_report.history.nodes.boots import Boot, next_boot
 from ha_report.history.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.history.nodes.fencing import Fencing, fencings_while_away
 from ha_report.history.operations.model import Failure
-from ha_report.history.time_bounds import Bounds, at
 
 _FENCING_ACTIVITY = (
     "fence-eligible",

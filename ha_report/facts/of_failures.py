@@ -9,16 +9,18 @@ from ha_report.cluster.config.lookups import failure_timeout_of, migration_thres
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, between, distinct_events, events_of
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, FailCount, OcfRc, Source, base_name
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ONE_COLLECTION, ONE_MOMENT, ROUNDING
 from ha_report.common.numerals import whole_number
+from ha_report.common.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.model import Fact, FactKind, distinct_sources, ids_of, sorted_with_ids
 from ha_report.facts.specifics import FailureMode, NodeBan, Operation, OperationFailure
 from ha_report.history.changes.earlier_settings import meta_at, resource_at, was_fencing_off
 from ha_report.history.changes.of_settings import changes_of_setting
 from ha_report.history.final_status import last_status
-from ha_report.history.model import ANY_NODE, BanCause
+from ha_report.history.model import ANY_NODE
 from ha_report.history.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.reported_failures import errors_without_resource, is_replayed_count
@@ -29,7 +31,6 @@ from ha_report.history.settings.fold import periods_in
 from ha_report.history.settings.model import Kind, Period, SettingKey, SettingRecord
 from ha_report.history.settings.order import AFTER_ALL, logged, shown
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
 _ResourceAndNode = tuple[str, str]
 INFINITY = 1_000_000

@@ -8,14 +8,16 @@ from ha_report.cluster.configured_tolerances import one_fencing_us
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, distinct_events, events_of, logged_about
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_order import follows_within, is_after, untimed_first
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
+from ha_report.common.time_bounds import Bounds, at, last_of, within
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failed_facts
 from ha_report.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.facts.specifics import DeviceAnswer, FencingError, FencingRequester
 from ha_report.history.final_status import last_status
-from ha_report.history.nodes.absences import Onset, absence_at, absences
+from ha_report.history.nodes.absences import absence_at, absences
 from ha_report.history.nodes.fencing import (
     FenceRequest,
     Fencing,
@@ -27,7 +29,6 @@ from ha_report.history.nodes.fencing import (
     is_unfencing,
 )
 from ha_report.history.operations.fenced_for_failure import blamed_failure
-from ha_report.history.time_bounds import Bounds, at, last_of, within
 
 
 @per_cluster

@@ -7,20 +7,21 @@ from ha_report.cluster.config.constraint_graph import is_for_promoted_role
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import ONE_MOMENT
+from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.facts.of_outages import outages
 from ha_report.facts.specifics import HoldCause, NodeBan
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_status import last_status
-from ha_report.history.model import BanCause, Span
+from ha_report.history.model import Span
 from ha_report.history.nodes.outside_views import is_outside_view
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import fold_of
 from ha_report.history.settings.model import Kind
-from ha_report.history.time_bounds import Bounds, at, within
 
 
 def bans(data: ClusterData) -> list[Fact]:

@@ -5,7 +5,15 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import PROMOTED, base_name
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.time_bounds import (
+    UNKNOWN_TIME,
+    Bounds,
+    first_of,
+    last_of,
+    within,
+)
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import last_state_us, run_end_us, with_cause
 from ha_report.facts.of_runs import BoundedRun, runs_of
@@ -13,16 +21,8 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
-from ha_report.history.model import PeriodCause
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import (
-    UNKNOWN_TIME,
-    Bounds,
-    first_of,
-    last_of,
-    within,
-)
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.history.unseen_primaries import may_have_unseen_primary
 

@@ -6,13 +6,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import PeriodCause
+from ha_report.common.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.common.times import SECOND
 from ha_report.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.facts.of_outages import outages, run_end_us
 from ha_report.facts.of_runs import BoundedRun, killed_starts, runs_of
 from ha_report.facts.specifics import Relocation, StopCause
-from ha_report.history.model import PeriodCause
-from ha_report.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.history.unobserved_runs import may_have_run_until
 
 

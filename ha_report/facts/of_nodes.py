@@ -7,9 +7,11 @@ from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, any_between, between, events_of, logged_about
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.membership_changes import MEMBER_STATES, node_names
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, NEW_MEMBERSHIP, ROUNDING
+from ha_report.common.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 from ha_report.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.facts.of_failures import failures_with_on_fail
 from ha_report.facts.specifics import BootedKernel, MachineShutdown, ModeCause, NodeExit
@@ -17,7 +19,7 @@ from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.last_state import has_node_list
 from ha_report.history.model import Membership, Span
-from ha_report.history.nodes.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
+from ha_report.history.nodes.absences import Absence, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.history.nodes.away_periods import is_shown_online
 from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.nodes.node_views import last_views
@@ -26,7 +28,6 @@ from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import cluster_maintenance, fold_of, periods_of
 from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 _MEMBERSHIP_KINDS = ("membership", "node-state", "online-status", "dc-set", "action-confirmed")

@@ -8,7 +8,18 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, ROUNDING
+from ha_report.common.time_bounds import (
+    UNKNOWN_TIME,
+    Bounds,
+    at,
+    first_of,
+    is_later,
+    is_same_or_later,
+    last_of,
+    within,
+)
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.of_cluster import quorum_loss_facts
 from ha_report.facts.of_failures import failed_facts, last_failure
@@ -23,20 +34,10 @@ from ha_report.history.disabled_periods import DISABLED, REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.model import PeriodCause, begin_order
+from ha_report.history.model import begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_gaps import DOWN, UNSURE, RunGap, gaps_of, meant_to_run_until
 from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.time_bounds import (
-    UNKNOWN_TIME,
-    Bounds,
-    at,
-    first_of,
-    is_later,
-    is_same_or_later,
-    last_of,
-    within,
-)
 from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unanswered_starts import unanswered_start_us
 from ha_report.history.unlogged_operations import (

@@ -9,12 +9,12 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds, at, is_later
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.specifics import PingLoss
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.ping_attributes import nodes_without_ping, ping_attributes
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later
 
 
 def ping_losses(data: ClusterData) -> list[Fact]:

@@ -17,7 +17,9 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import CANCELLED, Event, OcfRc, Source
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.facts.specifics import Run
@@ -27,7 +29,6 @@ from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import (
     INACTIVE_STATES,
     RUNNING_STATES,
-    PeriodCause,
     ResourcePeriod,
     State,
     TimedResourcePeriod,
@@ -42,7 +43,6 @@ from ha_report.history.operations.old_records import is_dated_by_repeat
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import cluster_maintenance
 from ha_report.history.statuses import recorded_operation_time
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.history.unanswered_starts import REQUEST_KINDS
 from ha_report.history.unanswered_stops import unanswered_stop_us
 from ha_report.history.unobserved_runs import unobserved_times

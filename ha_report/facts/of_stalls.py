@@ -20,6 +20,7 @@ from ha_report.cluster.time_tolerances import (
     PERIODIC_REPORT,
     USUAL_TIMEOUT,
 )
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import MILLISECOND
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
 from ha_report.facts.specifics import Stall, StallSign
@@ -28,7 +29,6 @@ from ha_report.history.nodes.partitions import Partition
 from ha_report.history.nodes.signs_of_life import pause_ms
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
-from ha_report.history.time_bounds import Bounds, at
 
 HANG_EVENT_KINDS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
 _SHORTEST_PAUSE_MS = 1000  # the cluster does not notice shorter pauses

@@ -7,6 +7,7 @@ from ha_report.cluster.config.lookups import is_user_service, multi_node_resourc
 from ha_report.cluster.model.core import ResourceState, Snapshot, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import StopCause
 from ha_report.history.final_status import last_status
@@ -15,7 +16,6 @@ from ha_report.history.settings.folds import was_on
 from ha_report.history.settings.model import Kind, Position, SettingKey
 from ha_report.history.settings.order import position_in_session
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.history.transcripts import transcripts_of, was_shut_down
 
 

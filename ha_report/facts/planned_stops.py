@@ -1,9 +1,9 @@
 """Finds the planned stop from which a resource did not come back when it was told to start."""
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds
 
 
 def planned_stop_before(data: ClusterData, outage: Fact) -> Fact | None:

@@ -6,13 +6,14 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import events_about
+from ha_report.cluster.model.state_causes import PeriodCause
+from ha_report.common.time_bounds import UNKNOWN_TIME
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_runs import BoundedRun, end_bounds, runs_of
 from ha_report.facts.specifics import Run
 from ha_report.history.earlier_runs import ends_earlier_run
-from ha_report.history.model import PeriodCause, ResourcePeriod, State, begin_order
+from ha_report.history.model import ResourcePeriod, State, begin_order
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import UNKNOWN_TIME
 from ha_report.history.transitions import finds_promoted, origin_of
 
 

@@ -5,14 +5,14 @@ In a long gap of the logs, the cluster may have recovered and failed again.
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.time_bounds import Bounds
+from ha_report.common.time_spans import SpanUs
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.history.time_bounds import Bounds
 from ha_report.history.unlogged_operations import long_gaps, nodes_with_blind_spans
 from ha_report.history.unobserved_runs import long_gaps_of
 

@@ -4,9 +4,8 @@ from collections.abc import Callable
 from enum import Enum
 from typing import Any, NamedTuple
 
-from ha_report.history.client_path.model import Question
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
+from ha_report.cluster.model.client_path import Question
+from ha_report.cluster.model.state_causes import BanCause, Onset
 
 
 class _Choice(Enum):

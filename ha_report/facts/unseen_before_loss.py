@@ -4,15 +4,16 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about
+from ha_report.cluster.model.state_causes import Onset, PeriodCause
 from ha_report.cluster.time_tolerances import LOSS_REPORTED, ROUND_TRIP, SETTLED
+from ha_report.common.time_bounds import at, first_of, is_later
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import PeriodCause, ResourcePeriod, State
-from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.model import ResourcePeriod, State
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import at, first_of, is_later
 from ha_report.history.transitions import origin_of
 from ha_report.history.unlogged_operations import long_gaps
 

@@ -2,7 +2,6 @@
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import constraints, name_and_parent_names
@@ -16,34 +15,19 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import FALSE
+from ha_report.cluster.model.service_state import Degraded, Flapping
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.history.final_resources import final_resources
 from ha_report.history.last_state import is_node_up
-from ha_report.history.model import RUNNING_STATES, PeriodCause
+from ha_report.history.model import RUNNING_STATES
 from ha_report.history.operations.repeats import same_cause_since
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_later
 
 _MIN_FAILURES = 3  # in a row, to count as flapping
 _QUIET_INTERVALS = 3  # flapping has ended after this many average intervals without a failure
-
-
-class Degraded(NamedTuple):
-    """A clone that has fewer running instances than intended."""
-
-    name: str
-    running: int
-    wanted: int
-
-
-class Flapping(NamedTuple):
-    """A resource that fails in the same way soon after each start, up to the end of the files."""
-
-    name: str
-    failures: int
-    every_us: int  # on average
-    since_us: int
 
 
 def degraded_clones(data: ClusterData) -> tuple[Degraded, ...]:

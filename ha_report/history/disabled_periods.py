@@ -10,10 +10,10 @@ from ha_report.cluster.config.lookups import multi_node_resources, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, distinct_events, events_of, timed_events_of
 from ha_report.cluster.model.core import Revision, Source
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, ROUNDING, STATUS_AGE
+from ha_report.common.time_bounds import last_of
 from ha_report.history.model import RUNNING_STATES, Observation, Span, State
 from ha_report.history.settings.spans import disabled_spans
 from ha_report.history.statuses import ClusterStatus, shown_resources, statuses
-from ha_report.history.time_bounds import last_of
 
 DISABLED, REMOVED = "disabled", "removed"
 _ORPHAN_REASONS = ("it is orphaned", "it is removed")  # for which the scheduler clears a deleted resource's failures

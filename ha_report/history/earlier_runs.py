@@ -12,6 +12,7 @@ from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.history.coverage.sources import coverage_of
@@ -19,7 +20,6 @@ from ha_report.history.model import (
     Membership,
     NodePeriod,
     Observation,
-    PeriodCause,
     ResourcePeriod,
     State,
     begin_order,

@@ -14,6 +14,8 @@ from ha_report.cluster.config.lookups import agent_of, is_user_service, multi_no
 from ha_report.cluster.config.promotion_support import cannot_be_promoted
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, Source, base_name
+from ha_report.cluster.model.state_causes import PeriodCause
+from ha_report.common.time_bounds import last_of
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.last_state import (
     cluster_nodes,
@@ -26,7 +28,6 @@ from ha_report.history.model import (
     INACTIVE_STATES,
     POSSIBLY_ACTIVE_STATES,
     RUNNING_STATES,
-    PeriodCause,
     ResourcePeriod,
     State,
 )
@@ -35,7 +36,6 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start
 from ha_report.history.settings.open_requests import may_have_started
-from ha_report.history.time_bounds import last_of
 from ha_report.history.unlogged_operations import is_away_at_end, is_witnessed_since, lone_starter_missing
 
 

@@ -8,29 +8,21 @@ from ha_report.cluster.config.lookups import configurations, corosync_node_list
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import NodeState, ResourceState, base_name
+from ha_report.cluster.model.service_state import Members, NodeOutage
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.common.time_bounds import is_later
 from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.last_state import cluster_nodes, current_away_periods, is_node_up
-from ha_report.history.model import (
-    ANY_NODE,
-    AWAY_STATES,
-    RUNNING_STATES,
-    Members,
-    Membership,
-    NodeOutage,
-    PeriodCause,
-    ResourcePeriod,
-    State,
-)
+from ha_report.history.model import ANY_NODE, AWAY_STATES, RUNNING_STATES, Membership, ResourcePeriod, State
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.node_views import View, separate_memberships, settled_views, unjoined_nodes
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum, partitions
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import is_later
 from ha_report.history.unlogged_operations import lone_starter_missing, may_be_on_other_side
 
 _PING = "ping"  # a host outside the cluster that Heartbeat watches

@@ -8,13 +8,13 @@ from ha_report.cluster.event_lookups import START_OF_TIME, cluster_events, event
 from ha_report.cluster.model.changes import ADDED
 from ha_report.cluster.model.core import FALSE, Event, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import LONG_TRANSITION, SHUTDOWN_DELAY
+from ha_report.common.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.common.times import microseconds
 from ha_report.history.changes.of_settings import changes_of_setting, configuration_changes
 from ha_report.history.final_resources import final_resources
 from ha_report.history.model import Membership
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals
-from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.results.finding import Finding
 
 

@@ -9,6 +9,7 @@ from typing import NamedTuple, TypeGuard
 
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import PeriodCause
 
 ANY_NODE = ""  # stands for the nodes of a status that names none
 
@@ -27,25 +28,6 @@ class State(Enum):
 RUNNING_STATES = (State.RUNNING, State.PROMOTED)
 POSSIBLY_ACTIVE_STATES = (*RUNNING_STATES, State.POSSIBLY_RUNNING)
 INACTIVE_STATES = (State.STOPPED, State.NOT_CONFIGURED)
-
-
-class PeriodCause(Enum):
-    """Why a period began."""
-
-    FAILURE = "failure"
-    LOST_NODE = "lost node"
-    REQUEST = "request"  # target-role, standby, a ban, a shutdown, or a deletion
-    DEPENDENCY = "dependency"
-    PLACEMENT = "placement"
-
-
-class BanCause(Enum):
-    """Why a resource is not allowed on a node."""
-
-    FAILURES = "failures"  # they reached the migration-threshold
-    HARD_ERROR = "hard error"
-    FATAL_ERROR = "fatal error"  # it bans the resource from all nodes
-    CONSTRAINT = "constraint"
 
 
 class Observation(NamedTuple):
@@ -126,38 +108,6 @@ class NodePeriod(NamedTuple):
     end_us: int | None  # None: it lasts at the end of the files
     is_exact: bool  # False: it began at some time before `begin_us`
     source: Source | None
-
-
-class NodeOutage(NamedTuple):
-    """A node that is not an active member at the end of the files."""
-
-    name: str
-    is_confirmed_down: bool  # False: it may still run
-    since_us: int | None
-    is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
-    is_unseen: bool = False  # only nodes that are cut off or started alone miss it, so it may be with the others
-
-    @property
-    def is_lost(self) -> bool:
-        """Whether a status or a log shows that the other nodes lost this node, which may still be running."""
-        return not (self.is_confirmed_down or self.is_merely_offline or self.is_unseen)
-
-
-class Members(NamedTuple):
-    """The nodes of the cluster at the end of the files."""
-
-    total: int
-    online: int  # known to be up
-    down: tuple[NodeOutage, ...] = ()
-    standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
-    sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
-    is_total_known: bool = True  # False: there may be more nodes than the logs name
-    starting: tuple[str, ...] = ()  # nodes whose cluster has just started, and has not joined the others
-
-    @property
-    def is_split(self) -> bool:
-        """Whether parts of the cluster are up, but do not see each other."""
-        return bool(self.sides)
 
 
 def begin_order(period: ResourcePeriod | NodePeriod) -> int:

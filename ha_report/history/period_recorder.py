@@ -14,7 +14,9 @@ from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.configured_tolerances import loss_detection_us
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ONE_COLLECTION, ONE_MOMENT, ROUNDING, STATUS_AGE
+from ha_report.common.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.earlier_runs import LostResource, is_failed_monitor
 from ha_report.history.model import (
@@ -25,7 +27,6 @@ from ha_report.history.model import (
     Membership,
     NodePeriod,
     Observation,
-    PeriodCause,
     ResourcePeriod,
     Span,
     State,
@@ -41,7 +42,6 @@ from ha_report.history.statuses import (
     with_recorded_begin,
 )
 from ha_report.history.stop_causes import StopCauses
-from ha_report.history.time_bounds import is_later, is_same_or_later, last_of
 from ha_report.history.unwatched_periods import left_resources_running
 
 # What a new state of a node means for the resources that ran on it.

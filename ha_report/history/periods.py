@@ -15,6 +15,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, has_time
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_order import known_times, with_times
 from ha_report.cluster.time_tolerances import CLOCK_SKEW
+from ha_report.common.time_bounds import is_later
 from ha_report.history.coverage.sources import Coverage, coverage_of
 from ha_report.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.history.earlier_runs import LostResource, fenced_while_cut_off_us, lost_resources, undisturbed_runs
@@ -30,7 +31,6 @@ from ha_report.history.scheduler_sightings import runs_seen_by_scheduler
 from ha_report.history.settings.spans import node_mode_spans
 from ha_report.history.statuses import recorded_on_lost_nodes, recorded_operation_time, statuses
 from ha_report.history.stop_causes import StopCauses
-from ha_report.history.time_bounds import is_later
 
 # The order in which evidence with the same time is applied.
 _REMOVAL_ENDS, _OBSERVATION, _NODE_CHANGE, _REMOVAL_BEGINS, _STATUS = range(5)

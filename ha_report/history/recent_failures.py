@@ -1,29 +1,20 @@
 """Finds failures that are too recent for the last status to show the outcome."""
 
-from typing import NamedTuple
-
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
 from ha_report.cluster.model.core import FailedOperation, OcfRc
+from ha_report.cluster.model.service_state import InDoubt
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, QUICK_RECOVERY, ROUNDING
 from ha_report.common.command_effects import Effect
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status
 from ha_report.history.operations.monitor_durations import monitor_delay_us, monitor_interval_us
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import is_later
 from ha_report.history.typed_interference import typed_interference
-
-
-class InDoubt(NamedTuple):
-    """A service whose last failure is at most one check old."""
-
-    name: str
-    node: str  # where it failed
-    failed_us: int
 
 
 def services_in_doubt(data: ClusterData, now_us: int | None) -> tuple[InDoubt, ...]:

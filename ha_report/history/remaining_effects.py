@@ -19,9 +19,11 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import Event, OcfRc
 from ha_report.cluster.model.node_system import UnitFile
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.nodes.node_lookups import unit_of
 from ha_report.cluster.time_order import is_after
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_BOOT, PROPAGATION_DELAY
+from ha_report.common.time_bounds import first_of, is_later, last_of
 from ha_report.common.times import microseconds
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS
@@ -30,7 +32,7 @@ from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.final_resources import final_resources
 from ha_report.history.final_status import last_status, members_of
 from ha_report.history.last_state import current_away_periods, has_stopped_cluster, is_node_up
-from ha_report.history.model import Membership, NodePeriod, PeriodCause
+from ha_report.history.model import Membership, NodePeriod
 from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
@@ -42,7 +44,6 @@ from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import next_start, run_intervals_of
 from ha_report.history.settings.failures import failure_fold, records_of_failure, restart_records
 from ha_report.history.settings.model import Period, key_of_failure
-from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.history.transcripts import transcripts_of
 
 _DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)

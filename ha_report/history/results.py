@@ -26,16 +26,17 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.model.return_codes import NO_RESULT_YET
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUND_TRIP, ROUNDING
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
 from ha_report.history.coverage.sources import CONTROLLER_EVENTS, Coverage
 from ha_report.history.log_times import corrected_time
-from ha_report.history.model import Observation, PeriodCause, State
+from ha_report.history.model import Observation, State
 from ha_report.history.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.history.operations.haresources_results import script_observations
 from ha_report.history.operations.old_records import is_only_remembered, may_be_recovered
 from ha_report.history.operations.reported_failures import raises_fail_count
-from ha_report.history.time_bounds import is_later
 from ha_report.history.unanswered_stops import stops_seen_by_systemd
 
 STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {

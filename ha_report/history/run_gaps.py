@@ -11,19 +11,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_about
 from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import ONE_TRANSITION, QUICK_COMMAND
+from ha_report.common.time_bounds import last_of
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.earlier_runs import ends_earlier_run, is_logged
 from ha_report.history.final_resources import final_resources
-from ha_report.history.model import (
-    PeriodCause,
-    ResourcePeriod,
-    Span,
-    State,
-    TimedResourcePeriod,
-    has_begin,
-    has_exact_begin,
-)
+from ha_report.history.model import ResourcePeriod, Span, State, TimedResourcePeriod, has_begin, has_exact_begin
 from ha_report.history.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.old_records import repeating_lines
@@ -31,7 +25,6 @@ from ha_report.history.periods import history_of
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import last_of
 from ha_report.history.unobserved_runs import is_observed
 
 DOWN, UNSURE = "down", "unsure"

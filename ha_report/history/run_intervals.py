@@ -14,12 +14,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.time_bounds import is_later, last_of
 from ha_report.common.times import utc
 from ha_report.history.model import (
     ANY_NODE,
     RUNNING_STATES,
-    PeriodCause,
     ResourcePeriod,
     State,
     TimedResourcePeriod,
@@ -30,7 +31,6 @@ from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.ended_units import has_exited_in_start
 from ha_report.history.nodes.partitions import Partition
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_later, last_of
 from ha_report.history.unanswered_stops import unanswered_stop_us
 
 

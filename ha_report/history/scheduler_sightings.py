@@ -14,9 +14,10 @@ from ha_report.cluster.config.scheduler_listing import listing_after, started_no
 from ha_report.cluster.event_lookups import START_OF_TIME, events_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_order import known_times, with_times
 from ha_report.history.earlier_runs import SCHEDULERS
-from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
+from ha_report.history.model import RUNNING_STATES, Observation, State
 
 _MAX_RESOURCES = 20  # the log is read again for each
 

@@ -23,6 +23,7 @@ from ha_report.cluster.model.core import (
     Source,
     base_name,
 )
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import (
@@ -33,13 +34,13 @@ from ha_report.cluster.time_tolerances import (
     SCHEDULER_RUN,
     ZONE_STEP,
 )
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds, is_later, is_same_or_later, last_of
 from ha_report.common.times import MILLISECOND, SECOND
 from ha_report.history.changes.earlier_settings import was_fencing_off
-from ha_report.history.model import ANY_NODE, Observation, PeriodCause, State
+from ha_report.history.model import ANY_NODE, Observation, State
 from ha_report.history.nodes.node_views import View, last_views
 from ha_report.history.nodes.own_views import has_not_joined, without_lone_inputs
 from ha_report.history.results import STATE_AFTER_SUCCESS
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, is_later, is_same_or_later, last_of
 from ha_report.history.transcripts import earlier_snapshots
 
 _FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")

@@ -14,11 +14,12 @@ from ha_report.cluster.event_lookups import (
     timed_between,
 )
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONG_TRANSITION, ONE_MOMENT, ROUNDING
+from ha_report.common.time_bounds import last_of
 from ha_report.history.changes.last_edits import edits_in_statuses
-from ha_report.history.model import PeriodCause, Span
-from ha_report.history.time_bounds import last_of
+from ha_report.history.model import Span
 from ha_report.history.transitions import STOPPING_ACTIONS, decision_to_stop
 
 _SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")

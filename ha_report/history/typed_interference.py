@@ -11,9 +11,9 @@ from ha_report.cluster.service_names import matches_program_name, names_in_comma
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.command_effects import Effect
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
 from ha_report.history.changes.earlier_settings import parameters_at
-from ha_report.history.time_bounds import is_later
 from ha_report.history.transcripts import commands_before_failures
 
 _KILL_BY_NUMBER = lazy_compile(r"(?:\S*/)?kill (?:-\w+ (?:[A-Z]+ )?)?\d[\d ]*")

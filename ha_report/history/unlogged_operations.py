@@ -23,14 +23,16 @@ from ha_report.cluster.event_lookups import (
     written_by,
 )
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_tolerances import (
     ROUND_TRIP,
     SETTLED,
 )
+from ha_report.common.time_bounds import is_same_or_later, last_of
+from ha_report.common.time_spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.coverage.lone_views import alone_until_us, lone_spans
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.last_state import (
     cluster_nodes,
     current_away_periods,
@@ -42,11 +44,10 @@ from ha_report.history.model import (
     ANY_NODE,
     Membership,
 )
-from ha_report.history.nodes.absences import Absence, Onset, absences_of, is_view_of_minority
+from ha_report.history.nodes.absences import Absence, absences_of, is_view_of_minority
 from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import is_same_or_later, last_of
 
 _DC_ONLY_KINDS = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
 # In these states of the controller its node is the DC, or none is.

@@ -30,7 +30,8 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
     SETTLED,
 )
-from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
+from ha_report.common.time_bounds import last_of
+from ha_report.common.time_spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.earlier_runs import ends_earlier_run
 from ha_report.history.last_state import cluster_nodes
 from ha_report.history.model import (
@@ -45,7 +46,6 @@ from ha_report.history.model import (
 from ha_report.history.nodes.absences import absence_at
 from ha_report.history.periods import history_of
 from ha_report.history.statuses import ClusterStatus, recorded_operation_time, statuses
-from ha_report.history.time_bounds import last_of
 from ha_report.history.unlogged_operations import (
     absence_spans,
     blind_spans,

@@ -6,7 +6,7 @@ The history is built from this, so nothing here may ask for the last state.
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
-from ha_report.history.coverage.spans import merge_spans
+from ha_report.common.time_spans import merge_spans
 from ha_report.history.model import NodePeriod
 from ha_report.history.settings.folds import cluster_maintenance, fold_of, periods_of, was_in_maintenance
 from ha_report.history.settings.model import Kind, Origin, SettingKey

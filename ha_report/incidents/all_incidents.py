@@ -14,6 +14,7 @@ from ha_report.cluster.time_tolerances import (
     ONE_TRANSITION,
     QUICK_RECOVERY,
 )
+from ha_report.common.time_bounds import Bounds, first_of, last_of, within
 from ha_report.facts.all_facts import fact_with_id, facts_following
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -22,7 +23,6 @@ from ha_report.facts.specifics import StopCause
 from ha_report.facts.unwatched_stops import was_left_stopped
 from ha_report.history.operations.found_running import was_active_twice
 from ha_report.history.operations.model import Failure
-from ha_report.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.history.transitions import decision_to_stop
 from ha_report.incidents.before_the_logs import is_outside_logs
 from ha_report.incidents.course_model import PhaseKind

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import LONGEST_BOOT, ROUNDING
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.history.coverage.collected_period import collected_since_us, cut_off_at_us
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.model import of_kind
 from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.history.client_path.model import Check, Path, Question, Verdict
+from ha_report.cluster.model.client_path import Check, Path, Question, Verdict
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.sockets import listening_for
 from ha_report.history.client_path.ties import tie_of

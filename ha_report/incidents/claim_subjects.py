@@ -4,13 +4,12 @@ from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.state_causes import Onset, PeriodCause
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import with_effects
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.last_state import cluster_nodes
-from ha_report.history.model import PeriodCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure

@@ -13,12 +13,12 @@ from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, TICKET
 from ha_report.cluster.service_names import has_sap
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.copies.replicated import replicated_resources
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.action_targets import can_have_repaired
 from ha_report.incidents.course_model import PhaseKind, RecoveryCourse
 from ha_report.incidents.fence_races import (

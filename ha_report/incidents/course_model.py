@@ -3,7 +3,7 @@
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.history.time_bounds import Bounds
+from ha_report.common.time_bounds import Bounds
 from ha_report.wording.statements import Statement
 
 

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources, properties_of
 from ha_report.cluster.time_tolerances import LOG_LAG, QUICK_COMMAND
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.history.pending_operations import MIGRATIONS, PendingOperation
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.client_services import service_of
 from ha_report.placement.after_timeout import AfterTimeout, after_timeout
 from ha_report.placement.cib.operations import OnFail

@@ -9,15 +9,15 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import (
     CLOCK_SKEW,
 )
+from ha_report.common.time_bounds import within
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import is_unspecified_edit
 from ha_report.facts.specifics import Operation, StopCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import within
 from ha_report.incidents.planned_work import (
     request_before,
     return_before,

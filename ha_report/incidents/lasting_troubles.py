@@ -4,11 +4,11 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.model.service_state import Outage
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import facts_of_services
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.planned_stops import planned_stop_before
-from ha_report.history.service_state_model import Outage
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.outage_names import named_outages
 from ha_report.incidents.outage_onset import since_of, with_forerunners

@@ -10,11 +10,11 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
+from ha_report.common.time_bounds import Bounds, first_of
+from ha_report.common.time_spans import merge_spans
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.spans import merge_spans
-from ha_report.history.time_bounds import Bounds, first_of
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.segments.model import Segment
 

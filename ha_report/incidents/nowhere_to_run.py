@@ -11,6 +11,7 @@ from ha_report.cluster.config.constraint_graph import MANUAL_BAN_PREFIXES, name_
 from ha_report.cluster.config.lookups import known_nodes, properties_of
 from ha_report.cluster.event_lookups import between, events_of
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during
@@ -18,7 +19,6 @@ from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.changes.earlier_settings import was_quorum_ignored
-from ha_report.history.model import BanCause
 from ha_report.history.nodes.partitions import ignores_quorum
 from ha_report.incidents.holds.changes_behind import change_that_began
 from ha_report.incidents.model import ServiceOutage

@@ -9,10 +9,10 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.service_state import Outage
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.history.operations.folded_failures import failures_of_resource
-from ha_report.history.service_state_model import Outage
 from ha_report.incidents.client_services import is_supporting, service_around, service_name, top_of
 
 _OF_ONE_RESOURCE = ("runs twice", "not promoted")  # these troubles are named by the resource, not by the service

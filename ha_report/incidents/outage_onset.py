@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.common.time_bounds import Bounds, last_of
 from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.futile_starts import outages_before_futile_starts
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import StopCause
-from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.segments.counted_outages import since_failed_check
 
 

@@ -14,14 +14,15 @@ from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.event_lookups import TimeIndex, between, events_about, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, FENCING_PENDING, ROUNDING, SCHEDULER_RUN, SETTLED
+from ha_report.common.time_bounds import Bounds, first_of, last_of
+from ha_report.common.time_spans import merge_spans
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.coverage.spans import merge_spans
-from ha_report.history.nodes.absences import Onset, absence_at
-from ha_report.history.time_bounds import Bounds, first_of, last_of
+from ha_report.history.nodes.absences import absence_at
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us, total_length
 from ha_report.incidents.nowhere_to_run import obstacles_during, why_nowhere

@@ -5,9 +5,9 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.nodes.node_system import system_of
+from ha_report.common.time_spans import SpanUs
 from ha_report.history.changes.all_changes import changes_of
 from ha_report.history.coverage.collected_period import collected_since_us, covered_period
-from ha_report.history.coverage.spans import SpanUs
 from ha_report.history.periods import history_of
 
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too

@@ -14,6 +14,7 @@ from ha_report.cluster.config.lookups import known_nodes, resource_of
 from ha_report.cluster.event_lookups import START_OF_TIME, TimeIndex, between, events_about, events_of
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, RULE
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED, SLOW_COMMAND, STACK_START_OR_STOP
 from ha_report.facts.all_facts import facts_during, facts_of
 from ha_report.facts.effects import with_effects
@@ -22,7 +23,6 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_nodes import shows_beginning
 from ha_report.facts.specifics import HoldCause, ModeCause, StopCause
 from ha_report.facts.unwatched_stops import unwatched_lines
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.scheduler_runs import runs_at
 from ha_report.history.transitions import StopDecision, decision_to_stop
 from ha_report.incidents.action_targets import targets_of

@@ -16,7 +16,10 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.service_state import Outage, OutageKind
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.nodes.fence_devices import fence_devices
+from ha_report.common.time_bounds import first_of
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_resource, facts_of_services
 from ha_report.facts.model import Fact, FactKind
@@ -25,12 +28,9 @@ from ha_report.history.client_path.unreachable import cuts_of, with_whole_groups
 from ha_report.history.final_resources import FinalResources
 from ha_report.history.final_status import last_status
 from ha_report.history.last_state import current_away_periods
-from ha_report.history.model import PeriodCause
 from ha_report.history.run_intervals import concurrent_runs
-from ha_report.history.service_state_model import Outage, OutageKind
 from ha_report.history.settings.model import CLUSTER_MAINTENANCE
 from ha_report.history.settings.present import Settings, settings_of
-from ha_report.history.time_bounds import first_of
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.reason import Reason

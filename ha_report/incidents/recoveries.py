@@ -7,9 +7,9 @@ from operator import attrgetter
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import group_of, multi_node_resources
 from ha_report.cluster.config.whole_groups import collapse_groups
+from ha_report.cluster.model.service_state import Recovery
+from ha_report.common.time_spans import merge_spans
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.spans import merge_spans
-from ha_report.history.service_state_model import Recovery
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.resource_downtime import OutagePeriod, outage_periods
 

@@ -11,9 +11,9 @@ from itertools import filterfalse
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.model import first_of_kind, of_kind
 from ha_report.incidents.trouble_pieces import TroublePiece, troubles_in
 

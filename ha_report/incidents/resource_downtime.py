@@ -13,12 +13,12 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import base_name
+from ha_report.common.time_bounds import last_of
 from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import last_of
 from ha_report.incidents.segments.counted_outages import since_failed_check
 from ha_report.incidents.segments.model import Segment, Served
 from ha_report.incidents.segments.of_resources import STOPS, run_segments

@@ -11,11 +11,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import RETRY_PAUSE
+from ha_report.common.time_bounds import first_of, last_of, within
 from ha_report.copies.copy_runs import runs_during
 from ha_report.evidence.repeated_errors import collected_us
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import first_of, last_of, within
 
 Finder = Callable[[ClusterData], Iterable[Lapse]]
 

@@ -16,13 +16,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.time_tolerances import ONE_MOMENT, SETTLED
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.seen_spans import seen_from_us, seen_span, seen_until_us
 from ha_report.facts.specifics import Operation, StopCause
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, first_of, within
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.model import Incident, ServiceOutage, is_deletion

@@ -4,7 +4,9 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.event_lookups import failed_by_resource
 from ha_report.cluster.model.core import Snapshot, base_name
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
+from ha_report.common.time_bounds import last_of
 from ha_report.copies.drbd_health import blocked_devices, degraded_devices
 from ha_report.copies.gaps import lasting_gaps
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
@@ -15,9 +17,7 @@ from ha_report.history.hidden_resources import hidden_resources
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.periods import history_of
 from ha_report.history.recent_failures import services_in_doubt
-from ha_report.history.service_state_model import ServiceState
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import last_of
 from ha_report.history.transcripts import open_commands
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.recoveries import recoveries_of

@@ -15,8 +15,10 @@ from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.configured_tolerances import attribute_reaction_us
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, logged_by
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import RETRY_PAUSE, ROUNDING, SETTLED, STACK_START_OR_STOP, WIDEST_RANGE
+from ha_report.common.time_bounds import Bounds, first_of, last_of
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
@@ -24,11 +26,9 @@ from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.seen_spans import seen_span
 from ha_report.facts.specifics import DaemonDeath, DaemonEnding, Operation, Stall, StallSign, StopCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.operations.old_records import is_dated_by_repeat, is_old_repeat
-from ha_report.history.time_bounds import Bounds, first_of, last_of
 from ha_report.history.unlogged_operations import long_gaps
 from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.model import ServiceOutage, is_deletion

@@ -3,11 +3,11 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.model.core import TRUE
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.common.command_effects import Effect
 from ha_report.facts.model import Fact
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.of_failures import failures_by_fact
-from ha_report.history.model import BanCause
 from ha_report.history.settings.clean_ups import selects_operation
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.knowledge.actions import Action, Verb

@@ -7,9 +7,9 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.time_bounds import Bounds, last_of
+from ha_report.common.time_spans import SpanUs
 from ha_report.facts.lapse import Lapse
-from ha_report.history.coverage.spans import SpanUs
-from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.incidents.account.of_lapses import lapse_links
 from ha_report.incidents.client_services import service_name, services_of
 from ha_report.incidents.lapses import lapses_of

@@ -9,13 +9,13 @@ from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_order import known_times
+from ha_report.common.time_bounds import is_later, last_of
 from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.final_resources import final_resources
 from ha_report.history.nodes.outside_views import is_outside_view
-from ha_report.history.time_bounds import is_later, last_of
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult

@@ -8,8 +8,8 @@ from ha_report.answer.subject_choice import choose_subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.cluster.model.core import FailedOperation, base_name
+from ha_report.cluster.model.service_state import FailingDaemon, ServiceState
 from ha_report.common.times import utc
-from ha_report.history.service_state_model import FailingDaemon, ServiceState
 from ha_report.incidents.input_record import input_record
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_state import service_state

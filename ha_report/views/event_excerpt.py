@@ -8,7 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW
-from ha_report.history.time_bounds import first_of, last_of
+from ha_report.common.time_bounds import first_of, last_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.views.duplicate_events import duplicate_groups, merge_duplicates
 from reports.content.event_table import EventRow, EventTable

@@ -1,5 +1,6 @@
 """Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.phrases import duration_text, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
@@ -20,7 +21,6 @@ from ha_report.facts.specifics import (
     PingLoss,
     Ticket,
 )
-from ha_report.history.nodes.absences import Onset
 from ha_report.wording.resource_sentences import with_count_and_time
 from ha_report.wording.slots import Slots, Wording
 

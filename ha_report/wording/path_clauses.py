@@ -1,8 +1,8 @@
 """Says where a service listens, and what a firewall does to its ports."""
 
+from ha_report.cluster.model.client_path import Check, Path, Question, Verdict
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.history.client_path.model import Check, Path, Question, Verdict
 
 _MAX_PORTS = 4  # in a sentence
 _MAX_SOCKETS = 3

@@ -1,10 +1,10 @@
 """Sentences for facts about resources: for their start, their end and their present state."""
 
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import FailureMode, HoldCause, Operation, OperationFailure, Run
-from ha_report.history.model import BanCause
 from ha_report.wording.slots import Slots, Wording
 
 _OPERATION_NOUNS: dict[Operation | None, Phrase] = {

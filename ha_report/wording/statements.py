@@ -6,16 +6,16 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_order import untimed_first
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
 from ha_report.common.phrases import abbreviated_list
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import TimeWord
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import ModeCause, NodeBan, NodeExit, Relocation, Run, Specifics
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.wording import node_sentences, resource_sentences
 from ha_report.wording.slots import Slots, Wording
 from ha_report.wording.times import (

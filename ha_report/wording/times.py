@@ -8,9 +8,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import cluster_events
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
 from ha_report.common.phrases import duration_text
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.history.time_bounds import Bounds
 
 TimeFormatter = Callable[[int], str]  # formats a time, with its date if the reader needs it
 

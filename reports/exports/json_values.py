@@ -5,8 +5,8 @@ from functools import lru_cache
 from typing import Any
 
 from ha_report.cluster.model.core import Source
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, utc
-from ha_report.history.time_bounds import Bounds
 from reports.text.formatting import iso_time
 
 

@@ -9,8 +9,8 @@ from datetime import tzinfo
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.times import SECOND, is_known
-from ha_report.history.service_state_model import ServiceState
 from reports.findings.labelled_parts import short_title
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import CERTAIN_TROUBLES, Summary, is_state_unknown

@@ -7,8 +7,8 @@ import json
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from ha_report.cluster.model.service_state import Outage
 from ha_report.common.times import SECOND, guess_notes, utc
-from ha_report.history.service_state_model import Outage
 from ha_report.results.step import Purpose
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.exports.incidents_json import incident_entry
@@ -26,9 +26,9 @@ if TYPE_CHECKING:
 
     from ha_report.cluster.model.changes import Change
     from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
+    from ha_report.cluster.model.service_state import ServiceState
     from ha_report.cluster.nodes.node_differences import NodeDifference
     from ha_report.facts.model import Fact
-    from ha_report.history.service_state_model import ServiceState
     from ha_report.results.downtime_row import DowntimeRow
     from ha_report.results.finding import Finding
     from ha_report.results.finding_wording import Part

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, guess_notes, instant
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.model import ServiceOutage
 from ha_report.wording.times import is_vague
 from reports.exports.events_csv import csv_text, safe_value

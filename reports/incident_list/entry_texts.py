@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.wording.times import for_how_long, length_text

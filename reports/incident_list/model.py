@@ -4,8 +4,8 @@ from datetime import tzinfo
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink, Recovery
 from ha_report.incidents.course_model import RecoveryCourse

@@ -6,10 +6,10 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
+from ha_report.common.time_bounds import Bounds, within
 from ha_report.common.times import TimeWord, local
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import Bounds, within
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.model import ServiceOutage
 from ha_report.wording.times import for_how_long, is_vague, length_text, when_phrase

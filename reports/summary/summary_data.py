@@ -10,9 +10,9 @@ from functools import cached_property
 from typing import NamedTuple, Self
 
 from ha_report.cluster.model.core import ClusterFacts, Evidence, FailedOperation, Source
+from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import words_in
-from ha_report.history.service_state_model import ServiceState
 from ha_report.results.finding import Finding
 from reports.summary.answer_data import Answer, Headline, StateLine
 from reports.text.local_times import in_zone, lacks_date

@@ -8,12 +8,12 @@ from ha_report.answer.remaining_risks import remaining_risk_lines
 from ha_report.answer.subject import Question, Subject
 from ha_report.answer.subject_choice import choose_subject
 from ha_report.answer.trouble_lines import outage_lines
+from ha_report.cluster.model.service_state import Degraded, FailingDaemon
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
-from ha_report.history.service_state_model import Degraded, FailingDaemon
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.service_state import service_state

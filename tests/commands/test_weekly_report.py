@@ -6,8 +6,8 @@ from itertools import pairwise
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
-from ha_report.history.time_bounds import Bounds
 from ha_report.views.incident_list.overview import overview_of
 from reports.incident_list.availability_texts import decimals_for, percent_text
 from reports.incident_list.entry_texts import compact_length_text

@@ -2,10 +2,10 @@
 
 import pytest
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import FencingError
-from ha_report.history.nodes.absences import Onset
 from tests.support.excerpts import back, controller, fenced, line, lost, result, row, seconds, start, status, stop
 
 FOLLOWS = controller(0, "red", "State transition S_PENDING -> S_NOT_DC")

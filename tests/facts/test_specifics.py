@@ -5,6 +5,9 @@ from typing import get_args
 
 import pytest
 
+from ha_report.cluster.model.client_path import Question
+from ha_report.cluster.model.state_causes import Onset, PeriodCause
+from ha_report.common.time_bounds import at
 from ha_report.facts import specifics
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import (
@@ -17,10 +20,6 @@ from ha_report.facts.specifics import (
     StallSign,
     StopCause,
 )
-from ha_report.history.client_path.model import Question
-from ha_report.history.model import PeriodCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import at
 
 SAMPLES = {
     "mode": FailureMode.ERROR,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.history.client_path.model import Question, Verdict
+from ha_report.cluster.model.client_path import Question, Verdict
 from ha_report.history.client_path.node_look import all_sockets_on
 from ha_report.history.client_path.paths import present_paths, spare_paths
 from tests.diagnosis.checks.healthy import add, data_with, drop, edit, pairs

@@ -5,8 +5,8 @@ import re
 import pytest
 
 from ha_report.answer.address_checks import address_lines
+from ha_report.cluster.model.client_path import Question, Verdict
 from ha_report.files.bundle_format import ADDRESS_LOOK_FILE, ADDRESS_TRIES_FILE
-from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.node_look import all_sockets_on, sampled_status
 from ha_report.history.client_path.paths import present_paths, spare_paths
 from ha_report.history.client_path.tried import failed_connections, taken_addresses

@@ -2,10 +2,11 @@
 
 import pytest
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.model import Served
 from ha_report.incidents.segments.of_resources import resource_segments

@@ -2,10 +2,10 @@
 
 import pytest
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.service_state import service_state
 from ha_report.views.build_summary import build_summary
 from tests.support.excerpts import (

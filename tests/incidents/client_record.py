@@ -15,7 +15,7 @@ from datetime import datetime
 from itertools import pairwise
 from typing import NamedTuple
 
-from ha_report.history.coverage.spans import subtract_spans
+from ha_report.common.time_spans import subtract_spans
 from tests.support.paths import SHARED
 
 WEEK = SHARED / "field" / "week"

@@ -5,11 +5,12 @@ import json
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.commands.main import main
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.before_the_logs import split_at_crash
 from ha_report.incidents.trouble_pieces import trouble_pieces

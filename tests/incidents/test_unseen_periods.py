@@ -2,8 +2,8 @@
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.trouble_links import stop_link
 from ha_report.incidents.model import Incident

@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.answer.past_outages import recovered_lines
+from ha_report.cluster.model.state_causes import BanCause
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import NodeBan, StopCause
-from ha_report.history.model import BanCause
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.nowhere_to_run import _had_begun, why_nowhere

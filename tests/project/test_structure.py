@@ -243,4 +243,4 @@ def test_outputs_import_only_types_from_the_modules_that_their_contract_exempts(
     imported = {name for name in names if name in exempt or name.rpartition(".")[0] in exempt}
     others = {name for name in imported if not isinstance(pkgutil.resolve_name(name), type)}
     assert imported
-    assert others <= {"ha_report.history.time_bounds.within"}  # a constructor of Bounds
+    assert others == set()

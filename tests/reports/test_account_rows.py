@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.wording.statements import Statement
 from reports.incident_list.account_rows import account_row

@@ -8,8 +8,8 @@ from benchmarks.field.cases import INCLUDED, cases_in
 from benchmarks.proofread.flaws import flaws_of
 from benchmarks.proofread.times import time_flaws
 from benchmarks.proofread.wording import wording_flaws
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import MINUTE
-from ha_report.history.time_bounds import Bounds
 from tests.support.all_cases import LOOSE, STAGED, each_case, sampled_cases, staged
 from tests.support.exceptions import excepted_cases, hold_to_list
 

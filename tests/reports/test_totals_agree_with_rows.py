@@ -5,9 +5,9 @@ from collections import Counter
 import pytest
 
 from benchmarks.field.cases import INCLUDED, cases_in
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from reports.incident_list.availability_texts import availability_texts
 from reports.incident_list.entry_texts import services_text

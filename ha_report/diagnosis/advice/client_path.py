@@ -3,6 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources, parameters_of
+from ha_report.cluster.model.client_path import Check, Path
 from ha_report.cluster.nodes.node_network import base_interface_name, network_at
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.common.phrases import listed
@@ -13,7 +14,6 @@ from ha_report.diagnosis.advice.fixed_commands import networking
 from ha_report.diagnosis.advice.interfaces import step_to_bring_up, step_to_restore_link
 from ha_report.diagnosis.advice.open_port import steps_to_open_port
 from ha_report.diagnosis.advice.resources import restart, set_parameter
-from ha_report.history.client_path.model import Check, Path
 from ha_report.results.command import Blank
 from ha_report.results.step import Step, Steps
 

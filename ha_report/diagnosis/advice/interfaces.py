@@ -5,13 +5,13 @@ Source: promote_secondaries in the kernel's ip-sysctl.rst.
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import known_nodes
+from ha_report.cluster.model.client_path import Verdict
 from ha_report.cluster.model.configuration import Address
 from ha_report.cluster.nodes.node_lookups import sysctl_of
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, last_networks, network_at, network_of
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.fixed_commands import networking
-from ha_report.history.client_path.model import Verdict
 from ha_report.history.client_path.network import check_route
 from ha_report.results.command import Command
 from ha_report.results.step import Step

@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Panic
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.token_timeout import token_timeout_at
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, system
@@ -17,7 +18,6 @@ from ha_report.evidence.troubles.model import Trouble
 from ha_report.facts.episodes import Episode
 from ha_report.facts.model import Fact, distinct_sources
 from ha_report.facts.of_stalls import stall_seconds
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.results.claim import Basis

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, RECORDER_TICKS
 from ha_report.common.phrases import duration_text, format_time, listed
 from ha_report.common.translation import Phrase
@@ -20,7 +21,6 @@ from ha_report.evidence.waited.recorded_clues import activity, top_user, top_use
 from ha_report.evidence.waited.slow_runs import LastingWait, kind_of
 from ha_report.evidence.waited.wait_words import awaited, awaited_chain, halted_state, top_use, who
 from ha_report.history.last_state import is_node_up
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.cause_objects import NETWORK
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.client_path import Path, Question, Verdict
 from ha_report.cluster.model.core import Source
 from ha_report.common.phrases import listed
 from ha_report.diagnosis.advice.client_path import colocation_step
@@ -14,7 +15,6 @@ from ha_report.diagnosis.findings.held_twice import held_twice_findings
 from ha_report.diagnosis.findings.path_faults import path_findings
 from ha_report.diagnosis.findings.tried_addresses import taken_findings, unanswered_findings
 from ha_report.diagnosis.probes.spares.client_path import spare_path_faults
-from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import path_on_spare, present_paths
 from ha_report.history.client_path.together import check_kept_together
 from ha_report.results.step import Purpose

@@ -4,6 +4,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
 from ha_report.cluster.model.core import OcfRc, base_name
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.lock_files import LOCK_SYMPTOM, is_lock_removed
@@ -18,7 +19,6 @@ from ha_report.history.later_recovery import cluster_recovered_after_finding
 from ha_report.history.operations.folded_failures import failures_of_resource
 from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.service_state import service_state
 from ha_report.incidents.story.outdated import is_older_than_logs

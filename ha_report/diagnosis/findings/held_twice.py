@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.ip_addresses import address_resources, duplicate_addresses
+from ha_report.cluster.model.client_path import Check
 from ha_report.cluster.model.configuration import Address, ConfiguredResource
 from ha_report.cluster.nodes.node_network import (
     NodeNetwork,
@@ -19,7 +20,6 @@ from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_t
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.history.client_path.model import Check
 from ha_report.history.client_path.network import check_alone, holders_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place

@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import outermost_resource
+from ha_report.cluster.model.client_path import Path, Question, Verdict
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import clear_bans, node_command
 from ha_report.diagnosis.advice.resources import ban
 from ha_report.diagnosis.probes.can_start import start_faults
-from ha_report.history.client_path.model import Path, Question, Verdict
 from ha_report.history.client_path.paths import spare_paths
 from ha_report.history.client_path.ties import tie_of
 from ha_report.incidents.present_state import present_state

@@ -11,6 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import collected_nodes, multi_node_resources, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.client_path import Check, Path, Question
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.node_network import base_interface_name
 from ha_report.common.phrases import listed
@@ -34,7 +35,6 @@ from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.probes.spares.client_path import no_route_clause
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.model import FactKind
-from ha_report.history.client_path.model import Check, Path, Question
 from ha_report.history.client_path.node_look import network_now, rows_by_resource
 from ha_report.history.client_path.paths import faults_of
 from ha_report.history.client_path.ties import tie_of

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Path
 from ha_report.cluster.nodes.node_network import base_interface_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -10,7 +11,6 @@ from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.evidence.troubles.from_states import trouble_of_state
-from ha_report.history.client_path.model import Path
 from ha_report.history.client_path.tried import failed_connections, taken_addresses
 from ha_report.history.nodes.address_tries import Connection, Holder
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.diagnosis.findings.new_claim import incident_numbers_by_fact
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -15,7 +16,6 @@ from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.facts.all_facts import facts_during, facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import with_dependents
 from ha_report.incidents.client_services import family_of

@@ -3,13 +3,13 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import parameters_of
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later, last_of
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_later, last_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.base import symptoms

@@ -14,13 +14,13 @@ from ha_report.cluster.nodes.node_paths import cluster_mounts, is_below, status_
 from ha_report.cluster.nodes.service_config_differences import LineDifference, key_of
 from ha_report.common.phrases import shortened
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.service_config import line_difference_part, line_number_text, service_lines
 from ha_report.diagnosis.probes.stale_values import step_to_replace_value
 from ha_report.files.masked_values import without_numbers
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
-from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.logs.lines.named_things import Error, Message
 

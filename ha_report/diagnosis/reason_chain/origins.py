@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.cluster.event_lookups import START_OF_TIME, events_about, time_or_end
 from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.cluster.time_order import untimed_first
 from ha_report.common.phrases import shortened
@@ -25,7 +26,6 @@ from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Ticket
 from ha_report.history.final_status import members_of
 from ha_report.history.last_state import is_node_up
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.node_views import configured_non_members
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place

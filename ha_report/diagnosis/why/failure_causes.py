@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.model.core import base_name
 from ha_report.cluster.time_order import untimed_first
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
@@ -13,7 +14,6 @@ from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.history.operations.failure_wording import reported_reason
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.results.finding import Finding

@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.configured_tolerances import loss_detection_us
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import PROPAGATION_DELAY, SIGN_TO_FAILURE
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
@@ -11,7 +12,7 @@ from ha_report.facts.episodes import Episode, fact_of_boot, shutdown_of
 from ha_report.facts.model import Fact, ids_of
 from ha_report.facts.network_episodes import fact_of_partition
 from ha_report.facts.of_nodes import absent_facts
-from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.partitions import Partition
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest
 

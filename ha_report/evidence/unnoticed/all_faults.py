@@ -4,7 +4,9 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import states_of
+from ha_report.cluster.model.client_path import Question
 from ha_report.cluster.model.core import PROMOTED, UNPROMOTED, base_name
+from ha_report.cluster.model.service_state import AilingInstance
 from ha_report.evidence.unnoticed.from_node import (
     mount_faults,
     postgresql_messages,
@@ -16,11 +18,9 @@ from ha_report.evidence.unnoticed.from_node import (
 from ha_report.evidence.unnoticed.from_samples import sampled_faults
 from ha_report.evidence.unnoticed.model import PAUSES, Ailment, UnnoticedFault
 from ha_report.evidence.unnoticed.refused_clients import refusal_runs
-from ha_report.history.client_path.model import Question
 from ha_report.history.client_path.paths import faults_of
 from ha_report.history.client_path.tried import taken_addresses
 from ha_report.history.nodes.database_samples import database_looks
-from ha_report.history.service_state_model import AilingInstance
 
 _ORDER = list(Ailment)
 _MAY_STILL_SERVE = (

@@ -7,6 +7,7 @@ from ha_report.cluster.config.lookups import states_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import PROMOTED, Source
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
+from ha_report.common.time_bounds import within
 from ha_report.common.translation import Phrase
 from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.unnoticed.all_faults import stops_clients, unnoticed_faults
@@ -14,7 +15,6 @@ from ha_report.evidence.unnoticed.model import SLOT_FILLERS, Ailment
 from ha_report.evidence.unnoticed.refused_clients import RefusalRun, refusal_runs
 from ha_report.facts.lapse import Lapse
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import within
 
 # A standby's paused replay costs no downtime, and a run of refusals has its own times.
 _CLAUSES = {

@@ -9,9 +9,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, parameters_of
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
+from ha_report.common.time_spans import SpanUs
 from ha_report.common.times import MINUTE
 from ha_report.evidence.voice import Voice, all_voices
-from ha_report.history.coverage.spans import SpanUs
 from ha_report.knowledge.base import refusals
 from ha_report.knowledge.model import Refusal
 from ha_report.logs.reader.input_logs import end_of_logs

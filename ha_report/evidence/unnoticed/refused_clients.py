@@ -13,6 +13,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeInde
 from ha_report.cluster.grouping import grouped, in_runs
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import ONE_BURST, ROUNDING, SETTLED
+from ha_report.common.time_bounds import Bounds, within
+from ha_report.common.time_spans import SpanUs, merge_spans, subtract_spans
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.refusal_lines import (
@@ -28,9 +30,7 @@ from ha_report.evidence.voice import Voice
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.history.coverage.collected_period import collected_since_us
-from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
 from ha_report.history.nodes.database_samples import database_looks
-from ha_report.history.time_bounds import Bounds, within
 
 _MIN_SECONDS = 5  # with a refusal, in a sustained run
 _MIN_STRAY_BURSTS = 3  # that make a client's refusals routine

@@ -7,13 +7,13 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.node_system import PathStatus, SystemFacts
 from ha_report.cluster.nodes.node_paths import has_fixed_content, status_of
 from ha_report.cluster.time_tolerances import ONE_COLLECTION, ROUNDING
+from ha_report.common.time_bounds import is_later
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.evidence.validity.changes import changes_to
 from ha_report.history.failure_onset import failure_times_us, onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_run
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.run_intervals import next_start
-from ha_report.history.time_bounds import is_later
 
 
 @per_cluster

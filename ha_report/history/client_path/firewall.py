@@ -12,6 +12,7 @@ from collections.abc import Iterable, Sequence
 from itertools import islice
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Check, Port, Question, Verdict
 from ha_report.cluster.model.firewall import Destination
 from ha_report.cluster.model.node_system import Listener
 from ha_report.cluster.nodes.port_access import (
@@ -24,7 +25,6 @@ from ha_report.cluster.nodes.port_access import (
     port_access,
 )
 from ha_report.history.client_path.in_use import is_for_clients
-from ha_report.history.client_path.model import Check, Port, Question, Verdict
 from ha_report.history.client_path.node_look import all_sockets_on, has_ephemeral_port, network_now, sockets_on
 from ha_report.history.client_path.own_rules import portblock_actions, sets_rules_at_start
 from ha_report.history.client_path.sockets import (

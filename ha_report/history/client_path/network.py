@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_type, configurations, multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, quotes
+from ha_report.cluster.model.client_path import Check, Question, Verdict
 from ha_report.cluster.model.configuration import Address, ConfiguredResource, Interface, NetworkFacts, Route
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.nodes.node_network import (
@@ -19,7 +20,6 @@ from ha_report.cluster.nodes.node_network import (
     last_networks,
     network_at,
 )
-from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import has_pending_operation, sampled_status, was_started_after
 from ha_report.history.client_path.ties import tie_of
 from ha_report.history.conflicting_memberships import separated_nodes

@@ -13,12 +13,12 @@ from ha_report.cluster.nodes.node_network import NodeNetwork, are_collected_toge
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.nodes.service_needs import configured_ports, needs_by_resource, usual_programs
 from ha_report.cluster.nodes.unit_setup import unit_name
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.history.final_status import last_status
 from ha_report.history.nodes.last_look import is_current
 from ha_report.history.pending_operations import OPERATIONS_BY_ROLE
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_later
 
 FIRST_EPHEMERAL_PORT = 32768
 _CLUSTER_UNITS = ("pacemaker", "corosync", "heartbeat", "user@")  # su moves a server into the account's unit

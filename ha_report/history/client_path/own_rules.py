@@ -9,9 +9,9 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import agent_of, agent_type, parameters_of
+from ha_report.cluster.model.client_path import Port
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.history.client_path.model import Port
 from ha_report.history.client_path.node_look import resources_on
 from ha_report.history.client_path.ties import Tie
 

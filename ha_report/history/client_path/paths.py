@@ -10,11 +10,12 @@ from ha_report.cluster.config.lookups import multi_node_resources, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.client_path import Check, Path, Question, Verdict
 from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import TRUE, base_name
 from ha_report.cluster.nodes.node_network import NodeNetwork, network_at
+from ha_report.common.time_bounds import is_later
 from ha_report.history.client_path.firewall import check_firewall, check_present_firewall, ports_of
-from ha_report.history.client_path.model import Check, Path, Question, Verdict
 from ha_report.history.client_path.network import (
     check_alone,
     check_carrier,
@@ -38,7 +39,6 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.history.nodes.address_look import unconfirmed_addresses
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import is_disabled
-from ha_report.history.time_bounds import is_later
 
 
 @per_cluster

@@ -17,12 +17,12 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.client_path import Check, Question, Verdict
 from ha_report.cluster.model.node_system import Listener
 from ha_report.cluster.nodes.node_lookups import listeners_on
 from ha_report.cluster.nodes.node_network import Ip, base_interface_name, ip_of
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.history.client_path.in_use import WEB_PORTS, is_for_clients
-from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import (
     all_sockets_on,
     has_ephemeral_port,

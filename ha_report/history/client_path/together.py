@@ -10,11 +10,11 @@ from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.config.lookups import configurations, multi_node_resources, resource_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import address_resources
+from ha_report.cluster.model.client_path import Check, Question, Verdict
 from ha_report.cluster.model.configuration import TYPED_COMMANDS
 from ha_report.cluster.model.core import PROMOTED
 from ha_report.cluster.model.node_system import Listener
 from ha_report.history.client_path.in_use import is_for_clients, is_plainly_for
-from ha_report.history.client_path.model import Check, Question, Verdict
 from ha_report.history.client_path.node_look import resources_on, rows_by_resource, sockets_on
 from ha_report.history.client_path.sockets import (
     has_fixed_tcp_port,

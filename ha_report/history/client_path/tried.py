@@ -7,7 +7,7 @@ whether the other nodes can connect. A *path* has the checks of one address on i
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.history.client_path.model import Path, Question
+from ha_report.cluster.model.client_path import Path, Question
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.nodes.address_tries import Connection, Holder, connections_to, other_holders
 

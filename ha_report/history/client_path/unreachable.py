@@ -12,15 +12,15 @@ from ha_report.cluster.cluster_data import ClusterData, Window, per_cluster
 from ha_report.cluster.config.lookups import group_of, primitives_in
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.client_path import Check, Path, Question
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.node_network import base_interface_name, ip_of
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.history.client_path.model import Check, Path, Question
+from ha_report.common.time_bounds import Bounds, at, is_later, last_of
 from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.ties import runs_everywhere
 from ha_report.history.final_resources import final_resources
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.logs.reader.merged_logs import log_reader
 
 # How avahi-daemon, ntpd and sudo (for `ip addr del`) log the removal of an address.

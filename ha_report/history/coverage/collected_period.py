@@ -10,10 +10,10 @@ from ha_report.cluster.model.configuration import MachineFacts
 from ha_report.cluster.model.core import InputFile
 from ha_report.cluster.nodes.used_units import is_about_other_unit
 from ha_report.cluster.time_tolerances import LONGEST_COLLECTION, ONE_COLLECTION
+from ha_report.common.time_bounds import first_of, is_later, last_of
+from ha_report.common.time_spans import SpanUs
 from ha_report.common.times import microseconds
 from ha_report.files import cut_record
-from ha_report.history.coverage.spans import SpanUs
-from ha_report.history.time_bounds import first_of, is_later, last_of
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE
 
 _TAILS = (SERVICE_LOGS_FILE, "boot_ends.txt")

@@ -3,7 +3,7 @@
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, timed_between, written_by
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times
-from ha_report.history.coverage.spans import SpanUs
+from ha_report.common.time_spans import SpanUs
 
 
 @per_cluster

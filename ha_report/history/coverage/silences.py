@@ -7,8 +7,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex, any_between
 from ha_report.cluster.model.core import TIMED_OUT
 from ha_report.cluster.time_tolerances import NOTABLE_CLOCK_SKEW
+from ha_report.common.time_spans import SpanUs
 from ha_report.common.times import microseconds
-from ha_report.history.coverage.spans import SpanUs
 
 
 class RecordedActivity:

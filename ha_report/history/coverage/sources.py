@@ -19,6 +19,8 @@ from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeInde
 from ha_report.cluster.model.core import InputFile, Snapshot
 from ha_report.cluster.time_order import known_times
 from ha_report.cluster.time_tolerances import LINES_OUT_OF_ORDER, LONGEST_COLLECTION, ONE_COLLECTION, SETTLED
+from ha_report.common.time_bounds import is_same_or_later
+from ha_report.common.time_spans import SpanUs, merge_spans, subtract_spans
 from ha_report.files.rotation import file_order, is_next_in_rotation
 from ha_report.history.coverage.collected_period import (
     collected_since_us,
@@ -28,8 +30,6 @@ from ha_report.history.coverage.collected_period import (
     unread_spans,
 )
 from ha_report.history.coverage.silences import RecordedActivity
-from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
-from ha_report.history.time_bounds import is_same_or_later
 
 # Logged only by a node that is up.
 CONTROLLER_EVENTS = (

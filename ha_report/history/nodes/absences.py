@@ -8,7 +8,6 @@ when. Times are `Bounds`: a node that logged at 10:00:00 and was missed at 10:00
 """
 
 from bisect import bisect_right
-from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -16,6 +15,7 @@ from ha_report.cluster.configured_tolerances import consensus_wait_us, longest_d
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.membership_changes import NO_QUORUM_VALUES, join_times
 from ha_report.cluster.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
 from ha_report.cluster.time_order import untimed_first
@@ -27,6 +27,7 @@ from ha_report.cluster.time_tolerances import (
     ONE_MOMENT,
     ROUNDING,
 )
+from ha_report.common.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
 from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.model import Membership, NodePeriod
@@ -55,22 +56,6 @@ from ha_report.history.nodes.signs_of_life import (
     silent_since,
 )
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
-
-
-class Onset(Enum):
-    """How an absence began."""
-
-    REQUEST = "request"  # its cluster, or the machine, was shut down
-    FENCED = "fenced"  # it ran until it was fenced
-    CUT_OFF = "cut off"  # it kept running, on the smaller side of a split
-    PANIC = "panic"
-    WATCHDOG = "watchdog"
-    ABRUPT = "abrupt"  # its own log ends without a shutdown or an error
-    LOST = "lost"  # other nodes lost it, and nothing shows whether it kept running
-    LEFT = "left"  # it sent a leave message, and no line shows a clean shutdown
-    UNKNOWN = "unknown"  # only a status, a fencing or its next start shows that it was away
-
 
 _ONSET_BY_SHUTDOWN = {
     ShutdownKind.REQUEST: Onset.REQUEST,

@@ -29,8 +29,8 @@ from ha_report.cluster.model.node_system import ListedBoot, SystemFacts
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_tolerances import FASTEST_REBOOT, LARGE_CLOCK_SKEW, LINES_OUT_OF_ORDER, LOG_LAG, ROUNDING
+from ha_report.common.time_bounds import last_of
 from ha_report.common.times import SECOND
-from ha_report.history.time_bounds import last_of
 from ha_report.logs.lines.timestamps import DAY_S, second_of_day_in
 
 _TAIL_LINES = 120

@@ -3,11 +3,11 @@
 from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.event_lookups import logged_by
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONGEST_BLIP, SETTLED
+from ha_report.common.time_bounds import Bounds, first_of, within
 from ha_report.common.times import MILLISECOND
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.signs_of_life import pause_ms, silent_since
-from ha_report.history.time_bounds import Bounds, first_of, within
 from ha_report.logs.reader.merged_logs import log_reader
 
 

@@ -4,11 +4,11 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_detection_us
 from ha_report.cluster.event_lookups import logged_about, logged_by
 from ha_report.cluster.time_tolerances import FENCING_PENDING, NEW_MEMBERSHIP, ONE_MOMENT, ROUNDING
+from ha_report.common.time_bounds import is_later, is_same_or_later
 from ha_report.history.model import Membership
 from ha_report.history.nodes.away_periods import AwayPeriods
 from ha_report.history.nodes.departures import Departure
 from ha_report.history.nodes.fencing import FenceRequest, Fencing, fencing_succeeded
-from ha_report.history.time_bounds import is_later, is_same_or_later
 
 
 def exited_on_late_fencing_notice(

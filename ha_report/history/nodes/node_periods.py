@@ -12,6 +12,7 @@ from operator import itemgetter
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Event, Source
 from ha_report.cluster.time_tolerances import ROUNDING, SHUTDOWN_DELAY, STATUS_AGE
+from ha_report.common.time_bounds import last_of
 from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import Coverage
 from ha_report.history.model import AWAY_STATES, Membership, NodePeriod, begin_order
@@ -26,7 +27,6 @@ from ha_report.history.nodes.node_sightings import (
     Sighting,
     node_sightings,
 )
-from ha_report.history.time_bounds import last_of
 
 _ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 

@@ -37,6 +37,7 @@ from ha_report.cluster.time_tolerances import (
     ROUNDING,
 )
 from ha_report.common.numerals import natural_sort_key
+from ha_report.common.time_bounds import is_later
 from ha_report.history.coverage.lone_views import alone_until_us
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.boots import boots_by_node
@@ -44,7 +45,6 @@ from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import fencings_while_away
 from ha_report.history.nodes.signs_of_life import last_event_logged_by
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import is_later
 
 
 class Partition(NamedTuple):

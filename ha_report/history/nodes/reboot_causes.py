@@ -28,12 +28,12 @@ from ha_report.cluster.time_tolerances import (
     SHUTDOWN_DELAY,
 )
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import DAY
 from ha_report.common.translation import Phrase
 from ha_report.history.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import Fencing, fencings_while_away
-from ha_report.history.time_bounds import is_later
 from ha_report.logs.lines.message_form import clause_of
 from ha_report.logs.reader.job_clauses import cron_job_clause
 from ha_report.logs.reader.jobs import (

@@ -19,10 +19,10 @@ from ha_report.cluster.nodes.membership_changes import node_names
 from ha_report.cluster.nodes.token_timeout import SECOND_MS
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import last_of
 from ha_report.common.times import MILLISECOND
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.departures import Departure, leave_message
-from ha_report.history.time_bounds import last_of
 
 # A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
 _TOKEN_HOLD_FACTOR = 1.25

@@ -18,15 +18,16 @@ from ha_report.cluster.config.lookups import agent_of, agent_type, configured_re
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, logged_by, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence, ResourceState, Source, base_name
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.nodes.unit_setup import unit_name, unit_on, with_unit_name
 from ha_report.cluster.time_tolerances import LONGEST_OPERATION, ONE_COLLECTION, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_later, last_of
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import RUNNING_STATES, Observation, PeriodCause, State
+from ha_report.history.model import RUNNING_STATES, Observation, State
 from ha_report.history.nodes.last_look import is_current, process_lines, running_programs
 from ha_report.history.results import result_observations
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import is_later, last_of
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
 from ha_report.logs.reader.merged_logs import log_reader
 

@@ -20,6 +20,7 @@ from ha_report.cluster.event_lookups import (
     results_of,
 )
 from ha_report.cluster.model.core import Event, OcfRc, base_name
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import (
     BASELINE_LOOK_BACK,
@@ -32,7 +33,6 @@ from ha_report.cluster.time_tolerances import (
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND, microseconds
 from ha_report.history.changes.earlier_settings import resource_at
-from ha_report.history.model import PeriodCause
 from ha_report.history.nodes.ended_units import unmonitored_exit
 from ha_report.history.operations.agent_log import begin_of_run
 from ha_report.history.operations.folded_failures import (

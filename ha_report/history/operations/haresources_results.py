@@ -19,13 +19,14 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import follows_within
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION, LONG_TIMEOUT, ONE_MOMENT, SETTLED
+from ha_report.common.time_bounds import is_later, last_of
 from ha_report.history.coverage.collected_period import recorded_period
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import Observation, PeriodCause, State
-from ha_report.history.time_bounds import is_later, last_of
+from ha_report.history.model import Observation, State
 
 _ADDRESS_SCRIPTS = ("IPaddr", "IPaddr2", "IPv6addr")
 _END_KINDS = ("resources-acquired", "resources-released", "standby-done", "takeover-done")

@@ -21,8 +21,8 @@ from ha_report.cluster.event_lookups import between, events_about, events_of
 from ha_report.cluster.model.core import Event, FailedOperation, OcfRc, Source, base_name
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION, PROPAGATION_DELAY, SCHEDULER_RUN
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import first_of
 from ha_report.common.times import SECOND, microseconds
-from ha_report.history.time_bounds import first_of
 
 _HAS_TIME = lazy_compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")
 _REPEAT_KINDS = ("operation-failed", "restart-prevented")

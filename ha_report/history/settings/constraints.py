@@ -19,6 +19,7 @@ from ha_report.cluster.model.configuration import TYPED_COMMANDS, Constraint
 from ha_report.cluster.model.core import ListedBan, Snapshot, base_name
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import Bounds
 from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.settings.from_configuration import configured
 from ha_report.history.settings.from_logs import record_of_change
@@ -26,7 +27,6 @@ from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import LEFT_BY_MOVE, Holder, Kind, Origin, SettingKey, SettingRecord
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, holder_of_constraint
 from ha_report.history.settings.order import PlacedStatus, placed_statuses
-from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of
 
 _LOGGED_BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")

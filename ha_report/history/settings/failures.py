@@ -12,17 +12,18 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import FailCount, FailedOperation, Source, base_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
+from ha_report.common.time_bounds import Bounds, at, first_of, within
 from ha_report.common.times import microseconds
 from ha_report.history.model import Membership
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.operations.folded_failures import proven_inferred_operations
 from ha_report.history.settings.fold import Fold
 from ha_report.history.settings.from_commands import requests_of
 from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord, key_of_failure
 from ha_report.history.settings.order import PlacedStatus, logged, placed_statuses, position_in_session
-from ha_report.history.time_bounds import Bounds, at, first_of, within
 from ha_report.history.transcripts import transcripts_of
 
 CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")

@@ -14,6 +14,7 @@ from operator import attrgetter
 
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LONG_TRANSITION
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds, last_of, within
 from ha_report.history.settings.model import (
     Certainty,
     Holder,
@@ -23,7 +24,6 @@ from ha_report.history.settings.model import (
     SettingKey,
     SettingRecord,
 )
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds, last_of, within
 
 
 class Fold:

@@ -13,6 +13,7 @@ from functools import partial
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.software_versions import has_pacemaker
+from ha_report.common.time_bounds import is_later, is_same_or_later, within
 from ha_report.history.settings import from_configuration, from_logs, from_statuses
 from ha_report.history.settings.constraints import constraint_records
 from ha_report.history.settings.fold import Fold
@@ -30,7 +31,6 @@ from ha_report.history.settings.model import (
 )
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS
 from ha_report.history.settings.order import AFTER_ALL
-from ha_report.history.time_bounds import is_later, is_same_or_later, within
 
 
 @per_cluster

@@ -11,13 +11,13 @@ from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import microseconds
 from ha_report.history.settings.clean_ups import keys_erased_with_history, keys_spared_by
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Position, SettingRecord
 from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
 from ha_report.history.settings.order import position_in_session
-from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.actions import Action, Verb
 

@@ -15,11 +15,11 @@ from ha_report.cluster.config.lookups import (
     resource_and_parents,
 )
 from ha_report.cluster.model.core import Source
+from ha_report.common.time_bounds import Bounds
 from ha_report.history.settings.model import Holder, Kind, Origin, SettingKey, SettingRecord
 from ha_report.history.settings.of_actions import META_SETTINGS, PROPERTY_SETTINGS
 from ha_report.history.settings.order import AFTER_ALL, position_in_session
 from ha_report.history.statuses import shown_resources, statuses
-from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of
 
 

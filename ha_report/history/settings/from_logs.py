@@ -11,6 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import distinct_events, events_of, timed_events_of
 from ha_report.cluster.model.changes import DELETED, Change
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, TRUE, Source
+from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.history.changes.of_settings import changes_of_setting, node_with_id
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import (
@@ -24,7 +25,6 @@ from ha_report.history.settings.model import (
 )
 from ha_report.history.settings.of_actions import META_SETTINGS, PROPERTY_SETTINGS
 from ha_report.history.settings.order import logged
-from ha_report.history.time_bounds import Bounds, at, within
 
 
 def record_of_change(key: SettingKey, change: Change, *, value: bool) -> SettingRecord:

@@ -14,6 +14,7 @@ from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import ACTIVE_NODE_STATES, PROMOTED, UNPROMOTED, ResourceState, Snapshot
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.history.settings.from_configuration import configured_holders
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import (
@@ -28,7 +29,6 @@ from ha_report.history.settings.model import (
 )
 from ha_report.history.settings.order import PlacedStatus, placed_statuses
 from ha_report.history.statuses import shown_resources
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.history.transcripts import transcripts_of
 
 _FLAGS_PRIMITIVES = (1, 1, 15)  # from this version on, crm_mon marks each disabled primitive

@@ -16,6 +16,7 @@ from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
+from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.changes.sudo_commands import sudo_commands
 from ha_report.history.settings.constraints import signs_in_runs
@@ -24,7 +25,6 @@ from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
 from ha_report.history.settings.of_actions import records_of_action
 from ha_report.history.settings.order import logged, placed_statuses
-from ha_report.history.time_bounds import Bounds, at, within
 from ha_report.knowledge.actions import Action, Verb
 
 _KINDS = (Kind.STANDBY, Kind.BAN)

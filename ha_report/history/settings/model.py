@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import FailedOperation, Source, base_name
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.model.transcript import TypedCommand
-from ha_report.history.model import BanCause
-from ha_report.history.time_bounds import UNKNOWN_TIME, Bounds
+from ha_report.common.time_bounds import UNKNOWN_TIME, Bounds
 
 
 class Kind(Enum):

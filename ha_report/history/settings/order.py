@@ -11,9 +11,9 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.common.time_bounds import Bounds
 from ha_report.history.settings.model import Origin, Position, SettingKey, SettingRecord
 from ha_report.history.statuses import ClusterStatus, statuses
-from ha_report.history.time_bounds import Bounds
 from ha_report.history.transcripts import transcripts_of
 
 AFTER_ALL = Position(END_OF_TIME + 1)  # for a record without a time that describes the end of the files

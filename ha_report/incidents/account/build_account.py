@@ -11,12 +11,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import CONSTRAINT
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING, SLOW_COMMAND
+from ha_report.common.time_bounds import Bounds, at, is_later, last_of
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.time_bounds import Bounds, at, is_later, last_of
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.commands import leaving_command
 from ha_report.incidents.account.consequences import consequences_of

@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from ha_report.common.phrases import listed
 from ha_report.common.sentence_case import as_clause, capitalised
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase, values_in
 from ha_report.facts.model import Fact
-from ha_report.history.time_bounds import Bounds
 from ha_report.wording.statements import Statement, describe_start
 
 

@@ -10,13 +10,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
 from ha_report.cluster.model.changes import COMMAND, CONSTRAINT
 from ha_report.cluster.model.core import Snapshot, base_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, SETTLED, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.final_status import last_status
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.transcripts import replaced_failure_lines
 from ha_report.incidents.typed_requests import actions_of, clears_other_operation

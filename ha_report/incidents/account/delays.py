@@ -7,12 +7,12 @@ from operator import attrgetter
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import logged_about
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, QUICK_RECOVERY
 from ha_report.common.phrases import abbreviated_list, alternatives, duration_text
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.history.model import BanCause
 from ha_report.incidents.course_model import PhaseKind
 from ha_report.incidents.fence_races import delay_s, delay_statement, delays_between, watchdog_statement
 from ha_report.incidents.model import Incident, ServiceOutage, first_of_kind, of_kind

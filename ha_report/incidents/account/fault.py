@@ -11,12 +11,12 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import involves_node_loss
 from ha_report.incidents.model import Incident, first_of_kind, of_kind

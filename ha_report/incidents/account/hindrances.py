@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.model.state_causes import BanCause, Onset
 from ha_report.cluster.nodes.fence_devices import candidate_devices
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, ROUNDING, SLOW_COMMAND
 from ha_report.common.sentence_case import as_clause
@@ -20,8 +21,6 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import HoldCause, Operation
 from ha_report.history.changes.last_edits import edits_in_statuses
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.periods import history_of
 from ha_report.incidents.account.circumstances import DatedStatement, Hindrance, HindranceKind, dated
 from ha_report.incidents.account.commands import leaving_command

@@ -10,9 +10,11 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, CONFIGURATION_KINDS, CONSTRAINT, FILE
+from ha_report.cluster.model.state_causes import BanCause, Onset
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import ROUNDING, SETTLED, SLOW_COMMAND
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.evidence.used_things import used_things
@@ -21,10 +23,7 @@ from ha_report.facts.all_facts import fact_with_id, facts_during, facts_followin
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import HoldCause, Operation
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.operations import folded_failures
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.attribution import tie_of_change
 from ha_report.incidents.account.commands import (
     confirming_command,

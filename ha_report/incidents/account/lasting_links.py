@@ -9,13 +9,13 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service, states_of
 from ha_report.cluster.model.core import UNPROMOTED
 from ha_report.cluster.time_tolerances import SETTLED
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import fact_with_id, facts_following, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import Operation, Run
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.account.responses import run_after
 from ha_report.incidents.all_incidents import incidents_of

@@ -6,8 +6,8 @@ For example, node01 crashes (the fault), and the service then fails to start on 
 from collections.abc import Sequence
 
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.common.time_bounds import is_later
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.results.claim import Basis, Depth

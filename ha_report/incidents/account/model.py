@@ -14,10 +14,10 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.finding import Finding

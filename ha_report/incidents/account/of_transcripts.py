@@ -21,6 +21,7 @@ from ha_report.cluster.model.transcript import ShownAddresses, ShownStatus, Side
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.command_effects import Effect
 from ha_report.common.phrases import abbreviated_list
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_of
@@ -28,7 +29,6 @@ from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.facts.of_failures import failed_facts
 from ha_report.history.settings.derived import with_disabled_rows
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.history.transcripts import change_by, transcripts_of
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, link_of
 from ha_report.wording.statements import Statement, describe_start

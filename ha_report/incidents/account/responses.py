@@ -13,6 +13,7 @@ from ha_report.cluster.event_lookups import START_OF_TIME, logged_about
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, LASTING_STATE
 from ha_report.common.phrases import abbreviated_list, duration_text, listed
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
@@ -20,7 +21,6 @@ from ha_report.facts.effects import FENCING_RESULTS, TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind, distinct_sources, order_of
 from ha_report.facts.specifics import StopCause
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.commands import clearing_command
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie, end_link, in_vain, link_of, recurrence_link
 from ha_report.incidents.client_services import service_of

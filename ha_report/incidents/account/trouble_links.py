@@ -12,15 +12,15 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, SETTLED
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import Bounds, at, is_later
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
 from ha_report.facts.specifics import FencingRequester, Operation
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import Bounds, at, is_later
 from ha_report.incidents.account.fault import (
     can_explain,
     cause_key,

@@ -2,6 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import TimeIndex
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.facts.all_facts import facts_during, facts_following
@@ -9,7 +10,6 @@ from ha_report.facts.effects import FENCING_RESULTS
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
 from ha_report.history.changes.earlier_settings import resource_at, was_fencing_off
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.account.fault import is_spontaneous
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.responses import run_after

@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.history.model import BanCause
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.incidents.holds.changes_behind import change_that_began, change_that_ended
 from ha_report.incidents.holds.model import Hold, HoldKind

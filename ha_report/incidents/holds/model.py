@@ -4,9 +4,9 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.model import Fact
 from ha_report.facts.specifics import ModeCause
-from ha_report.history.time_bounds import Bounds
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.results.finding import Finding
 

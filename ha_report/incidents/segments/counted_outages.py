@@ -14,6 +14,7 @@ from ha_report.cluster.config.lookups import group_of, multi_node_resources, pri
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.event_lookups import START_OF_TIME, between, events_about
 from ha_report.cluster.time_tolerances import ONE_TRANSITION, ROUNDING, SETTLED
+from ha_report.common.time_bounds import Bounds, at, is_same_or_later, within
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -22,7 +23,6 @@ from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.seen_spans import seen_from_us
 from ha_report.facts.specifics import HoldCause, Operation, StopCause
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, at, is_same_or_later, within
 from ha_report.history.unlogged_operations import blind_spans
 from ha_report.history.unobserved_runs import is_observed
 from ha_report.history.unseen_primaries import may_have_unseen_primary

@@ -11,14 +11,14 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex, events_about
 from ha_report.cluster.time_tolerances import LASTING_STATE, ONE_MOMENT, SERVICE_STARTUP, SETTLED
+from ha_report.common.time_bounds import Bounds, last_of
+from ha_report.common.time_spans import SpanUs, merge_spans
 from ha_report.facts.all_facts import fact_with_id, facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import FailureMode, Operation
 from ha_report.facts.unwatched_stops import unwatched_lines
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.coverage.spans import SpanUs, merge_spans
 from ha_report.history.statuses import statuses
-from ha_report.history.time_bounds import Bounds, last_of
 from ha_report.history.transitions import decision_to_stop
 from ha_report.history.unlogged_operations import blind_spans, nodes_with_blind_spans, unlogged_spans
 from ha_report.incidents.client_services import service_of

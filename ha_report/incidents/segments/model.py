@@ -10,10 +10,10 @@ from typing import NamedTuple
 from ha_report.cluster.clocks.steps import Stopwatch, joint_stopwatch
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import in_runs
+from ha_report.common.time_spans import SpanUs
 from ha_report.facts.lapse import Lapse
 from ha_report.facts.model import Fact
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.spans import SpanUs
 
 
 class Served(Enum):

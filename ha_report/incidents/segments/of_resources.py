@@ -16,7 +16,10 @@ from ha_report.cluster.config.lookups import is_promotable, multi_node_resources
 from ha_report.cluster.config.promotion_support import logged_as_promotable
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.cluster.time_tolerances import SERVICE_STARTUP, SETTLED
+from ha_report.common.time_bounds import Bounds, first_of
+from ha_report.common.time_spans import SpanUs, merge_spans, subtract_spans
 from ha_report.facts.all_facts import facts_of, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.lapse import Lapse
@@ -24,10 +27,8 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.runs_before_logs import with_run_before_logs
 from ha_report.facts.specifics import Stall, StallSign
 from ha_report.facts.unwatched_stops import unwatched_lines
-from ha_report.history.coverage.spans import SpanUs, merge_spans, subtract_spans
-from ha_report.history.model import ANY_NODE, RUNNING_STATES, PeriodCause, begin_order
+from ha_report.history.model import ANY_NODE, RUNNING_STATES, begin_order
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import Bounds, first_of
 from ha_report.history.unlogged_operations import absence_spans, cut_off_without_log, unlogged_spans
 from ha_report.history.unwatched_periods import has_unwatched_periods, unwatched_periods
 from ha_report.incidents.client_services import service_of

@@ -12,8 +12,8 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.story.model import END_STEP_KINDS, FactStep, start_step_kind
 from ha_report.incidents.story.selection import FactBoundary

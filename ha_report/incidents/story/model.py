@@ -3,10 +3,10 @@
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import FailureMode, NodeExit, Relocation
-from ha_report.history.nodes.absences import Onset
 from ha_report.wording.statements import Statement
 
 _ERROR_KINDS = frozenset({

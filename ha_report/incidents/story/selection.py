@@ -10,15 +10,14 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import is_user_service
+from ha_report.cluster.model.state_causes import BanCause, Onset
 from ha_report.cluster.time_tolerances import LASTING_STATE, ROUNDING
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import facts_following, facts_of
 from ha_report.facts.effects import TRANSFERS, is_recovery
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_nodes import shows_beginning
 from ha_report.facts.specifics import DeviceAnswer, HoldCause, PingLoss, StopCause
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import Bounds
 from ha_report.wording.statements import displayed_time
 
 _ALWAYS_INCLUDED = (

@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.common.time_bounds import last_of
 from ha_report.facts.all_facts import fact_with_id, facts_of
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import FactKind
-from ha_report.history.time_bounds import last_of
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.story.model import END_STEP_KINDS
 from ha_report.incidents.story.selection import FactBoundary, detail_boundaries

@@ -7,8 +7,8 @@ from functools import cache
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import SETTLED
-from ha_report.history.coverage.spans import SpanUs
-from ha_report.history.time_bounds import Bounds, is_later
+from ha_report.common.time_bounds import Bounds, is_later
+from ha_report.common.time_spans import SpanUs
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.client_services import services_of
 from ha_report.incidents.model import ServiceOutage

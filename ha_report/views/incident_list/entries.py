@@ -6,11 +6,11 @@ from ha_report.answer.headline import opening_statement, orderly_stop_text
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
 from ha_report.incidents.account.model import IncidentAccount

@@ -8,12 +8,12 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.sentence_case import capitalised
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id, facts_of_resource
 from ha_report.facts.effects import OUTAGES
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.circumstances import FaultyChange, Hindrance, HindranceKind
 from ha_report.incidents.account.commands import starts_cluster, unconfirmed_clean_up
 from ha_report.incidents.account.faulty_changes import can_alter

@@ -11,9 +11,9 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.common.phrases import duration_text, listed
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.model import ServiceOutage
 from ha_report.results.claim import Basis, Topic

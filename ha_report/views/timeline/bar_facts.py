@@ -6,11 +6,11 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME, TimeIndex
+from ha_report.common.time_bounds import first_of
 from ha_report.common.times import microseconds
 from ha_report.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.facts.interruptions import interruptions, spanning_outage
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import first_of
 from ha_report.incidents.segments.stays import Stay, stays_of
 from reports.content.report_data import Bar, Lane
 

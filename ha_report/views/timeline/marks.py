@@ -18,6 +18,7 @@ from ha_report.cluster.event_lookups import (
     has_time,
 )
 from ha_report.cluster.model.core import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_order import with_times
 from ha_report.cluster.time_tolerances import CLUSTER_REACTION
@@ -27,7 +28,6 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.effects import is_recovery
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_failures import failed_facts
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.segments.stays import stays_of
 from ha_report.incidents.story.changes import change_steps
 from ha_report.wording.statements import Statement, describe_end, describe_start

@@ -8,13 +8,14 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Event, Evidence, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import LOSS_REPORTED
 from ha_report.common.times import instant
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.history.changes.revisions import saved_configurations
 from ha_report.history.model import Membership, NodePeriod, Span
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.away_periods import away_periods, is_only_in_fencing_history
 from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.periods import history_of

@@ -16,14 +16,15 @@ from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resour
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
+from ha_report.cluster.model.state_causes import PeriodCause
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import instant
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, State, begin_order
 from ha_report.history.periods import history_of
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.incidents.segments.stays import Stay, possible_stays, second_stays, stays_of
 from ha_report.views.timeline.node_lanes import Lines

@@ -8,9 +8,9 @@ from itertools import accumulate
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME
 from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.common.time_spans import merge_spans
 from ha_report.common.times import instant
 from ha_report.facts.model import FactKind, ids_of
-from ha_report.history.coverage.spans import merge_spans
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.model import Segment, Served, Wanted, Why, clipped, overlay
 from ha_report.incidents.segments.of_resources import resource_segments

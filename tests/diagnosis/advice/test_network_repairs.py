@@ -2,12 +2,12 @@
 
 import pytest
 
+from ha_report.cluster.model.client_path import Check, Path, Question
 from ha_report.cluster.model.node_system import Listener
 from ha_report.cluster.nodes.node_network import network_at
 from ha_report.diagnosis.advice.client_path import colocation_step, link_step, listener_steps, route_step
 from ha_report.diagnosis.advice.interfaces import remove_address, step_to_bring_up
 from ha_report.diagnosis.advice.nodes import remove_stray_address
-from ha_report.history.client_path.model import Check, Path, Question
 from ha_report.history.client_path.network import check_route
 from tests.diagnosis.advice.clusters import HERE
 from tests.diagnosis.advice.small_clusters import cluster_of, interface, sentences, texts

@@ -2,11 +2,10 @@
 
 import re
 
+from ha_report.cluster.model.state_causes import BanCause, Onset
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.history.last_state import is_node_up
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.present_state import present_state
 from ha_report.results.step import commands_in
 from tests.diagnosis.invariants.healing import recovery_of

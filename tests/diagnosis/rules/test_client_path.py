@@ -2,10 +2,10 @@
 
 import pytest
 
+from ha_report.cluster.model.client_path import Question, Verdict
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.files.bundle_format import ADDRESS_LOOK_FILE
-from ha_report.history.client_path.model import Question, Verdict
 from ha_report.history.client_path.paths import present_paths, spare_paths
 from ha_report.history.nodes.address_look import unconfirmed_note
 from ha_report.incidents.lapses import lapses_of

@@ -2,12 +2,12 @@
 
 import pytest
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.diagnosis.engine import findings_of
 from ha_report.evidence.unnoticed import as_lapses
 from ha_report.evidence.unnoticed.model import PAUSES, Ailment, UnnoticedFault
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.nodes.absences import Onset
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.lapses import lapses_of
 from tests.evidence.unnoticed.database_bundles import CIB, START, STATUS, bundle, logged, moment, reading, seconds_of

@@ -2,8 +2,9 @@
 
 import pytest
 
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.membership_changes import node_names, other_names
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.daemon_deaths import causing_death, daemon_deaths, departures_caused_by
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes, partitions

@@ -3,10 +3,11 @@
 import pytest
 
 from ha_report.cluster.event_lookups import events_of
+from ha_report.cluster.model.state_causes import PeriodCause
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
-from ha_report.history.model import PeriodCause, State
+from ha_report.history.model import State
 from ha_report.history.nodes.departures import departures
 from ha_report.history.periods import history_of
 from tests.support.excerpts import line, seconds

@@ -2,9 +2,9 @@
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import StopCause
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.fault import can_explain, cause_key, explanatory_findings, onset_of
 from ha_report.incidents.model import Incident
 from ha_report.results.claim import Claim, ClaimScope, Depth, Reasoning, Topic

@@ -2,10 +2,10 @@
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Relocation, Run
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.responses import _arrival_link, response_links
 from ha_report.incidents.account.trouble_links import trouble_links
 from ha_report.incidents.all_incidents import incidents_of

@@ -7,10 +7,10 @@ from datetime import datetime
 import pytest
 
 from ha_report.cluster.cluster_data import Window
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, microseconds
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents import lapses, resource_downtime
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of, overlay

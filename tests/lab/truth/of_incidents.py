@@ -3,7 +3,7 @@
 import math
 from collections.abc import Iterator, Sequence
 
-from ha_report.history.time_bounds import Bounds
+from ha_report.common.time_bounds import Bounds
 from ha_report.incidents.model import Incident
 from tests.lab.truth import tolerances
 from tests.lab.truth.judge import Grade, Verdict

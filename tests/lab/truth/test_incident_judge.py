@@ -2,8 +2,8 @@
 
 import pytest
 
+from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
-from ha_report.history.time_bounds import Bounds
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.of_incidents import bystander_down, judge_incidents
 from tests.lab.truth.recording import Recording

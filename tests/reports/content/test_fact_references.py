@@ -6,9 +6,9 @@ import re
 import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Snapshot
+from ha_report.common.time_bounds import at
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.engine import findings_of
-from ha_report.history.time_bounds import at
 from ha_report.views.build_report import build_report
 from ha_report.wording.times import common_since_phrase, for_how_long
 from reports.exports import report_json, verdict_json

@@ -5,12 +5,12 @@ import json
 import pytest
 from click.testing import CliRunner
 
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.commands.main import main
+from ha_report.common.time_bounds import at
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import NodeBan
-from ha_report.history.model import BanCause
-from ha_report.history.time_bounds import at
 from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render

@@ -7,11 +7,11 @@ import pytest
 
 from ha_report import demo
 from ha_report.answer.headline import headline_on
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.unnoticed_outages import outage_of_lapse
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.finding import Finding

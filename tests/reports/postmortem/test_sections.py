@@ -4,8 +4,8 @@ import re
 
 import pytest
 
+from ha_report.common.time_bounds import at
 from ha_report.common.times import SECOND
-from ha_report.history.time_bounds import at
 from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.account.of_lapses import lapse_links
 from ha_report.incidents.lapses import lapses_of

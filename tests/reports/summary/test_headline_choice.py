@@ -7,8 +7,7 @@ import pytest
 from ha_report.answer.healthy_headline import coverage_sentences, fail_count_sentences, no_failure_headline
 from ha_report.answer.state_lines import state_lines_of
 from ha_report.cluster.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
-from ha_report.history.model import Members, NodeOutage
-from ha_report.history.service_state_model import Outage, ServiceState
+from ha_report.cluster.model.service_state import Members, NodeOutage, Outage, ServiceState
 from ha_report.results.claim import Claim, Depth
 from ha_report.views.build_report import build_report
 from tests.reports.sample_data import (

@@ -9,9 +9,8 @@ import pytest
 from ha_report.answer import overall_lines, state_lines, trouble_lines
 from ha_report.answer.state_lines import state_lines_of
 from ha_report.cluster.model.core import FailCount, NodeState, ResourceState, Snapshot
+from ha_report.cluster.model.service_state import Members, NodeOutage, Outage, ServiceState
 from ha_report.common.phrases import duration_text
-from ha_report.history.model import Members, NodeOutage
-from ha_report.history.service_state_model import Outage, ServiceState
 from ha_report.views.build_report import build_report
 from reports.html.page import render
 from reports.markdown import ticket

@@ -1,8 +1,8 @@
 """The timeline of one incident: its period, its lanes and its pins."""
 
+from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import microseconds
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.time_bounds import Bounds, at
 from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.wording.statements import Statement
 from reports.content.report_data import Lane, Timeline

@@ -19,6 +19,7 @@ from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, stat
 from ha_report.cluster.service_names import VENDOR_AGENTS, names_in_command
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, PROCESS_REACTION
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.cause import CauseKind, Decision
 from ha_report.diagnosis.causes.changed_settings import SuspectedChanges, clause_of_changes, suspected_changes
@@ -34,7 +35,6 @@ from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.history.failure_onset import onset_of
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.knowledge.model import Symptom
 from ha_report.logs.lines.message_form import is_complaint
 from ha_report.logs.lines.named_things import Error, Message

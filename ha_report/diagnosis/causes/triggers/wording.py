@@ -8,6 +8,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.changes import CONFIGURATION_KINDS, FILE, SETTING, Change, describe_change
 from ha_report.common.phrases import format_time, listed
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.time_bounds import within
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.cause import Decision
@@ -16,7 +17,6 @@ from ha_report.diagnosis.causes.triggers.own_files import with_step_to_undo_edit
 from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
 from ha_report.evidence.activities import edits_accounts, is_file_change
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.history.time_bounds import within
 from ha_report.logs.lines.message_form import without_header
 from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Step, Steps

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Check, Path, Question
 from ha_report.cluster.nodes.node_network import base_interface_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.client_path import firewall_steps, link_step, route_step
-from ha_report.history.client_path.model import Check, Path, Question
 from ha_report.results.step import Steps
 from ha_report.wording.path_clauses import firewall_clause
 

@@ -7,10 +7,10 @@ from ha_report.cluster.nodes.feature_release import feature_release
 from ha_report.cluster.nodes.node_lookups import packages_of
 from ha_report.cluster.nodes.service_needs import certificates_of
 from ha_report.common.phrases import format_date_time
+from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.probes.inquiry import Fault
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
-from ha_report.history.time_bounds import is_later
 from ha_report.results.step import Step, StepKind
 
 _SYNTAX_RULES = {

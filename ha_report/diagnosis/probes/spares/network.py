@@ -6,6 +6,7 @@ from itertools import islice
 from ha_report.cluster.config.constraint_graph import is_linked
 from ha_report.cluster.config.lookups import agent_type, configurations, known_nodes
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS, address_resources
+from ha_report.cluster.model.client_path import Path, Question
 from ha_report.cluster.model.configuration import Interface, ListeningPort
 from ha_report.cluster.model.core import OcfRc
 from ha_report.cluster.model.need_records import EndpointNeed
@@ -24,7 +25,6 @@ from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
 from ha_report.diagnosis.probes.ports import holder_of, probe_port
 from ha_report.diagnosis.probes.spares.client_path import spare_path_faults
 from ha_report.diagnosis.probes.spares.comparison import SpareComparison
-from ha_report.history.client_path.model import Path, Question
 from ha_report.history.client_path.own_rules import sets_rules_at_start
 from ha_report.history.client_path.paths import path_on_spare, paths_to
 from ha_report.history.client_path.ties import tie_of

@@ -13,6 +13,7 @@ from ha_report.cluster.model.node_system import UnitSetting
 from ha_report.cluster.nodes.access_results import need_tests_on
 from ha_report.cluster.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
 from ha_report.cluster.nodes.unit_setup import MANAGED_DIRECTORIES, paths_in
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import repairs, system, units
@@ -40,7 +41,6 @@ from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.validity.changes import touches
 from ha_report.evidence.validity.node_facts import is_fresh
-from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.logs.lines.named_things import Error
 from ha_report.results.step import Step, Steps

@@ -15,6 +15,7 @@ from ha_report.cluster.nodes.node_paths import status_of
 from ha_report.cluster.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import SERVICE_STARTUP
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import system, units
@@ -26,7 +27,6 @@ from ha_report.diagnosis.symptom_match import classify_message
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import run_intervals_of
-from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.named_things import Message

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.client_path import Question
 from ha_report.diagnosis.findings.path_faults import path_findings
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.history.client_path.model import Question
 from ha_report.results.finding import Finding
 
 

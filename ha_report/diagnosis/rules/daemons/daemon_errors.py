@@ -12,6 +12,7 @@ from ha_report.cluster.model.core import Evidence, base_name
 from ha_report.cluster.time_order import is_after, known_times
 from ha_report.cluster.time_tolerances import ONE_BURST, ONE_COLLECTION
 from ha_report.common.phrases import duration_text
+from ha_report.common.time_bounds import is_later
 from ha_report.common.times import SECOND, utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import start_cluster
@@ -46,7 +47,6 @@ from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.found_running import found_running
 from ha_report.history.remaining_effects import membership_after, rejoined_after_boot
 from ha_report.history.run_gaps import is_superseded
-from ha_report.history.time_bounds import is_later
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.model import DAEMON_DOWN, FAULT, NODE_DOWN

@@ -9,6 +9,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_of, agent_type, fencing_option
 from ha_report.cluster.event_lookups import START_OF_TIME, events_of, quotes
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.fence_devices import device_has_worked
 from ha_report.common.phrases import listed
 from ha_report.common.times import utc
@@ -68,7 +69,7 @@ from ha_report.facts.fence_device_lapses import is_lapse_of_fence_device
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.of_failures import failed_facts, failure_ids
 from ha_report.facts.specifics import DeviceAnswer
-from ha_report.history.nodes.absences import Onset, absence_at
+from ha_report.history.nodes.absences import absence_at
 from ha_report.history.nodes.fence_agent_messages import agent_or_device_of
 from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.operations.folded_failures import failures, result_lines

@@ -13,6 +13,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, base_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.fence_devices import (
     fencing_is_off,
     resources_awaiting_fencing,
@@ -48,7 +49,6 @@ from ha_report.facts.episodes import episodes, fact_of_fencing, fencing_wait_end
 from ha_report.facts.model import ids_of
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.last_state import is_disabled_or_unmanaged
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider

@@ -26,6 +26,7 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import Source, base_name
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -55,7 +56,6 @@ from ha_report.diagnosis.rules.held_back.start_refused import not_started_findin
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.model import ids_of
-from ha_report.history.model import BanCause
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.statuses import statuses
 from ha_report.history.waiting_resources import blocking_roots

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
 from ha_report.cluster.model.core import Event, Evidence, Source, base_name
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
 from ha_report.common.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.common.phrases import join_escaped_lines, listed
@@ -45,7 +46,6 @@ from ha_report.history.later_recovery import (
     is_cured_by_change,
     is_during_set_up,
 )
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC
 from ha_report.history.nodes.links_after_leave import follows_clean_leave
 from ha_report.history.operations.folded_failures import failures, lines_of_agent

@@ -18,6 +18,7 @@ from ha_report.cluster.nodes.membership_faults import (
 )
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.membership import (
@@ -42,7 +43,6 @@ from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.nodes.node_views import View, last_views, nodes_with_contact
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.nodes.partitions import partitions
-from ha_report.history.time_bounds import is_later
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part

@@ -11,6 +11,7 @@ from ha_report.cluster.config.lookups import is_user_service, property_source, s
 from ha_report.cluster.event_lookups import START_OF_TIME, quotes
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.phrases import listed
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -47,7 +48,6 @@ from ha_report.facts.of_cluster import split_facts
 from ha_report.facts.of_stalls import stall_seconds, stalls_of_split
 from ha_report.facts.specifics import PingLoss
 from ha_report.history.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.partitions import Partition, links_lost, partitions
 from ha_report.history.nodes.ping_attributes import nodes_without_ping
 from ha_report.incidents.present_state import present_state

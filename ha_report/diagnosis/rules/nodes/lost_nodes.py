@@ -15,6 +15,7 @@ from ha_report.cluster.event_lookups import (
 )
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.cluster.nodes.membership_changes import name_if_known
 from ha_report.common.times import utc
@@ -63,7 +64,6 @@ from ha_report.facts.of_fencing import request_facts
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.conflicting_memberships import separated_nodes
 from ha_report.history.last_state import is_node_up
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.history.nodes.reboot_causes import ShutdownKind
 from ha_report.history.operations.folded_failures import failures, result_lines

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.facts.episodes import Episode
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.departures import leave_message
-from ha_report.history.time_bounds import is_same_or_later
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 

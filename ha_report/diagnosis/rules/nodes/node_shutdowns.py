@@ -6,6 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_shutdown_us
 from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -23,7 +24,6 @@ from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.facts.episodes import Episode, episodes
 from ha_report.facts.model import ids_of
 from ha_report.facts.of_daemons import death_facts
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib_at_time import latest_cib

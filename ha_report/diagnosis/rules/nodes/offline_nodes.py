@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import events_of, quotes
 from ha_report.cluster.model.core import Evidence, NodeState, Snapshot
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.cluster.nodes.fence_devices import failed_devices, fencing_is_off
 from ha_report.cluster.nodes.membership_changes import other_names
 from ha_report.cluster.time_tolerances import RECURRENCE_PAUSE
 from ha_report.common.command_effects import SHUTDOWNS, Effect
 from ha_report.common.phrases import listed
+from ha_report.common.time_bounds import Bounds, is_same_or_later
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import (
     LINKS,
@@ -35,7 +37,6 @@ from ha_report.facts.episodes import lasting_absence
 from ha_report.facts.model import Fact, FactKind, ids_of
 from ha_report.facts.specifics import NodeExit
 from ha_report.history.last_state import is_node_up
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.daemon_deaths import COROSYNC, daemon_deaths
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.fencing import fencings
@@ -44,7 +45,6 @@ from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.history.remaining_effects import outside_cluster
-from ha_report.history.time_bounds import Bounds, is_same_or_later
 from ha_report.history.transcripts import change_by, departure_command, present_departure
 from ha_report.history.unlogged_operations import lone_starter_missing
 from ha_report.knowledge.actions import Place

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import in_runs
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.absent_nodes import rejoin
@@ -17,7 +18,6 @@ from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
 )
 from ha_report.evidence.troubles.from_lost_nodes import absence_or_boot_fact, trouble_of_boot
 from ha_report.facts.model import ids_of
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.claim import Basis, Claim, Depth

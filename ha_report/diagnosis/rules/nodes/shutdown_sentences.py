@@ -5,6 +5,7 @@ from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind
@@ -14,7 +15,6 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.troubles.from_lost_nodes import NodeTrouble
 from ha_report.evidence.troubles.from_states import as_state
 from ha_report.facts.model import Fact
-from ha_report.history.nodes.absences import Onset
 from ha_report.history.nodes.reboot_causes import BootEnd, ShutdownKind
 from ha_report.history.remaining_effects import NodeOutsideCluster, outside_cluster
 from ha_report.knowledge.confidence import CERTAIN, LIKELY

@@ -2,9 +2,7 @@
 
 from typing import Literal, NamedTuple
 
-from ha_report.history.degraded_and_flapping import Degraded, Flapping
-from ha_report.history.model import Members, PeriodCause
-from ha_report.history.recent_failures import InDoubt
+from ha_report.cluster.model.state_causes import PeriodCause
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.
@@ -43,6 +41,63 @@ class AilingInstance(NamedTuple):
     resource: str
     node: str
     stops_clients: bool  # False: it may still serve them
+
+
+class NodeOutage(NamedTuple):
+    """A node that is not an active member at the end of the files."""
+
+    name: str
+    is_confirmed_down: bool  # False: it may still run
+    since_us: int | None
+    is_merely_offline: bool = False  # it may still run, but nothing shows that the other nodes lost it
+    is_unseen: bool = False  # only nodes that are cut off or started alone miss it, so it may be with the others
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether a status or a log shows that the other nodes lost this node, which may still be running."""
+        return not (self.is_confirmed_down or self.is_merely_offline or self.is_unseen)
+
+
+class Members(NamedTuple):
+    """The nodes of the cluster at the end of the files."""
+
+    total: int
+    online: int  # known to be up
+    down: tuple[NodeOutage, ...] = ()
+    standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
+    sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
+    is_total_known: bool = True  # False: there may be more nodes than the logs name
+    starting: tuple[str, ...] = ()  # nodes whose cluster has just started, and has not joined the others
+
+    @property
+    def is_split(self) -> bool:
+        """Whether parts of the cluster are up, but do not see each other."""
+        return bool(self.sides)
+
+
+class Degraded(NamedTuple):
+    """A clone that has fewer running instances than intended."""
+
+    name: str
+    running: int
+    wanted: int
+
+
+class Flapping(NamedTuple):
+    """A resource that fails in the same way soon after each start, up to the end of the files."""
+
+    name: str
+    failures: int
+    every_us: int  # on average
+    since_us: int
+
+
+class InDoubt(NamedTuple):
+    """A service whose last failure is at most one check old."""
+
+    name: str
+    node: str  # where it failed
+    failed_us: int
 
 
 class ServiceState(NamedTuple):
