@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import cache
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.event_lookups import TimeIndex
 from ha_report.cluster.grouping import in_runs
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.time_bounds import Bounds, is_later
@@ -36,7 +37,7 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
     """Return the totals of all services in a period, those with the most downtime first."""
     incidents = incidents_of(data)
     incident_counts: Counter[str] = Counter()
-    unmeasured: Counter[str] = Counter()
+    unmeasured: dict[str, list[SpanUs]] = {}  # the incidents in which a service failed without a known outage
     outages: dict[str, list[ServiceOutage]] = {}
     for incident in incidents:
         if is_later(incident.widest_begin.earliest_us, period[1]):
@@ -45,7 +46,7 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         for name in failed_services(data, incident):
             incident_counts[name] += 1
         for name in services_without_downtime(data, incident):
-            unmeasured[name] += 1
+            unmeasured.setdefault(name, []).append(incident.span)
         for outage in incident.outages:
             outages.setdefault(outage.service, []).append(outage)
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
@@ -54,9 +55,10 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         segments = clipped(service_segments(data, service), period)
         row = _totals(data, service.name, segments, has_work=has_work)
         row = _as_open_as_its_rows(row, outages.get(service.name, ()), period)
-        if unmeasured[service.name]:
-            row = _without_upper_bounds(row)
-        rows.append(row._replace(incidents=incident_counts[service.name] + unmeasured[service.name]))
+        failures = unmeasured.get(service.name, [])
+        if failures:
+            row = _without_upper_bounds(row, is_in_unseen_time=_are_unseen(row, failures))
+        rows.append(row._replace(incidents=incident_counts[service.name] + len(failures)))
     return sorted(rows, key=_possible_downtime_us, reverse=True)
 
 
@@ -157,15 +159,24 @@ def _share(length_us: int, least_down_us: int, most_down_us: int) -> Share:
     return Share(length_us, least, most)
 
 
-def _without_upper_bounds(row: ServiceAvailability) -> ServiceAvailability:
-    """Return the totals of a service that failed, although the files show no outage."""
-    downtime = Bounds(row.downtime.earliest_us, None)
-    return row._replace(
-        downtime=downtime,
-        in_service=row.in_service._replace(least=None),
-        observed=row.observed._replace(least=None),
-        listed=row.listed._replace(downtime=downtime),
+def _are_unseen(row: ServiceAvailability, periods: Sequence[SpanUs]) -> bool:
+    """Say whether each of `periods` lies in a time in which the files do not show the service of `row`."""
+    unseen = TimeIndex(((span.begin_us, span.end_us) for span in row.spans if span.kind == "unseen"), lambda span: span)
+    return all(
+        any(end_us <= span[1] for span in unseen.overlapping(begin_us, begin_us)) for begin_us, end_us in periods
     )
+
+
+def _without_upper_bounds(row: ServiceAvailability, *, is_in_unseen_time: bool) -> ServiceAvailability:
+    """Return the totals of a service that failed, although the files show no outage.
+
+    The bounds that count all unseen time as downtime still hold for a failure in that time.
+    """
+    downtime = Bounds(row.downtime.earliest_us, None)
+    row = row._replace(observed=row.observed._replace(least=None), listed=row.listed._replace(downtime=downtime))
+    if is_in_unseen_time:
+        return row
+    return row._replace(downtime=downtime, in_service=row.in_service._replace(least=None))
 
 
 def _spans(kinds: Sequence[tuple[SegmentKind, Segment]]) -> tuple[ServiceSpan, ...]:
