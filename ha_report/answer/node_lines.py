@@ -179,11 +179,12 @@ def _hold_line(data: ClusterData, alike: Sequence[Hold], headline: Finding | Non
     """Return one line for the nodes that share the obstacles `alike`, with the cause unless `headline` gives that."""
     first, nodes = alike[0], [str(hold.node) for hold in alike]
     facts = [hold.fact for hold in alike]
+    has_one_user = first.user is not None and all(hold.user == first.user for hold in alike)
     if first.kind is HoldKind.FAILURES:
         text: str = _ban_sentence(data, first, nodes)
     elif first.kind is HoldKind.AWAY:
         text = Phrase.counted("{nodes} is offline", "{nodes} are offline", len(nodes), nodes=listed(nodes))
-    elif first.kind is HoldKind.MANUAL_BAN and first.user and len({hold.user for hold in alike}) == 1:
+    elif first.kind is HoldKind.MANUAL_BAN and has_one_user:
         text = Phrase(
             "{user} banned {resource} from {nodes}", user=first.user, resource=first.resource, nodes=listed(nodes)
         )

@@ -56,7 +56,9 @@ def spare_node_lines(data: ClusterData, state: ServiceState, of_answer: Sequence
     a pasted session is starting nodes or ends with an interruption.
     """
     end = end_record(data)
-    if end.starting_nodes or end.is_interrupted or state.members.is_split or not state.has_status:
+    if end.starting_nodes or end.is_interrupted:
+        return
+    if state.members.is_split or not state.has_status:
         return
     if not any(own.last_node for own in of_answer):
         return

@@ -38,6 +38,7 @@ def current_cib(data: ClusterData) -> SettledCluster | None:
             if is_stopped not in (is_stopped_in_cib, is_stopped_once_settled):
                 return None
     for node in state.cluster.nodes:
+        # The state of any other node is in motion, or not the membership's to tell.
         is_plain_member = not (node.is_remote or node.unclean or node.pending)
         if is_plain_member and is_node_up(data, node.name) not in (None, node.online):
             return None
@@ -49,9 +50,9 @@ def _contradictions(data: ClusterData, cib: EvaluatedCib) -> Iterator[SettingKey
     settings = present_state(data).settings
     for kind in (Kind.STANDBY, Kind.MAINTENANCE, Kind.DISABLED, Kind.BAN, Kind.PREFERENCE):
         for key, setting in settings.matching(SettingKey(kind, None, None, None)).items():
-            if setting.value is None or setting.last is None or not _is_later(setting.last, cib):
+            if setting.value is None or setting.last is None:
                 continue
-            if _value_in(cib.placement.cluster, key) not in (None, setting.value):
+            if _is_later(setting.last, cib) and _value_in(cib.placement.cluster, key) not in (None, setting.value):
                 yield key
     for resource, node in recorded_failures(cib.placement.cluster):
         pattern = SettingKey(Kind.FAILURE, resource, node, None)
@@ -64,7 +65,8 @@ def _was_cleared_after(failure: Setting, cib: EvaluatedCib) -> bool:
     """Say whether `failure` was cleared after `cib`.  Against a CIB with a known time, only a typed command counts."""
     if failure.value is not False or failure.last is None:
         return False
-    return _is_later(failure.last, cib) and (cib.time_us is not None or failure.last.command is not None)
+    can_be_ordered = cib.time_us is not None or failure.last.command is not None
+    return can_be_ordered and _is_later(failure.last, cib)
 
 
 def _is_later(record: SettingRecord, cib: EvaluatedCib) -> bool:
@@ -72,7 +74,8 @@ def _is_later(record: SettingRecord, cib: EvaluatedCib) -> bool:
 
     A collected CIB is one of the records too, and does not count as later than itself.
     """
-    if record.command is None and (record.source is None or record.source.file == cib.file):
+    may_be_of_cib = record.source is None or record.source.file == cib.file
+    if record.command is None and may_be_of_cib:
         return False
     return cib.time_us is None or record.position.time_us > cib.time_us
 

@@ -129,7 +129,9 @@ def _is_missed(data: ClusterData, failure: Failure) -> bool:
 
 @per_cluster
 def _resources_of_lasting_incidents(data: ClusterData) -> set[str | None]:
-    return {fact.resource for incident in incidents_of(data) if incident.lasts for fact in incident.facts}
+    """Return the resources of the lasting incidents that a trouble or a request began."""
+    lasting = (incident for incident in incidents_of(data) if incident.lasts)
+    return {fact.resource for incident in lasting if incident.troubles or incident.request for fact in incident.facts}
 
 
 @per_cluster

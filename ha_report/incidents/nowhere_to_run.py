@@ -88,8 +88,8 @@ def _needed_quorum(data: ClusterData, time_us: int) -> bool:
 
 def _had_begun(obstacle: Fact, time_us: int) -> bool:
     """Say whether `obstacle` was already in force at `time_us`."""
-    # Somebody set it before the logs begin, so they show only its end.
     is_by_hand = obstacle.ban_cause is BanCause.CONSTRAINT or obstacle.kind is FactKind.STANDBY
+    # Somebody set it before the logs begin, so they show only its end.
     is_older_than_logs = is_by_hand and obstacle.time_us is None and not obstacle.lasts
     return is_older_than_logs or order_of(obstacle) <= time_us
 

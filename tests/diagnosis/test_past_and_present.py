@@ -128,10 +128,10 @@ def test_a_resource_is_down_if_an_older_configuration_lacks_it_and_not_if_it_was
     assert any("older configuration" in finding.title for finding in report.findings) is is_down
 
 
-def test_a_fence_device_that_only_the_failed_actions_name_is_down(report_on):
+def test_a_resource_that_only_the_failed_actions_name_is_down_whatever_its_name_suggests(report_on):
     failed = "  * fence_start_0 on red 'error' (1): call=5, status='Timed Out', last-rc-change='2026-03-03 10:00:00Z'\n"
     status = STATUS.format(count=2, heading="Active Resources", more=f"\nFailed Resource Actions:\n{failed}")
-    assert first_line(report_on(status=status)).startswith("Fence device down: fence")
+    assert first_line(report_on(status=status)).startswith("Down now: fence")
 
 
 ONLY_ACTIVE = STATUS.format(count=2, heading="Active Resources", more="")

@@ -190,7 +190,7 @@ def test_a_deleted_resource_is_not_down_and_needs_no_remedy(read):
     deleted = change(30, "-- /cib/configuration/resources/primitive[@id='web']")
     report = report_on(read(result(10, "start", 1), stop(11), stop(11, node="blue"), deleted))
     assert report.state.outages == ()
-    assert "deleted" in report.findings[0].cause
+    assert "web was deleted" in [link.statement.text for link in report.answer.events]
     assert not any(step.startswith("$") for step in report.findings[0].remedy)
 
 

@@ -83,6 +83,11 @@ def test_a_command_that_failed_or_was_undone_holds_nothing(tmp_path, log):
         assert lasting_holds(data) == []
 
 
+def test_a_standby_that_was_set_anew_is_not_put_down_to_whoever_set_the_last(tmp_path):
+    log = sudo(600, "pcs node standby node02"), sudo(900, "pcs node unstandby node02")
+    assert holds_in(files(tmp_path, *log, spare="Node node02: standby")) == [(HoldKind.STANDBY, "node02", None, True)]
+
+
 def test_a_hold_that_is_over_has_both_its_commands(tmp_path):
     log = sudo(600, "pcs node standby node02"), sudo(900, "pcs node unstandby node02", user="olu")
     with data_of(files(tmp_path, *log)) as data:

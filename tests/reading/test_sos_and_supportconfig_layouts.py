@@ -152,7 +152,8 @@ def test_the_zone_of_a_sosreport_is_not_that_of_date_in_utc_or_of_the_kernels_bu
 
 def test_report_json_says_what_was_not_opened(tmp_path):
     CliRunner().invoke(analyze, [str(write(tmp_path / "case", SOS)), "-q", "-o", str(tmp_path / "report")])
-    assert "5 files are not about the cluster" in json.loads((tmp_path / "report/report.json").read_text())["notes"][-1]
+    notes = json.loads((tmp_path / "report/report.json").read_text())["notes"]
+    assert any("5 files are not about the cluster" in note for note in notes)
 
 
 def section(kind, title, text=""):

@@ -103,7 +103,7 @@ def test_an_answer_begins_with_the_command_whose_result_is_not_shown(tmp_path):
     screen = screen_of(tmp_path, DISABLED_GROUP, typed("pcs resource enable g_web"))
     assert screen.startswith('The paste shows no status after "pcs resource enable g_web"')
     assert "Stopped at the last status: g_web" in screen
-    assert "Nothing that the paste shows keeps vip and web stopped" in screen
+    assert "Nothing that the paste shows keeps g_web stopped" in screen
     assert "Down now" not in screen
     assert "should run" not in screen
 

@@ -43,7 +43,7 @@ def sudo_records(data: ClusterData) -> list[SettingRecord]:
     records = []
     for request in _with_parents_resolved(data, _requests(data)):
         for record in _records_of(data, request):
-            records += _with_effect(data, record) if record.value else [record]
+            records += _with_effect(data, record) if record.value else [_as_done(record)]
         records += _lifted_from_before_the_log(data, request)
     return [*records, *_runs_despite_bans(data, records)]
 
@@ -119,6 +119,15 @@ def _with_effect(data: ClusterData, request: SettingRecord) -> list[SettingRecor
     return [] if is_still_checked else [request]
 
 
+def _as_done(release: SettingRecord) -> SettingRecord:
+    """Return `release` as a logged change.
+
+    If a later status shows the standby or ban, that does not mean that the command failed, as it would in a paste:
+    somebody may have set it anew on another node, or without sudo.
+    """
+    return release._replace(origin=Origin.LOG, holders=() if release.key.kind is Kind.STANDBY else release.holders)
+
+
 def _lifted_from_before_the_log(data: ClusterData, request: _Request) -> list[SettingRecord]:
     """Return the end of a standby or a ban of which the only sign is that a waiting resource started once it was lifted."""
     action, command = request
@@ -136,7 +145,7 @@ def _lifted_from_before_the_log(data: ClusterData, request: _Request) -> list[Se
     else:
         resource = action.resource or start.base_resource
         key = SettingKey(Kind.BAN, resource, start.node, action.name or f"cli-ban-{resource}-on-{start.node}")
-    record = SettingRecord(key, False, Position(command.time_us - 1), Origin.REQUEST, at(command.time_us))
+    record = SettingRecord(key, False, Position(command.time_us - 1), Origin.LOG, at(command.time_us))
     return [record._replace(source=command.sources[0], is_change=True)]
 
 

@@ -72,8 +72,8 @@ def holds_of(data: ClusterData, resources: Iterable[str]) -> list[Hold]:
 def failure_bans_of(data: ClusterData, resource: str) -> list[Hold]:
     """Return one ban after failures for each node that is closed to the primitive `resource`, unless the node is down."""
     by_node = {}
-    for hold in bans_of(data, resource):
-        if hold.kind is HoldKind.FAILURES and hold.node and node_record(data, hold.node).is_up is not False:
+    for hold in (ban for ban in bans_of(data, resource) if ban.kind is HoldKind.FAILURES):
+        if hold.node and node_record(data, hold.node).is_up is not False:
             by_node[hold.node] = hold
     return [by_node[node] for node in sorted(by_node)]
 

@@ -12,7 +12,8 @@ from ha_report.history.changes.sudo_commands import sudo_commands
 def change_that_began(data: ClusterData, state: Fact) -> Fact | None:
     """Return the change or the command that brought about `state`, if the files have it."""
     edit = change_at(data, state.time_us, state.constraint)
-    if edit or state.begin.earliest_us is None or not state.sources:
+    has_first_line = state.begin.earliest_us is not None and bool(state.sources)
+    if edit or not has_first_line:
         return edit
     return _commands_by_line(data).get(state.sources[0])
 

@@ -1,4 +1,4 @@
-"""A node that one status shows offline, and that makes a status of its own just after it, runs apart from the other."""
+"""Two statuses show a split only if each lacks the other's node.  A node that is offline in one may have rejoined."""
 
 import pytest
 
@@ -13,13 +13,15 @@ Last updated: Mon May  4 {time} 2026 on {node}
 
 
 @pytest.mark.parametrize(
-    ("time", "confidences"), [("09:59:59", []), ("10:00:00", ["likely"]), ("10:00:10", ["likely"]), ("10:00:11", [])]
+    ("time", "seen_by_blue", "is_split"),
+    [
+        ("09:59:59", "Online: [ red blue ]", False),
+        ("10:00:05", "Online: [ red blue ]", False),
+        ("10:00:05", "Online: [ blue ]\nOFFLINE: [ red ]", True),
+    ],
 )
-def test_the_status_of_an_offline_node_contradicts_only_within_ten_seconds_after(tmp_path, time, confidences):
-    for node, at, nodes in (
-        ("red", "10:00:00", "Online: [ red ]\nOFFLINE: [ blue ]"),
-        ("blue", time, "Online: [ red blue ]"),
-    ):
+def test_a_status_that_shows_both_nodes_contradicts_no_other(tmp_path, time, seen_by_blue, is_split):
+    for node, at, nodes in (("red", "10:00:00", "Online: [ red ]\nOFFLINE: [ blue ]"), ("blue", time, seen_by_blue)):
         (tmp_path / node).mkdir()
         (tmp_path / node / "status.txt").write_text(STATUS.format(node=node, time=at, nodes=nodes))
-    assert [finding.confidence for finding in diagnosed(tmp_path) if finding.rule == "split-brain"] == confidences
+    assert any(finding.rule == "split-brain" for finding in diagnosed(tmp_path)) is is_split
