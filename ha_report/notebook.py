@@ -241,9 +241,9 @@ def load(
 
     Times without a zone are in `timezone`.  `begin` and `end` work like --from and --to: "14:00", "2d", ISO 8601.
     `knowledge` is a directory of symptom files, like --knowledge.  `cluster` selects one of several clusters by its
-    name or a node, like --cluster.  `encoding` works like --encoding.
-     Secrets are masked in all tables, unless `redact` is false; `secrets` has patterns
-    for further names, like -p.  Raises ha_report.errors.UserError if the sources cannot be read.
+    name or a node, like --cluster.  `encoding` works like --encoding.  Secrets are masked in all tables, unless `redact`
+    is false; `secrets` has patterns for further names, like -p.  Raises ha_report.errors.UserError if the sources
+    cannot be read.
     """
     if not sources:
         raise UserError("load takes at least one source: the path of a bundle, a node's directory or a log.")
@@ -284,7 +284,7 @@ def load(
             incident=with_original_lines(data),
             mask=mask,
             conclusions=conclusions,
-            problems=(*unused, *unread, *mask.warnings),
+            problems=(*unused, *unread, *mask(data.encoding_doubts), *mask.warnings),
             change_rows=tuple(changes),
             fact_rows=tuple(facts),
             incident_rows=tuple(entries),

@@ -131,8 +131,10 @@ def read(
             _add_content(dated, duplicates | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), readings)
             add_original_size(dated.file)
-    readings.caveats += encoding_caveats(files)
-    readings.notes += undecoded_notes(files)
+    guesses, undecoded = encoding_caveats(files), undecoded_notes(files)
+    readings.caveats += guesses
+    readings.notes += undecoded
+    readings.encoding_doubts = [*guesses, *undecoded]
     readings.changing_zone = _changing_zone(dates.files)
     readings.has_zone = dates.is_zone_known or not any(map(_has_local_times, files))
     _drop_needless_commands(readings)

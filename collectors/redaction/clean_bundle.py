@@ -162,7 +162,9 @@ class BundleCleaner:
             form = self.read_form(copy, Path(folder, "text"))
             if form is None or form.text is None:
                 return False
-            finds = [search.spans_in for search in searches if search]
+            finds: list[Callable[[bytes], Any]] = [search.spans_in for search in searches if search]
+            if self.pseudonyms:
+                finds.append(self.pseudonyms.hidden_words.spans_in)
             return any(count_in(form.text, find) > count_in(copy, find) for find in finds)
 
     @property

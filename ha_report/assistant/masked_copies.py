@@ -52,7 +52,7 @@ class _Text(NamedTuple):
 
 
 def masked_copies(
-    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaner: BundleCleaner
+    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaner: BundleCleaner, encoding: str | None
 ) -> list[TextFile]:
     """Return the files below `roots` (pairs of path and name prefix), with contents masked but names not yet."""
     files: dict[Path, TextFile] = {}  # by resolved path
@@ -66,7 +66,7 @@ def masked_copies(
         if path != root and path.is_symlink():
             links.append((file, path))
         elif entry.skipped != WRITTEN_BY_HA_REPORT and files.setdefault(path.resolve(), file) is file:
-            texts += _scan_for_secrets(file, path, cleaner, cleaner.scratch / f"plain-{number}")
+            texts += _scan_for_secrets(file, path, cleaner, cleaner.scratch / f"plain-{number}", encoding)
     for number, text in enumerate(texts):
         _write_masked_copy(text, cleaner, cleaner.scratch / f"masked-{number}")
     return [*files.values(), *(_resolve_link(file, path, files) for file, path in links)]
@@ -79,9 +79,11 @@ def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, P
             yield path, shown_name, root
 
 
-def _scan_for_secrets(file: TextFile, path: Path, cleaner: BundleCleaner, folder: Path) -> list[_Text]:
+def _scan_for_secrets(
+    file: TextFile, path: Path, cleaner: BundleCleaner, folder: Path, encoding: str | None
+) -> list[_Text]:
     """Learn the secrets and names in a file, and return its text if it has one."""
-    recognised = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
+    recognised = recognise_file(FoundFile(path, file.name), folder, converts_journals=False, encoding=encoding)
     if recognised.restored:
         file.line_map = recognised.restored.lines if recognised.restored.lines.is_needed else None
         file.remarks.append(f"plain text, restored from {', '.join(recognised.restored.forms) or 'another encoding'}")

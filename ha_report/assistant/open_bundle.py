@@ -39,6 +39,7 @@ class BundleOptions(NamedTuple):
     limits: UnpackLimits | None = None
     secrets: Sequence[str] = ()  # more names of secrets
     pseudonyms: Pseudonyms | None = None
+    encoding: str | None = None  # of the files that are not UTF-8; None: it is guessed
 
 
 @dataclass(eq=False)
@@ -153,14 +154,14 @@ def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[Open
     with (
         read_cluster_data(
             sources, options.zone, lambda _line: None, limits=options.limits, jobs=1,  # a process with threads must not fork
-            cluster=options.cluster, on_open=roots.extend, converts_journals=False,
+            cluster=options.cluster, on_open=roots.extend, converts_journals=False, encoding=options.encoding,
         ) as (data, problems),
         temporary_folder() as folder,
     ):  # fmt: skip
         redactor = LineKeepingRedactor(options.secrets, uses_run_id=False)
         mask = Mask(data, patterns=options.secrets, pseudonyms=options.pseudonyms, redactor=redactor)
         cleaner = BundleCleaner(redactor, options.pseudonyms, folder, options.limits or UnpackLimits())
-        files = masked_copies(roots, {entry.path: entry for entry in data.inputs}, cleaner)
+        files = masked_copies(roots, {entry.path: entry for entry in data.inputs}, cleaner, options.encoding)
         logs = _line_times_of_logs(data, files)
         short = shortener(short_names(sources))
         yield OpenBundle(data, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))

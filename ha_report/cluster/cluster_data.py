@@ -188,6 +188,7 @@ class Readings:
     notes: list[str] = field(default_factory=list)
     note_kinds: dict[str, NoteKind] = field(default_factory=dict, kw_only=True)
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
+    encoding_doubts: list[str] = field(default_factory=list)  # the notes and caveats on encodings
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
     has_zone: bool = True  # False: nothing tells the zone of the times that lack one
@@ -226,6 +227,7 @@ class ClusterData:
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     note_kinds: dict[str, NoteKind] = field(default_factory=dict, kw_only=True)
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
+    encoding_doubts: list[str] = field(default_factory=list)  # those of both on encodings, for outputs without notes
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     collected: frozenset[str] = frozenset()  # the inputs that a collector collected; a person selected the others
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open

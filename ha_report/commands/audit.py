@@ -60,6 +60,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
 @options.try_addresses
 @options.timezone(options.FROM_FILES)
+@options.encoding
 @options.cluster
 @options.language
 @options.unpack_limit
@@ -79,6 +80,7 @@ def audit(
     try_addresses: bool,
     login: Login,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -110,12 +112,14 @@ def audit(
     with (
         login.with_password() as ready,
         _sources_or_fresh_bundle(sources, ready, try_addresses=try_addresses) as (paths, missing),
-        read_cluster_data(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (data, unread),
-    ):
+        read_cluster_data(
+            paths, zone, lambda _line: None, limits=limits, cluster=cluster, encoding=encoding
+        ) as (data, unread),
+    ):  # fmt: skip
         trials = _query_fence_devices(data, ready) if try_fencing else []
         mask = Mask(data, secrets=redact, patterns=secrets)
         result = mask(audit_of(data, deviations, trials))
-    print_problems(mask.warnings)
+    print_problems([*mask(data.encoding_doubts), *mask.warnings])
     if page:
         _write_audit_page(page, result, language)
     if form == "json":

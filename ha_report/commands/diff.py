@@ -34,6 +34,7 @@ DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
               help="Write an HTML page instead. A name without an extension is also written with .html; in a directory, the page is diff.html.")  # fmt: skip
 @options.timezone(options.FROM_FILES)
+@options.encoding
 @options.masking
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
 @with_knowledge
@@ -43,6 +44,7 @@ def diff(
     form: str,
     dest: Path | None,
     zone: tzinfo | None,
+    encoding: str | None,
     secrets: tuple[str, ...],
     redact: bool,
     force: bool,
@@ -62,7 +64,7 @@ def diff(
     click.get_current_context().with_resource(reserved(*names))
     refuse_sources(names, (before, after))
     pages = names if force else _unused_paths(names)
-    difference, problems = _compare_sources(before, after, zone, secrets, redact=redact)
+    difference, problems = _compare_sources(before, after, zone, encoding, secrets, redact=redact)
     if pages:
         text = outputs.render(difference)
         if len(names) > 1:
@@ -78,19 +80,19 @@ def diff(
 
 
 def _compare_sources(
-    before: str, after: str, zone: tzinfo | None, secrets: tuple[str, ...], *, redact: bool
+    before: str, after: str, zone: tzinfo | None, encoding: str | None, secrets: tuple[str, ...], *, redact: bool
 ) -> tuple[ClusterDiff, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         progress_bar() as progress,
-        read_cluster_data([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
-        read_cluster_data([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
-    ):
+        read_cluster_data([before], zone, progress.opening, on_read=progress.reading, encoding=encoding) as (first, first_problems),
+        read_cluster_data([after], zone, progress.opening, on_read=progress.reading, encoding=encoding) as (second, second_problems),
+    ):  # fmt: skip
         sides = (first, findings_of(first)), (second, findings_of(second))
         mask = Mask(first, second, secrets=redact, patterns=secrets)
         # The proofs of the findings can name a secret that a title repeats.
         difference, *_ = mask((compare(*sides, version=__version__), sides[0][1], sides[1][1]))
-    print_problems(mask.warnings)
+    print_problems(dict.fromkeys([*mask([*first.encoding_doubts, *second.encoding_doubts]), *mask.warnings]))
     return difference, [*first_problems, *second_problems]
 
 

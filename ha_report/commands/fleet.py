@@ -1,7 +1,7 @@
 """The commands for many clusters: index bundles, query the index, report on it.
 
 pyarrow, duckdb, dask and fsspec are an extra, and slow to load, so the modules that use them
-are imported inside the commands.
+are imported lazily.
 """
 
 import sys
@@ -28,7 +28,7 @@ from ha_report.knowledge.base import active_site
 from ha_report.masking.mask import Mask
 lazy from ha_report.fleet.index import opened_for_writing
 lazy from ha_report.fleet.query_output import format_answer
-lazy from ha_report.fleet.report import write_fleet_report
+lazy from ha_report.fleet.report import ReportOptions, write_fleet_report
 lazy from ha_report.fleet.run_query import Filters, QueryResult, bundle_named, open_index, ready_queries, run_query
 lazy from ha_report.fleet.workers import analyse_all
 
@@ -54,10 +54,11 @@ def fleet() -> None:
     "--processes", type=click.IntRange(1), metavar="N", help="Number of local processes. [default: one per core]"
 )
 @options.timezone("from the files, otherwise the worker's", by_name=True)
+@options.encoding
 @click.option(
     "--again",
     is_flag=True,
-    help="Also analyse unchanged bundles; useful after an update of ha-report or of your symptoms, and for a new -p.",
+    help="Also analyse unchanged bundles; useful after an update of ha-report or of your symptoms, and for a new -p or --encoding.",
 )
 @options.secrets
 @options.quiet
@@ -68,6 +69,7 @@ def index(
     address: str | None,
     processes: int | None,
     zone: str | None,
+    encoding: str | None,
     again: bool,
     secrets: tuple[str, ...],
     quiet: bool,
@@ -95,6 +97,7 @@ def index(
                 zone=zone,
                 knowledge=active_site().files,
                 secrets=secrets,
+                encoding=encoding,
             )
             for bundle in todo
         ]
@@ -282,6 +285,7 @@ def _features_of(bundle: str) -> tuple[str, Sequence[str]]:
 @_to
 @click.option("--reports", type=click.IntRange(0), default=10, show_default=True, metavar="N",
               help="Also write reports on the N worst clusters and the N commonest causes; their bundles are read again.")  # fmt: skip
+@options.encoding
 @options.secrets
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing report in DEST.")
@@ -293,6 +297,7 @@ def report(
     begin: datetime | None,
     end: datetime | None,
     reports: int,
+    encoding: str | None,
     secrets: tuple[str, ...],
     logs: str,
     force: bool,
@@ -312,8 +317,7 @@ def report(
         dest,
         Filters(since=begin, until=end),
         reports=reports,
-        logs=logs,
-        secrets=secrets,
+        options=ReportOptions(logs, secrets, encoding),
         force=force,
         version=__version__,
         say=say,

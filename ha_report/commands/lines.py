@@ -139,7 +139,7 @@ def lines(
             screen.stream_paged(chain([first], rows), pager=pager and form == "text")
         if ends := mask([f"{part.file}:{part.numbers[-1]} ({part.origin})" for part in reader.undated_parts()]):
             print_problems([one_line(f"logs without times are left out; read them with --around {first_names(ends)}")])
-        print_problems(mask.warnings)
+        print_problems([*mask(data.encoding_doubts), *mask.warnings])
         problems += reader.problems()
     exit_with_problems(problems)
 

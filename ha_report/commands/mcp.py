@@ -36,6 +36,7 @@ _INTERACTIVE_HINT = (
 @click.option("--map", "map_file", type=click.Path(path_type=Path, dir_okay=False), metavar="FILE",
               help="With --anonymize: list the pseudonyms in FILE.")  # fmt: skip
 @options.timezone(options.FROM_FILES)
+@options.encoding
 @options.cluster
 @options.unpack_limit
 @with_knowledge
@@ -45,6 +46,7 @@ def mcp(
     anonymize: bool,
     map_file: Path | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     limits: UnpackLimits | None,
 ) -> None:
@@ -76,7 +78,8 @@ def mcp(
             _write_map(map_file, pseudonyms.as_json())
 
     with ExitStack() as stack:
-        serve(BundleCatalogue(choices, BundleOptions(zone, cluster, limits, secrets, pseudonyms), stack, on_read))
+        bundle_options = BundleOptions(zone, cluster, limits, secrets, pseudonyms, encoding)
+        serve(BundleCatalogue(choices, bundle_options, stack, on_read))
 
 
 def _require_packages() -> None:

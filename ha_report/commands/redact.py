@@ -5,6 +5,7 @@ import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
 import click
@@ -44,6 +45,7 @@ _PRECAUTIONS = (COMMENT, SERVICE_SETTING, *POSITIONAL_KINDS)
 @click.option("--anonymize", is_flag=True,
               help="Replace hosts, users, IP and MAC addresses with pseudonyms, and list them in OUT.map.json.")  # fmt: skip
 @options.hidden_words
+@options.encoding
 @options.unpack_limit
 @options.quiet
 def redact(
@@ -52,6 +54,7 @@ def redact(
     secrets: tuple[str, ...],
     anonymize: bool,
     hidden_words: tuple[str, ...],
+    encoding: str | None,
     limits: UnpackLimits | None,
     quiet: bool,
 ) -> None:
@@ -73,7 +76,8 @@ def redact(
     try:
         with temporary_folder() as folder:
             redactor = Redactor(secrets, drops_comments=True)
-            cleaner = BundleCleaner(redactor, pseudonyms, folder, limits or UnpackLimits(), read_form)
+            reader = partial(read_form, named_encoding=encoding)
+            cleaner = BundleCleaner(redactor, pseudonyms, folder, limits or UnpackLimits(), reader)
             _write_redacted_copy(cleaner, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error

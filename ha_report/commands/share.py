@@ -97,6 +97,7 @@ class _Analysed(NamedTuple):
               help=f"Write NAME.tar.gz, NAME.txt and NAME.map.json; in a directory, the name is the default. [default: {DEFAULT_NAME}]")  # fmt: skip
 @options.incident
 @options.reading
+@options.encoding
 @options.secrets
 @options.hidden_words
 @click.option("--keep", "kept_words", multiple=True, metavar="WORD",
@@ -112,6 +113,7 @@ def share(
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
+    encoding: str | None,
     cluster: str | None,
     language: str,
     limits: UnpackLimits | None,
@@ -147,7 +149,7 @@ def share(
         bundle = scratch / "shared" / files.name
         with read_cluster_data(
             sources, zone, progress.opening, asked, limits, jobs,
-            cluster=cluster, on_read=progress.reading, on_open=roots.extend,
+            cluster=cluster, on_read=progress.reading, on_open=roots.extend, encoding=encoding,
         ) as (data, problems):  # fmt: skip
             progress.opening("Replacing names")
             window = asked.for_logs(data.window_us, data.zone)
@@ -176,7 +178,7 @@ def share(
         terminal = options.terminal(language)
         summary = summary_lines(files, _contents(analysed, copy), options.terminal("en"))
         click.echo("\n".join([*state_and_headline(report, terminal), "", *summary]))
-    print_problems(map(one_line, [*copy.notes, *warnings]))
+    print_problems(map(one_line, [*data.encoding_doubts, *copy.notes, *warnings]))
     exit_with_problems([*problems, *copy.problems])
 
 

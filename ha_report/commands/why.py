@@ -155,7 +155,7 @@ def why(
             data, mask, options.terminal(language), resource, node, at, zone, moves=moves, form=form, chosen=chosen
         )
     screen.print_paged(text, pager=pager and form == "text")
-    print_problems(mask.warnings)
+    print_problems([*mask(data.encoding_doubts), *mask.warnings])
     exit_with_problems(problems)
 
 

@@ -41,6 +41,7 @@ class Task(NamedTuple):
     zone: str | None = None  # for times without a zone
     knowledge: SiteFiles = ()  # the site's symptom files; a worker ignores those on its machine
     secrets: tuple[str, ...] = ()  # the patterns of -p
+    encoding: str | None = None  # of the files that are not UTF-8; None: it is guessed
 
 
 @dataclass
@@ -101,7 +102,7 @@ def _without_rows(task: Task, contents: BundleDigest | None, *, known: bool = Fa
 def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
-    with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1) as (data, problems):
+    with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1, encoding=task.encoding) as (data, problems):
         findings, mask = findings_of(data), Mask(data, patterns=task.secrets)
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
@@ -124,7 +125,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
         analysed.problems = tuple(line.replace(str(path), task.name) for line in problems)
         if problems:
             analysed.stamp = None
-        warnings = (line.replace(str(path), task.name) for line in mask.warnings)
+        warnings = (line.replace(str(path), task.name) for line in (*mask(data.encoding_doubts), *mask.warnings))
         analysed.rows["bundles"] = [
             bundle_rows.bundle_row(data, findings, headline, contents)._replace(
                 source=task.name, problems=(*analysed.problems, *warnings)

@@ -5,6 +5,7 @@ import re
 import tempfile
 from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import REPORT_FILES, NoTemporaryDirectory, exchange, refuse_links, write_private
@@ -21,6 +22,17 @@ from reports.write_report import ReportContents, write_report
 MARKER = "fleet.json"
 
 
+class ReportOptions(NamedTuple):
+    """How the bundles are read again for their reports."""
+
+    logs: str = "incidents"
+    secrets: Sequence[str] = ()  # the patterns of -p
+    encoding: str | None = None  # of the files that are not UTF-8; None: it is guessed
+
+
+_DEFAULT_OPTIONS = ReportOptions()
+
+
 def write_fleet_report(
     index: Path,
     dest: Path,
@@ -31,8 +43,7 @@ def write_fleet_report(
     version: str,
     say: Callable[[str], None],
     warn: Callable[[str], None],
-    logs: str = "incidents",
-    secrets: Sequence[str] = (),
+    options: ReportOptions = _DEFAULT_OPTIONS,
 ) -> Path:
     """Write the report to `dest`, which must be new, empty or an earlier fleet report; return the page's path.
 
@@ -45,9 +56,9 @@ def write_fleet_report(
         with tempfile.TemporaryDirectory(prefix=".ha-report-", dir=dest.parent, ignore_cleanup_errors=True) as scratch:
             folder = Path(scratch, "page")
             folder.mkdir(mode=0o700)
-            page = page._replace(worst=with_reports(page.worst, folder, reports, say, logs, secrets))
-            page = page._replace(reports=_with_reports_on_causes(page, folder, reports, say, logs, secrets))
-            page = Mask(patterns=secrets)(page)  # an earlier version may have written the index
+            page = page._replace(worst=with_reports(page.worst, folder, reports, say, options))
+            page = page._replace(reports=_with_reports_on_causes(page, folder, reports, say, options))
+            page = Mask(patterns=options.secrets)(page)  # an earlier version may have written the index
             write_private(folder / "index.html", render(page, version))
             write_private(folder / MARKER, as_json(page, version))
             for text in [*edited_texts_in(report) for report in sorted(dest.glob("clusters/*"))]:
@@ -98,18 +109,17 @@ def with_reports(
     folder: Path,
     most: int,
     say: Callable[[str], None],
-    logs: str,
-    secrets: Sequence[str] = (),
+    options: ReportOptions,
 ) -> list[WorstCluster]:
     """Return the clusters; the first `most` have a report in a subfolder of `folder`."""
     return [
-        with_report(cluster, number, folder, say, logs, secrets) if number <= most else cluster
+        with_report(cluster, number, folder, say, options) if number <= most else cluster
         for number, cluster in enumerate(worst, 1)
     ]
 
 
 def _with_reports_on_causes(
-    page: FleetPage, folder: Path, most: int, say: Callable[[str], None], logs: str, secrets: Sequence[str] = ()
+    page: FleetPage, folder: Path, most: int, say: Callable[[str], None], options: ReportOptions
 ) -> dict[str, str]:
     """Write a report on the example of each of the first `most` causes; return the folders of all reports by source."""
     tried = {cluster.source: cluster.folder for cluster in page.worst[:most] if cluster.source}
@@ -117,7 +127,7 @@ def _with_reports_on_causes(
         source = cause["source"]
         if source not in tried:
             example = WorstCluster({"cluster": cause["cluster_names"][cause["sources"].index(source)]}, None, source)
-            tried[source] = with_report(example, f"cause-{number}", folder, say, logs, secrets).folder
+            tried[source] = with_report(example, f"cause-{number}", folder, say, options).folder
     return {source: subfolder for source, subfolder in tried.items() if subfolder}
 
 
@@ -126,8 +136,7 @@ def with_report(
     number: int | str,
     folder: Path,
     say: Callable[[str], None],
-    logs: str,
-    secrets: Sequence[str] = (),
+    options: ReportOptions,
 ) -> WorstCluster:
     """Return a cluster with a report on its worst bundle, or with the reason why that was not possible."""
     if cluster.source is None:
@@ -138,7 +147,7 @@ def with_report(
     subfolder = f"clusters/{number}-{name}"
     say(f"Reporting on {cluster.source}")
     try:
-        if (contents := _report_on(cluster.source, logs, secrets)) is None:
+        if (contents := _report_on(cluster.source, options)) is None:
             return cluster._replace(why_no_report="its bundle is not there any more")
         (folder / subfolder).parent.mkdir(mode=0o700, exist_ok=True)
         write_report(contents, folder / subfolder)
@@ -149,11 +158,14 @@ def with_report(
     return cluster._replace(folder=subfolder)
 
 
-def _report_on(source: str, logs: str, secrets: Sequence[str]) -> ReportContents | None:
+def _report_on(source: str, options: ReportOptions) -> ReportContents | None:
     """Return the report on a bundle; None if it does not exist any more, or is empty."""
     try:
-        with local_copy(source) as path, read_cluster_data([str(path)], None, lambda _line: None) as (data, _):
-            return report_on(data, Mask(data, patterns=secrets), logs=logs)
+        with (
+            local_copy(source) as path,
+            read_cluster_data([str(path)], None, lambda _line: None, encoding=options.encoding) as (data, _),
+        ):
+            return report_on(data, Mask(data, patterns=options.secrets), logs=options.logs)
     except NoTemporaryDirectory:
         raise  # a full disk here says nothing about the bundle
     except UserError:

@@ -18,7 +18,7 @@ from parsers.text.restored_text import forms_of, restore
 _OPAQUE_FORMS = frozenset(form.name for form in (MAIL, QUOTED_PRINTABLE, UUENCODED, RTF, HTML_PAGE))
 
 
-def read_form(path: Path, into: Path) -> FileForm | None:
+def read_form(path: Path, into: Path, named_encoding: str | None = None) -> FileForm | None:
     """Return the form of a file, whose text is written into the new directory `into`; None for plain text."""
     head, reason = read_head(path)
     if head.startswith(journal_file.SIGNATURE):
@@ -28,10 +28,10 @@ def read_form(path: Path, into: Path) -> FileForm | None:
         return FileForm(f"{reason.partition(':')[0]}, which cannot be masked", is_opaque=True)
     if not head or head.startswith(TITLE) or is_saved_scheduler_input(path.name, head):
         return None
-    restored = restore(path, head, into)
+    restored = restore(path, head, into, named_encoding=named_encoding)
     if restored is None or read_head(restored.path)[1] == BINARY:
         return FileForm(BINARY) if reason and b"\0" in head else None
-    encoding = encoding_of(head) or "text"
+    encoding = restored.encoding or "text"
     is_wide = encoding.startswith(("utf-16", "utf-32"))
     name = encoding.upper() if is_wide else next(iter(restored.forms), encoding)
     # The keys of a recording may spell a secret in pieces, or one that was rubbed out.

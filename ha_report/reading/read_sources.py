@@ -151,8 +151,10 @@ def read_cluster_data(
             for name in sorted(readings.foreign & {source.display_name for source in opened})
         ]
         if any(_was_read(entry) or (entry.skipped or "").startswith(_NEEDS_MANUAL_STEP) for entry in readings.inputs):
+            encoding_doubts = readings.encoding_doubts
             readings = _merged_bundles(select_cluster(readings, window, cluster), opened, cluster)
             data = build([source_display_name(source) for source in sources], readings, window)
+            data.encoding_doubts = encoding_doubts
             if isinstance(asked, AskedWindow):
                 data.caveats = [*data.caveats, *asked.zone_caveats(data)]
             yield data, problems + unrecognised

@@ -79,7 +79,8 @@ class RestoredText(NamedTuple):
     forms: tuple[str, ...]  # the names of the forms that were undone
     size: ReadProgress
     export: ExportFacts
-    guessed_encoding: str | None = None
+    encoding: str | None = None  # of the original; None: UTF-8
+    guessed_encoding: str | None = None  # the same, if it is a guess
 
 
 def restore(
@@ -103,7 +104,13 @@ def restore(
         return None
     into.mkdir(parents=True)
     text = RestoredText(
-        into / path.name, LineMap(), tuple(form.name for form in forms), ReadProgress(nuls), ExportFacts(), guess
+        into / path.name,
+        LineMap(),
+        tuple(form.name for form in forms),
+        ReadProgress(nuls),
+        ExportFacts(),
+        encoding,
+        guess,
     )
     try:
         _write(path, encoding, forms, text)

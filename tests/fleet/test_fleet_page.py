@@ -7,7 +7,7 @@ import pytest
 
 from ha_report.errors import DestinationExists
 from ha_report.fleet.query_output import format_answer
-from ha_report.fleet.report import check_destination, with_reports
+from ha_report.fleet.report import ReportOptions, check_destination, with_reports
 from ha_report.fleet.report_page import FleetPage, WorstCluster, page_of, render
 from ha_report.fleet.run_query import Filters, QueryResult, ready_queries
 from tests.fleet.indexing import index, sql
@@ -41,7 +41,7 @@ def test_a_cluster_that_failed_in_a_time_in_which_no_bundle_ends_is_listed_witho
     later = result(time="09:00:00", result="ok", rc=0, call=7)
     index(tmp_path / "index", small_bundle(tmp_path / "shop", result(), later))
     page = page_of(tmp_path / "index", Filters(until=datetime(2026, 10, 5, 3, tzinfo=UTC)))
-    [cluster] = with_reports(page.worst, tmp_path, 1, print, "none")
+    [cluster] = with_reports(page.worst, tmp_path, 1, print, ReportOptions("none"))
     assert (cluster.row["failed_operations"], cluster.source, cluster.folder, cluster.why_no_report) == (
         1,
         None,
@@ -52,7 +52,7 @@ def test_a_cluster_that_failed_in_a_time_in_which_no_bundle_ends_is_listed_witho
 
 def test_only_the_first_clusters_are_reported_on_and_none_whose_url_needs_a_password(tmp_path):
     worst = [WorstCluster({"cluster": "shop"}, None, "memory://me:***@bundles/shop")] * 2
-    assert [cluster.why_no_report for cluster in with_reports(worst, tmp_path, 1, print, "none")] == [
+    assert [cluster.why_no_report for cluster in with_reports(worst, tmp_path, 1, print, ReportOptions("none"))] == [
         "its URL needs a password, which the index has not",
         None,
     ]
