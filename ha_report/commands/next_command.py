@@ -20,6 +20,8 @@ def source_arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
         arguments.append(f"--timezone={zone_name}")
     if encoding := click.get_current_context().params.get("encoding"):
         arguments.append(f"--encoding={encoding}")
+    for pattern in click.get_current_context().params.get("secrets", ()):
+        arguments += ["-p", pattern]
     if cluster:
         arguments.append(f"--cluster={cluster}")
     return arguments

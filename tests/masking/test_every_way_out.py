@@ -95,6 +95,11 @@ def test_the_other_commands_take_patterns_too(command):
     assert "this is not a regular expression" in run(f"{command} -p '('").stderr
 
 
+@pytest.mark.parametrize(("words", "suggested"), [("list", "show"), ("show --all", "lines")])
+def test_a_suggested_command_keeps_the_pattern(words, suggested):
+    assert f"ha-report {suggested} in/messages -p site_unlock" in run(f"{words} in/messages -p site_unlock").output
+
+
 @pytest.mark.parametrize("words", ["show in -p pin --no-redact", "show in --no-redact -p pin"])
 def test_a_pattern_is_not_ignored_silently(words):
     assert "leave out --no-redact" in run(words).stderr
