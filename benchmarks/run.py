@@ -265,7 +265,7 @@ def startup(bench):
 
 
 def imports(bench):
-    """A small report with and without each package that is imported inside functions."""
+    """A small report with and without each package that is imported lazily."""
     report = bench.ours(DEMO)[3:]
     program = "{}from ha_report.__main__ import main; main()"
     for modules in LATE_IMPORTS:

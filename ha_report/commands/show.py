@@ -1,6 +1,6 @@
 """The command `show`: prints the report in the terminal.
 
-Each output imports its own modules: loading them takes longer than a small report, and a plugin runs every minute.
+Each output has lazy imports: its modules take longer to load than a small report, and a plugin runs every minute.
 """
 
 import sys

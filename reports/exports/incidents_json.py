@@ -1,15 +1,13 @@
 """An incident in report.json, in the output of `list`, and in `ha_report.load`."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ha_report.common.times import utc
 from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry, source_entry
-
-if TYPE_CHECKING:
-    from ha_report.incidents.account.model import AccountLink, Recovery
-    from ha_report.incidents.course_model import RecoveryCourse
-    from ha_report.wording.statements import Statement
-    from reports.incident_list.model import IncidentEntry
+lazy from ha_report.incidents.account.model import AccountLink, Recovery
+lazy from ha_report.incidents.course_model import RecoveryCourse
+lazy from ha_report.wording.statements import Statement
+lazy from reports.incident_list.model import IncidentEntry
 
 
 def incident_entry(entry: IncidentEntry) -> dict[str, Any]:

@@ -95,7 +95,7 @@ def test_redact_hides_a_word_in_the_named_encoding():
 def test_an_assistant_reads_the_named_encoding():
     with open_bundle(["messages"], BundleOptions(encoding="euc_jp")) as bundle:
         assert "/srv/経理" in bundle.data.event_rows[0].text
-        assert "/srv/経理" in bundle.files["messages"].path.read_text()
+        assert "/srv/経理" in bundle.files["messages"].line(1)
 
 
 @pytest.mark.long
