@@ -5,7 +5,8 @@ Each event, failure and finding is on a line of its own, so that line tools can 
 
 import json
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy from collections.abc import Iterable, Iterator
 
 from ha_report.cluster.model.service_state import Outage
 from ha_report.common.times import SECOND, guess_notes, utc
@@ -20,21 +21,17 @@ from reports.exports.replication_json import copy_entry, gap_entry
 from reports.findings.plan_references import FindingSteps, PlanReferences, paste_safe_lines
 from reports.text.control_characters import encodable
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from ha_report.cluster.model.changes import Change
-    from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
-    from ha_report.cluster.model.service_state import ServiceState
-    from ha_report.cluster.nodes.node_differences import NodeDifference
-    from ha_report.facts.model import Fact
-    from ha_report.results.downtime_row import DowntimeRow
-    from ha_report.results.finding import Finding
-    from ha_report.results.finding_wording import Part
-    from reports.content.event_table import EventTable
-    from reports.content.node_cards import CountsByResource
-    from reports.content.report_data import Report, StoryStep
+lazy from ha_report.cluster.model.changes import Change
+lazy from ha_report.cluster.model.core import FailedOperation, InputFile, ResourceState
+lazy from ha_report.cluster.model.service_state import ServiceState
+lazy from ha_report.cluster.nodes.node_differences import NodeDifference
+lazy from ha_report.facts.model import Fact
+lazy from ha_report.results.downtime_row import DowntimeRow
+lazy from ha_report.results.finding import Finding
+lazy from ha_report.results.finding_wording import Part
+lazy from reports.content.event_table import EventTable
+lazy from reports.content.node_cards import CountsByResource
+lazy from reports.content.report_data import Report, StoryStep
 
 SCHEMA = "ha-report/1"  # report.json begins with it
 
