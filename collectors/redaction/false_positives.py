@@ -30,7 +30,7 @@ KEY_MISMATCH = lazy_compile(rb"""["']?: ?key (?:values|type) mismatch""")
 # A program that could not obtain a secret has none to log.
 NOT_OBTAINED = lazy_compile(
     rb"(?i)\b(?:(?:could|can) ?not|couldn't|can't|(?:unable|failed) to|error(?: while)?) "
-    rb"(?:get|read|load|locat|fetch|obtain|retriev|find|acquir|refresh|renew|request|creat|open|set(?:ting)? up)[a-z]{0,4}"
+    rb"(?:get|read|load|locat|fetch|obtain|retriev|find|acquir|refresh|renew|request|creat|initiali|open|set(?:ting)? up)[a-z]{0,4}"
     rb"(?: (?!with |using |for |by )[a-z0-9-]{1,20}){0,3} \Z"
 )
 LONGEST_FAILURE = 100  # bytes before the name

@@ -1,5 +1,6 @@
 """Finds the secret that a sentence gives: "the password of hacluster is X", "changed the PIN to X", "X is the password"."""
 
+from collectors.redaction.vocabulary.words import software_words
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.files.secret_names import HARMLESS_LAST_WORDS, holds_password
 
@@ -24,13 +25,16 @@ _CONTEXT_BYTES = 100
 _PASSWORD = lazy_compile(rb"(?i).*(?:passw(?:or)?[dt]|passphrase|passcode|kennwort)|pwd?|pin|secret|community")
 # What programs and people say about a password, and the words with which a sentence goes on after one.
 _PROSE = lazy_compile(
-    rb"[a-z]{2,}(?:[^e]ed|ly|[ai]ble|ent|ive|ous|ory|al)|[a-z]{4,}ing|used|being|case.*|read-.*|non-.*|wrong|bad|corrupt|stale|weak"
+    rb"used|being|case(?:-.*)?|read-.*|non-.*|wrong|bad|corrupt|stale|weak"
     rb"|(?:un|in|re)?(?:set|known|valid|correct|secure|safe|necessary|kept|shown|written|given|read|built|found|taken|lost|sent)"
     rb"|blank|empty|null|strong|long|longer|short|shorter|less|more|older|good|fine|ok|okay|right|same|similar|obsolete|plain"
     rb"|plaintext|clear|cleartext|broken|hidden|due|ready|new|old|gone|part|a|an|the|this|that|it|its|my|your|our|their|no|not|too"
     rb"|very|about|only|also|always|never|now|still|just|already|again|all|one|either|neither|and|or|but|so|if|as|at|by|in|of|on|to"
     rb"|for|from|with|without|since|until|when|because|what|where|which|there|here|up|out|over|under|is|was|be|please|then|nicht"
 )
+# With these endings, a word of the software describes the password.  Any other, such as "crystal", is the password.
+_DESCRIBES = lazy_compile(rb"[a-z]{2,}(?:[^e]ed|ly|[ai]ble|ent|ive|ous|ory|al)|[a-z]{4,}ing")
+_MEASURE = lazy_compile(rb"\d{1,3} (?:char(?:acter)?s|bytes|bits|days)\b")
 _END_OF_CLAUSE = b",;:.)]"
 _WORD = lazy_compile(rb"\S+")
 
@@ -64,7 +68,7 @@ def _secret_words(text: bytes, begin: int, end: int, label: bytes) -> tuple[int,
     last, may_be_plain, is_phrase = begin, _PASSWORD.fullmatch(label), label.lower().endswith(b"phrase")
     for match in _WORD.finditer(text, begin, end):
         word = match[0].rstrip(_END_OF_CLAUSE)
-        is_prose = _PROSE.fullmatch(word.lower() if word.isupper() else word) or (word.isalpha() and not may_be_plain)
+        is_prose = _is_prose(word) or (word.isalpha() and not may_be_plain) or bool(_MEASURE.match(text, match.start()))
         if is_phrase and last > begin:  # it can have any words
             is_prose = False
         if not word or is_prose or word.startswith((b"(", b"-")) or (last > begin and b"=" in word):
@@ -73,3 +77,8 @@ def _secret_words(text: bytes, begin: int, end: int, label: bytes) -> tuple[int,
         if word != match[0] or not word.isalpha():
             break
     return (begin, last) if last > begin else None
+
+
+def _is_prose(word: bytes) -> bool:
+    plain = word.lower() if word.isupper() else word
+    return bool(_PROSE.fullmatch(plain) or (_DESCRIBES.fullmatch(plain) and software_words().has(plain.decode())))
