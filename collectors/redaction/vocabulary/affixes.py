@@ -1,7 +1,7 @@
 """Lists what the software joins to names that it does not know beforehand.  The texts have zeros for their digits.
 
 Sources: the operation keys and generated ids of Pacemaker, pcs and crmsh, systemd.unit(5), sysctl(8), cmap_keys(7),
-logrotate(8), and the names of the cluster's packages in Debian, RHEL and SLES.
+logrotate(8), the kernel's messages, and the names of the cluster's packages in Debian, RHEL and SLES.
 """
 
 from ha_report.common.safe_regex import lazy_compile
@@ -16,12 +16,15 @@ _OF_CLUSTER = (
     r"|(?:instance|meta)_attributes(?:-0+)?|(?:cib-bootstrap|rsc|op|rsc_defaults|op_defaults)-options|(?:status|nodes)-0+(?=-)"
     r"|(?<=-)(?:rule|expr|expression|operations|[Mm]andatory|INFINITY)(?:-0+)?"
     r"|\A(?:[a-z]|ocf_heartbeat|ocf_pacemaker|PCMK|OCF|OCF_RESKEY|(?:OCF_RESKEY_)?CRM_meta|CRM_alert|HA|SBD)(?=_)"
+    r"|(?:0+(?:\.0+)?(?:[dhms]|ms)){1,4}-interval"
     r"|(?:hana|lpa)_[a-z][a-z0]{2}(?=_)|(?:qb|pe_calc|send_arp|election)(?=-)|(?<=-)0{10}-0+|PGSQL\.0+|(?<=-)(?:podman|docker|rkt)-0+"
 )
 _OF_SYSTEM = (
     r"(?:session-c?|user[-@]|user-runtime-dir@)0+(?=\.s)|root(?=@(?:notty|pts|localhost))|\Ado(?:_[a-z]+){1,4}"
     r"|(?:log|messages|syslog|secure|debug|cron|xml|txt|so)(?:-0{8,}|\.0+)|0{1,3}(?:[_-]0{1,3}){3}"  # the last is an address
     r"|(?:utf0+(?:mb0)?|latin0)(?:_[a-z0]+){0,3}_(?:ci|cs|bin)"  # a collation
+    r"|tag#0+|minor-0+|dm-0+(?:-0)?|SCSI-0|AES-000(?:-[A-Z]{3})?|(?:pc|redhat|suse)-linux-gnu"
+    r"|postgresql@00?(?:\.0)?(?:-main)?|\A[a-z][a-z0_.]{0,80}\+0x[0a-f]+"  # the last is a frame of a call trace
     r"|(?:\A|(?<=\.))(?:kernel|vm|core|stats|services|ipcs)(?=\.[a-z])"
 )
 _PACKAGE = (

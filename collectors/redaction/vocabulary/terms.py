@@ -1,6 +1,6 @@
 """Recognises the terms that no list could hold: sizes, durations, devices, releases and flags.
 
-Sources: systemd.net-naming-scheme(7), the kernel's devices.txt, deb-version(7), and ps(1).
+Sources: systemd.net-naming-scheme(7), the kernel's devices.txt, deb-version(7), ps(1), and HAProxy's management guide.
 """
 
 from collectors.redaction.vocabulary.words import Vocabulary
@@ -14,12 +14,14 @@ _DEVICE = (
 _RELEASE = r"(?!(?:ubuntu|build)\d\d)\d{0,4}(?:(?:deb|el|fc|ubuntu|build|sp|SP|rc|bpo|dfsg|nmu|amzn|pgdg|lp|uek)\d{1,3}(?:[a-z]{1,3}\d{0,2})?){1,2}"
 _SAP_INSTANCE = r"(?:HDB|ASCS|SCS|ERS|DVEBMGS)\d\d"
 _ERROR_CODE = r"AH\d{5}|(?:SQL|ADM|DB)\d{4,5}[A-Z]|HY\d{3}|AADSTS\d{5,7}"  # of Apache, Db2, ODBC and Azure
+_CHECK_OF_HAPROXY = r"Layer\d|L\d(?:OKC?|TOUT|CON|RSP|STS)"
 _STATE_OF_PROCESS = r"[DRSTZI]N?L?s?l?"
 _SHORT_CODE = (
     r"[A-Za-z]\d{1,2}|\d{1,2}[a-z]|(?=.*\d)(?:[\da-f]{1,3}|[\dA-F]{1,3})|\d\d?of\d\d?|[fF]{4,16}|\dx[\dA-Fa-f]{1,8}"
 )
 _TERM = lazy_compile(
     rf"[A-Za-z]|(?:\d{{1,20}}{UNIT}){{1,4}}|{_DEVICE}|{_RELEASE}|{_SAP_INSTANCE}|{_STATE_OF_PROCESS}|{_ERROR_CODE}|{_SHORT_CODE}"
+    rf"|{_CHECK_OF_HAPROXY}"
 )
 # Any other word with a number, such as web01 or oracle12, is a host or a password.
 _NUMBERED = lazy_compile(
@@ -27,7 +29,7 @@ _NUMBERED = lazy_compile(
     r"|kswapd|kcompactd|watchdog|ipmi|usb|rtc|fd|sr|sg|ram|zram|pts|vcs|ptp|veth|dummy|docker|podman|tcp|udp|inet|ssh|pam|sig|rc|latin|utf(?:\dmb)?)\d\d?"
 )
 _DEVICE_OR_RELEASE = lazy_compile(
-    rf"(?!port|team|session|connection)(?:{_DEVICE})|(?:vg|lv|link|ring|vip|ip|fs|veth)\d\d?|{_RELEASE}|{_SAP_INSTANCE}"
+    rf"(?!port|team|session|connection)(?:{_DEVICE})|(?:vg|lv|link|ring|veth)\d\d?|{_RELEASE}|{_SAP_INSTANCE}"
 )
 _LIBRARY = lazy_compile(r"(lib[a-z]{2,20})\d{1,3}")  # its package has the version of its interface
 _EXCEPTION = lazy_compile(r"((?:[A-Z][a-z]+){1,6})(?:Error|Exception)")

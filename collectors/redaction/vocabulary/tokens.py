@@ -49,15 +49,21 @@ _DUMP = (
     rf"(?<!\S)(?:0x)?{_HEX}{{4,16}}(?::\s{{1,2}}(?={_HEX}{{4}} {_HEX}{{2}}|{_HEX}{{2}} )|  (?={_HEX}{{2}} ))(?:(?:{_HEX}{{2}})?{_BYTE} {{0,2}}){{2,32}}(?:\s{{1,48}}\S.{{0,33}}$)?"
     rf"|(?<!\S)\d{{7}}(?:(?: {_HEX}{{2,8}}(?!\S)){{2,32}}(?<= {_HEX}{{2}})|(?: {_HEX}{{4}}){{2,16}}|(?: \d{{6}}){{2,16}}|(?: {{1,3}}{_CHARACTER}){{4,32}})(?!\S)"
 )
-_NO_DATA = r"(?<!List: )(?<!Code: )"  # corosync's messages to retransmit, and the kernel's instructions
+# corosync's messages to retransmit, and the kernel's instructions and SCSI commands.
+_NO_DATA = r"(?<!List: )(?<!Code: )(?<!\(\d\d\) )"
+# The IDs of nodes, as corosync lists them, look like bytes.
+_MEMBERS = (
+    r"(?:(?:(?<=embers\[)|(?<=joined\[)|(?<=left\[))\d\d?\]:|(?:(?<=joined:)|(?<=left:))(?= ))(?: \d{1,3}(?!\S))+"
+)
 _ROW_OF_BYTES = (
     rf"(?<![^\s\[=\"'|])(?<!\b{_HEX}{{2}} ){_NO_DATA}(?:(?=(?:\d\d ){{0,7}}\d?[A-Fa-f]){_HEX}{{2}}(?: {{1,2}}{_BYTE}){{3,255}}|\d\d(?: {_BYTE}){{7,255}}"
     rf"|(?=(?:\d{{4}} ){{0,7}}\d{{0,3}}[A-Fa-f]){_HEX}{{4}}(?: {_HEX}{{4}}(?!\S)){{2,127}}|[A-Za-z](?: {{1,3}}[!-~](?!\S)){{5,255}})"
     rf"|0x{_HEX}{{2}}(?:,? ?0x{_HEX}{{2}}){{3,255}}|(?:\\{{1,2}}x{_HEX}{{2}}){{4,}}|{_HEX}{{2}}(?:-{_HEX}{{2}}){{6,255}}"
+    rf"|(?=(?:\d\d, ?){{0,7}}\d?[A-Fa-f]){_HEX}{{2}}(?:, ?{_HEX}{{2}}){{3,255}}{_WHOLE}"
     r"|(?<=[\[({<])\d{2,3}(?:(?:, ?| )\d{2,3}){5,255}(?=[\])}>])"
 )
 _TOKEN = lazy_compile(
-    rf"(?P<bytes>(?=[\dA-Za-z\\])(?:{_DUMP}|{_ROW_OF_BYTES}))|(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}|{_LOGIN_OPTION}"
+    rf"(?P<bytes>(?=[\dA-Za-z\\])(?:{_DUMP}|{_ROW_OF_BYTES}))|(?P<groups>(?:{_GROUPS}){_WHOLE})|{_TIME}|{_VERSION}|{_LOG_POSITION}|{_FILE_MODE}|{_MASK}|{_LOGIN_OPTION}|{_MEMBERS}"
     rf"|(?P<word>(?:{_TICKET}|{_IBAN}){_WHOLE}|(?:{_LETTER}+|{_ESCAPED_LETTER})+)|{_ESCAPE}"
 )
 _TAG = lazy_compile(r"</?([\w:.-]+)")
