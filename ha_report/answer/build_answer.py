@@ -12,7 +12,7 @@ from ha_report.answer.blocks import blocks_of
 from ha_report.answer.causes import Causes, causes_of
 from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.double_promotions import double_promotion_warnings
-from ha_report.answer.events import events_of_answer
+from ha_report.answer.events import chronicle_for, omission_notes
 from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.healthy_headline import has_logs
 from ha_report.answer.maintenance import maintenance_sentence
@@ -62,9 +62,10 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     risk_lines = _risk_lines(data, choice, causes, state)
     plan = plan_of(request)
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
-    events = events_of_answer(data, choice, causes, account, state_lines, blocks)
-    news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events.rows))
-    notes = _notes(account, causes, warnings, events.rows) if account else ()
+    chronicle = chronicle_for(data, choice, causes, account, state_lines, blocks)
+    events = chronicle.for_screen
+    news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events))
+    notes = _notes(account, causes, warnings, events) if account else ()
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
     has_other_causes = bool(causes.related_troubles) or len(blocks) > 1
     is_only_trouble = not (is_anything_bad or has_other_causes)
@@ -79,15 +80,16 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         data_loss=causes.data_loss,
         survived=causes.survived,
         data_warnings=data_warnings,
-        events=events.rows,
-        undated_failures=events.undated_failures,
-        notes=(*notes, *events.notes),
+        chronicle=chronicle,
+        events=events,
+        undated_failures=chronicle.undated_failures,
+        notes=(*notes, *omission_notes(chronicle)),
         plan=plan,
         other_incidents=news.other_incidents,
         gaps=tuple(gaps_for(data, causes, incident, findings)),
         alike=tuple(alike_troubles(causes.findings, causes.other_troubles)),
         blocks=blocks,
-        maintenance=maintenance_sentence(data, causes.headline.finding, events.rows) if is_only_trouble else None,
+        maintenance=maintenance_sentence(data, causes.headline.finding, events) if is_only_trouble else None,
         omits_outages=omits_outages,
         is_of_excerpt=news.is_of_excerpt,
     )

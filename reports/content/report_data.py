@@ -184,6 +184,7 @@ class PostmortemEvent(NamedTuple):
     """A row of the postmortem's timeline."""
 
     when: str
+    who: str  # empty if nobody acted, or the files do not show who did
     what: str
     facts: tuple[str, ...]  # ids of the facts that it states
 
@@ -200,6 +201,11 @@ class Postmortem(NamedTuple):
     proposals: tuple[str, ...] = ()
     quotations: tuple[tuple[str, str, Evidence | None], ...] = ()  # who said it, if that is known; the words; the line
     notes: tuple[str, ...] = ()  # what the files lack, and the terms
+
+    @property
+    def names_actors(self) -> bool:
+        """Whether the timeline needs a column for who acted."""
+        return any(event.who for event in self.timeline)
 
 
 class SoftwareVersion(NamedTuple):

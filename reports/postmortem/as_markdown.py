@@ -32,8 +32,7 @@ def _paragraphs(postmortem: Postmortem, say: Language) -> Iterator[str]:
         yield "\n".join(f"- {item}" for item in items)
     if postmortem.timeline:
         yield f"## {prose(postmortem.timeline_heading, say)}"
-        events = (row([prose(event.when, say), prose(event.what, say)]) for event in postmortem.timeline)
-        yield "\n".join([*header([say("Time"), say("Event")]), *events])
+        yield _timeline_table(postmortem, say)
     if postmortem.quotations:
         yield "## " + say("Evidence, for engineers")
     for label, words, line in postmortem.quotations:
@@ -41,6 +40,14 @@ def _paragraphs(postmortem: Postmortem, say: Language) -> Iterator[str]:
         text = Phrase("{label}: {text}", label=label, text=quoted) if label else quoted
         yield prose(text, say) + (f" ({escaped(line.file)}:{line.line})" if line else "")
     yield from (prose(note, say) for note in postmortem.notes)
+
+
+def _timeline_table(postmortem: Postmortem, say: Language) -> str:
+    rows = [[say("Time"), say("Who"), say("Event")]]
+    rows += ([prose(cell, say) for cell in (event.when, event.who, event.what)] for event in postmortem.timeline)
+    if not postmortem.names_actors:
+        rows = [[when, what] for when, _, what in rows]
+    return "\n".join([*header(rows[0]), *map(row, rows[1:])])
 
 
 def _form_line(form_row: FormRow, say: Language) -> str:

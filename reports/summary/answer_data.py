@@ -6,6 +6,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink
+from ha_report.incidents.chronicle.model import Chronicle
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import Steps
@@ -160,7 +161,8 @@ class Answer(NamedTuple):
     survived: frozenset[int | None] = frozenset()  # the numbers of the findings whose services have run since
     # A monitoring plugin needs none of the following.
     data_warnings: tuple[str, ...] = ()
-    events: tuple[AccountLink, ...] = ()  # a link keeps its `title` only if that is to be printed
+    chronicle: Chronicle = Chronicle()
+    events: tuple[AccountLink, ...] = ()  # the best of the chronicle; a link keeps its `title` only to print it
     undated_failures: tuple[AccountLink, ...] = ()  # the events of the failures that have no time
     notes: tuple[tuple[str, str], ...] = ()  # labels and texts: a fence race, the replicas
     plan: Steps = ()

@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from ha_report.answer.events import planned_events
 from ha_report.common.times import SECOND
+from ha_report.incidents.chronicle.planned_events import planned_events
 from ha_report.results.claim import Basis
 from tests.history.changes.logged_changes import sudo
 from tests.support import outputs
@@ -158,7 +158,7 @@ def test_outside_an_incident_only_the_work_that_the_fault_began_in_is_listed(cas
 @each_case(["database_night/04-wal-gone"])
 def test_planned_work_that_was_over_before_the_fault_is_not_listed(case):
     finding = case.report.headline.finding
-    assert planned_events(case.data, finding._replace(time=finding.time + timedelta(minutes=2))) == ()
+    assert planned_events(case.data, finding._replace(time=finding.time + timedelta(minutes=2)), most=6) == ()
 
 
 @pytest.mark.parametrize(("edited_s", "is_repair_advised"), [(60, True), (150, False)])

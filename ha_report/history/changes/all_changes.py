@@ -3,10 +3,12 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice
+from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import is_user_service
 from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import (
     BOOT,
     CHANGED,
@@ -105,26 +107,40 @@ def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
     and the lines of both. A boot also gets the time of its command as `since_us`. A command without a known effect
     stays as a change of its own.
     """
+    ordered = sorted(changes, key=_commands_before_effects)
+    causes = _commands_behind(ordered)
+    merged = [_with_command(change, causes[change]) if change in causes else change for change in ordered]
+    linked_commands = set(causes.values())
+    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+
+
+def _commands_behind(changes: Sequence[Change]) -> dict[Change, Change]:
+    """Return the sudo command behind each of the ordered `changes` that has one.
+
+    One edit of the configuration has one author.  "pcs resource delete vip" also takes vip out of a group that the
+    command does not name.
+    """
     commands: dict[str | None, list[Change]] = defaultdict(list)
-    merged: list[Change] = []
-    linked_commands: set[Change] = set()
-    for change in sorted(changes, key=_commands_before_effects):
+    causes = {}
+    for change in changes:
         if change.kind == COMMAND:
             commands[change.node].append(change)
-            merged.append(change)
             continue
         recent = islice(reversed(commands[change.node]), _MAX_RECENT_COMMANDS)
-        causes = [command for command in recent if _could_have_made(command, change)]
-        if not causes:
-            merged.append(change)
-            continue
-        # The newest command that is not after the change; if all seem to be after it, the oldest.
-        command = next((command for command in causes if command.time_us <= _latest_time_us(change)), causes[-1])
-        linked_commands.add(command)
-        sources = (*change.sources, *command.sources)
-        since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
-        merged.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
-    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+        if fitting := [command for command in recent if _could_have_made(command, change)]:
+            # The newest command that is not after the change; if all seem to be after it, the oldest.
+            causes[change] = next((each for each in fitting if each.time_us <= _latest_time_us(change)), fitting[-1])
+    edits = (change for change in changes if change.kind in CONFIGURATION_KINDS and change.since_us is None)
+    for parts in grouped(edits, attrgetter("time_us", "node", "user", "command")).values():
+        if command := next((causes[part] for part in parts if part in causes), None):
+            causes |= {part: command for part in parts if part not in causes}
+    return causes
+
+
+def _with_command(change: Change, command: Change) -> Change:
+    since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+    sources = (*change.sources, *command.sources)
+    return change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources)
 
 
 def _latest_time_us(change: Change) -> int:

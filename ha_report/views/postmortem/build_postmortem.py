@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from ha_report.answer.headline import headline_on
-from ha_report.answer.incident_events import MAX_EVENTS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
@@ -15,6 +14,7 @@ from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND, TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.chronicle.main_events import MAX_EVENTS
 from ha_report.incidents.model import ServiceOutage
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding

@@ -5,7 +5,7 @@ pairs a link with the finding on it, if there is one. A link's `tie` says what c
 means only that it happened at that time.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND
@@ -21,26 +21,31 @@ from ha_report.incidents.account.model import (
     main_links,
 )
 from ha_report.incidents.cause_objects import objects_of_cause
+from ha_report.incidents.chronicle.focus import Focus
+from ha_report.incidents.chronicle.planned_events import planned_events
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.unnoticed_outages import rests_on, services_named_by, unnoticed_outages
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.wording.times import is_vague
-from reports.summary.answer_data import StateLine
 
 MAX_EVENTS = 6  # one for each role, if the outcome is the cluster's only response
 
 
-def incident_events(
-    data: ClusterData, account: IncidentAccount, state_lines: Sequence[StateLine], shown: Sequence[Finding]
-) -> tuple[AccountLink, ...]:
-    """Return the main links of `account`, omitting what `state_lines` and the findings `shown` already say."""
-    stated: set[str] = set()
-    for line in state_lines:
-        if line.kind in ("bad", "doubtful"):
-            stated.update(line.facts)
+def main_events(data: ClusterData, focus: Focus) -> tuple[AccountLink, ...]:
+    """Return the main links of the incident, or else of an unnoticed outage, or else of planned work."""
+    if focus.account:
+        return _incident_events(data, focus.account, focus)
+    if unnoticed := _unnoticed_events(data, focus.finding):
+        return unnoticed
+    return () if focus.is_error else planned_events(data, focus.finding, MAX_EVENTS)
+
+
+def _incident_events(data: ClusterData, account: IncidentAccount, focus: Focus) -> tuple[AccountLink, ...]:
+    """Return the main links of `account`, omitting what the state lines and the findings that are shown already say."""
+    stated = set(focus.facts_in_state)
     stated.update(hold.id for hold in present_state(data).facts(FactKind.HELD) if hold.is_intended)  # "Disabled: ..."
-    shown_numbers = {finding.number for finding in shown}
+    shown_numbers = {finding.number for finding in focus.shown_findings}
     links = []
     for explained in _without_unrelated_repairs(data, account):
         if _is_said_above(explained, stated, shown_numbers):
@@ -110,7 +115,7 @@ def _adds_cause(link: AccountLink, finding: Finding | None, shown_numbers: Colle
     return has_reason and not _is_worded_as_finding(link)
 
 
-def unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
+def _unnoticed_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
     """Return the events of the outage in `finding` that the cluster has not noticed; none if nothing would be new.
 
     The one shown is the first that still lasts and is of a service that `finding` names, or else the first whose lines

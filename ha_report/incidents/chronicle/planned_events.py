@@ -1,13 +1,12 @@
-"""The events of an answer that is about no incident: the latest planned work.
+"""The main events of a chronicle that is about no incident: the latest planned work.
 
 Planned work is something that was asked for, such as a standby or a move. It is held in an `Incident` too, whose
-`request` is the fact that shows the asking, if the files have one. A "link" is one row of the event table.
+`request` is the fact that shows the asking, if the files have one.
 """
 
 from collections.abc import Iterator
 from itertools import islice
 
-from ha_report.answer.incident_events import MAX_EVENTS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import SETTLED
@@ -28,20 +27,21 @@ from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_start
 
 
-def planned_events(data: ClusterData, finding: Finding | None) -> tuple[AccountLink, ...]:
-    """Return links for the latest planned work: each request, and the end of each standby, maintenance or shutdown.
+def planned_events(data: ClusterData, finding: Finding | None, most: int) -> tuple[AccountLink, ...]:
+    """Return up to `most` links for the latest planned work.
 
-    If the `finding` has a known cause, only the work that it refers to, or during which it began, is included.
+    These are each request, and the end of each standby, maintenance or shutdown.  If the `finding` has a known cause,
+    only the work that it refers to, or during which it began, is included.
     """
     works = planned_work_of(data)
     if finding and finding.basis.names_cause:
         works = [work for work in works if _bears_on(work, finding)]
     dated = {}
-    for work in works[-MAX_EVENTS:]:
-        for link in work_links(data, work):
+    for work in works[-most:]:
+        for link in _work_links(data, work):
             if link and link.time.time_us:
                 dated[link.statement] = link
-    return tuple(sorted(dated.values(), key=position_of)[-MAX_EVENTS:])
+    return tuple(sorted(dated.values(), key=position_of)[-most:])
 
 
 def _bears_on(work: Incident, finding: Finding) -> bool:
@@ -62,7 +62,7 @@ def _bears_on(work: Incident, finding: Finding) -> bool:
     return begin_us <= microseconds(finding.time) <= end_us + SETTLED
 
 
-def work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
+def _work_links(data: ClusterData, work: Incident) -> Iterator[AccountLink | None]:
     """Yield a link on how the planned `work` began, and one on how that ended; a link may be None.
 
     The beginning is the request, or else the first stop. The end is that of a request that lasted, such as a standby,

@@ -1,10 +1,7 @@
-"""The events outside an answer's incident that bear on its services.
+"""The events outside an incident that bear on its services.
 
-They reach back to the oldest obstacle that still stands, and on to the last stop or move.
-
-Each event is a "link" (`AccountLink`), which becomes a row of the event table. `subject` is the answer's incident, and
-`own` is one service with its obstacles on each node. A "return" is a start, promotion or move that brings a service
-back.
+They reach back to the oldest hold that still stands, and on to the last stop or move.  `subject` is that incident, and
+`own` is the record of one service.  A "return" is a start, promotion or move that brings a service back.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -21,6 +18,7 @@ from ha_report.incidents.account.consequences import consequences_of
 from ha_report.incidents.account.interventions import trigger_links
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.client_services import service_name
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident, ServiceOutage, likely_length_us
 from ha_report.incidents.service_downtime import service_outages
@@ -166,6 +164,12 @@ def joined_arrival(data: ClusterData, first: AccountLink, second: AccountLink) -
 def is_about(data: ClusterData, link: AccountLink, resources: Collection[str]) -> bool:
     """Say whether `link` states a fact about one of `resources`."""
     return any(fact_with_id(data, fact_id).resource in resources for fact_id in link.statement.facts)
+
+
+def services_named_in(data: ClusterData, link: AccountLink) -> set[str]:
+    """Return the names of the services about which `link` states a fact; none for an event of a node."""
+    facts = (fact_with_id(data, fact_id) for fact_id in link.statement.facts)
+    return {service_name(data, fact.resource) for fact in facts if fact.resource}
 
 
 def _responses(

@@ -1,0 +1,1 @@
+"""The chronicle: the events of some services, once each and in order, with who acted and one rank."""

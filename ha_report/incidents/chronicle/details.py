@@ -1,0 +1,130 @@
+"""Adds to a chronicle the rest of an account, and the changes behind its fault and its hindrances."""
+
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.common.times import SECOND
+from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.effects import TRANSFERS
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.circumstances import Circumstances, DatedStatement
+from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, main_links, position_of
+from ha_report.incidents.chronicle.actors import actor_of
+from ha_report.incidents.chronicle.draft import is_same_event
+from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
+
+MAX_DETAILED = 14  # links of an account; the others are minor
+
+type _Key = tuple[int, str]
+
+
+def with_account(
+    data: ClusterData, chronicle: Chronicle, account: Sequence[AccountLink], circumstances: Circumstances
+) -> Chronicle:
+    """Return `chronicle` with the dated links of `account` that it lacks, and with how the `circumstances` came about.
+
+    None of these gets a place on the screen.
+    """
+    links = [link for link in account if link.time.time_us and link.statement.facts]
+    best = set(map(_key_of, main_links(links, MAX_DETAILED)))
+    origins = list(_origin_links(data, circumstances))
+    told_by_origins = _facts_told_by(origins, circumstances)
+    links = [
+        link for link in links if link.role is not LinkRole.OBSTACLE or link.statement.facts[0] not in told_by_origins
+    ]
+    events = _merged(data, chronicle.events, links)
+    events = [_raised(event) if _key_of(event.link) in best else event for event in events]
+    for origin in origins:
+        _add_origin(data, events, origin)
+    return chronicle._replace(events=tuple(events))
+
+
+def _key_of(link: AccountLink) -> _Key:
+    """Return what a reader sees of `link`.  Two links with one key are one row."""
+    return (link.time.time_us or 0) // SECOND, link.statement.text
+
+
+def _raised(event: ChronicleEvent) -> ChronicleEvent:
+    """Return `event` as one that the postmortem has."""
+    return event._replace(rank=max(event.rank, Rank.DETAIL), is_of_other_service=False)
+
+
+def _merged(data: ClusterData, events: Sequence[ChronicleEvent], links: Sequence[AccountLink]) -> list[ChronicleEvent]:
+    """Return `events` with the `links` that they lack.  Both keep their order, and otherwise the time decides."""
+    numbers = {_key_of(link): number for number, link in enumerate(links)}
+    waiting = deque(_untold(data, links, [event.link for event in events if event.link.time.time_us]))
+    merged = []
+    for event in events:
+        while waiting and _comes_before(waiting[0], event.link, numbers):
+            link = waiting.popleft()
+            merged.append(ChronicleEvent(link, Rank.MINOR, actor_of(data, link)))
+        merged.append(event)
+    return [*merged, *(ChronicleEvent(link, Rank.MINOR, actor_of(data, link)) for link in waiting)]
+
+
+def _comes_before(link: AccountLink, other: AccountLink, numbers: dict[_Key, int]) -> bool:
+    """Say whether the account's `link` precedes `other`.  `numbers` has the order of the account."""
+    if other.time.time_us is None:
+        return other.step_number is None  # it is a state at the end of the files
+    if _key_of(other) in numbers:
+        return numbers[_key_of(link)] < numbers[_key_of(other)]
+    return position_of(link) <= position_of(other)
+
+
+def _untold(data: ClusterData, links: Iterable[AccountLink], told: Sequence[AccountLink]) -> Iterator[AccountLink]:
+    """Yield the `links` on events that are not among `told`, in the same words or in others."""
+    keys = set(map(_key_of, told))
+    arrivals = {*link.statement.facts for link in told if link.kind in TRANSFERS}  # one link may stand for several
+    from_elsewhere = [link for link in told if link.statement.facts and (link.is_outside_incident or link.step_number)]
+    for link in links:
+        is_joined = link.kind in TRANSFERS and arrivals.issuperset(link.statement.facts)
+        if is_joined or _key_of(link) in keys or any(is_same_event(data, other, link) for other in from_elsewhere):
+            continue
+        keys.add(_key_of(link))
+        yield link
+
+
+def _origin_links(data: ClusterData, circumstances: Circumstances) -> Iterator[AccountLink]:
+    """Yield the faulty change, its correction and the origins of the hindrances, each at its own time."""
+    for origin in circumstances.origins:
+        yield _link_on(data, LinkRole.TRIGGER, origin)
+    if circumstances.change and circumstances.change.correction:
+        yield _link_on(data, LinkRole.REPAIR, circumstances.change.correction)
+
+
+def _link_on(data: ClusterData, role: LinkRole, event: DatedStatement) -> AccountLink:
+    return link_of(role, event.time, event.statement, [fact_with_id(data, event.statement.facts[0])])
+
+
+def _facts_told_by(origins: Iterable[AccountLink], circumstances: Circumstances) -> set[str]:
+    """Return the facts whose link as an obstacle would tell no more than one of the `origins`."""
+    told = {*link.statement.facts for link in origins}
+    for hindrance in circumstances.hindrances:
+        if hindrance.origin and hindrance.is_of_spare:
+            told.update(hindrance.facts)
+    return told
+
+
+def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink) -> None:
+    """Insert `origin` before the first later event.  If one of `events` already tells it, only raise that one's rank."""
+    for position, event in enumerate(events):
+        if event.link.time.time_us and _tells(event.link, origin):
+            events[position] = _raised(event)
+            return
+    later = (position for position, event in enumerate(events) if _is_later(event.link, origin))
+    events.insert(next(later, len(events)), ChronicleEvent(origin, Rank.DETAIL, actor_of(data, origin)))
+
+
+def _tells(link: AccountLink, origin: AccountLink) -> bool:
+    """Say whether `link` is about the same event as `origin`, and not about the end of what began with that."""
+    if _key_of(link) == _key_of(origin):
+        return True
+    is_other_end = link.is_about_end and origin.kind is not FactKind.CHANGED
+    return not is_other_end and not set(link.statement.facts).isdisjoint(origin.statement.facts)
+
+
+def _is_later(link: AccountLink, origin: AccountLink) -> bool:
+    if link.time.time_us is None:
+        return link.step_number is None
+    return position_of(link) > position_of(origin)
