@@ -63,7 +63,7 @@ class Draft:
         return [event.link for event in self.events]
 
     def add(self, links: Iterable[AccountLink], rank: Rank) -> None:
-        """Insert dated links in order of time.  If an event already has the same event, only raise that event's rank."""
+        """Insert dated links in order of time.  One that is already there only gets the higher rank."""
         for link in links:
             position = self._position_of_same(link)
             if position is None:
@@ -72,7 +72,7 @@ class Draft:
                 self._raise_rank(position, rank)
 
     def add_failures(self, failures: Sequence[Fact], ranks: dict[Fact, Rank]) -> None:
-        """Add the failures that have no event yet."""
+        """Add the failures that are not there yet."""
         positions: dict[str, int] = {}
         for position, event in enumerate(self.events):
             if event.link.kind is FactKind.FAILED:

@@ -1,12 +1,17 @@
 """The times that resources spent on each node.  Whether they served clients there is recorded in the segments."""
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
+from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
+from ha_report.history.time_bounds import is_same_or_later
 
 
 class Stay(NamedTuple):
@@ -41,3 +46,24 @@ def possible_stays(data: ClusterData) -> Iterator[Stay]:
     """Yield when a resource may have been active on a node, because an operation had failed there."""
     for each in possibly_running_periods(data):
         yield Stay(each.resource, each.node, each.role, each.begin_us, each.end_us or END_OF_TIME, each.source)
+
+
+def ran_outside_stays(data: ClusterData, name: str, node: str, time_us: int) -> bool | None:
+    """Say whether a resource ran on a node at a time that none of its stays covers; None if that is not known.
+
+    If it is later found active, and the node's log has no start in between, it was already running.
+    """
+    periods = history_of(data).periods.get(name, {}).get(node, ())
+    index = bisect_right(periods, time_us, key=begin_order)
+    if not periods or (index and periods[index - 1].state != State.UNKNOWN):
+        return False
+    if index == len(periods):
+        return None
+    following = periods[index]
+    if not is_same_or_later(coverage_of(data).logged_until(node, time_us), begin_order(following)):
+        return None
+    if following.operation == "start":
+        return False
+    if following.operation == "stop" or following.cause is PeriodCause.FAILURE:
+        return None  # it may have failed long before that was noticed
+    return following.state in POSSIBLY_ACTIVE_STATES

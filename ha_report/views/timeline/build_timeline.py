@@ -18,10 +18,7 @@ from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SETTLED
 from ha_report.common.numerals import natural_sort_key
 from ha_report.common.phrases import listed
 from ha_report.common.times import instant, microseconds, utc
-from ha_report.facts.network_episodes import fact_of_partition
-from ha_report.history.model import Span
-from ha_report.history.nodes.partitions import Partition, partitions
-from ha_report.history.periods import history_of
+from ha_report.incidents.node_phases import NodePhase, SplitPhase, node_phases, split_phases
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.segments.stays import stays_of
 from ha_report.views.timeline.affected_lanes import split_off_quiet_lanes
@@ -37,7 +34,7 @@ from ha_report.views.timeline.marks import (
     merge_marks,
     node_marks,
 )
-from ha_report.views.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
+from ha_report.views.timeline.node_lanes import Lines, log_gap_bars, node_bars
 from ha_report.views.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 from ha_report.views.timeline.segment_bars import as_listed
 from reports.content.report_data import Bar, Lane, Mark, Timeline
@@ -65,9 +62,9 @@ def build_timeline(
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
-    spans = {name: node_spans(data, name) for name in names}
-    lines = {} if for_terminal else _evidence_by_source(data, spans)
-    nodes = _node_lanes(data, spans, lines, end_us)
+    phases = {name: list(node_phases(data, name, end_us)) for name in names}
+    lines = {} if for_terminal else _evidence_by_source(data, phases)
+    nodes = _node_lanes(data, phases, lines)
     resources = resource_lanes(data, LaneData(_resource_marks(data), lines, end_us, outage_bars(data, lines, end_us)))
     cluster = [] if for_terminal and (nodes or resources) else _cluster_lanes(data, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
@@ -125,37 +122,31 @@ def _resource_marks(data: ClusterData) -> dict[str, list[Mark]]:
     return marks
 
 
-def _node_lanes(data: ClusterData, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
+def _node_lanes(data: ClusterData, phases: Mapping[str, Sequence[NodePhase]], lines: Lines) -> list[Lane]:
     marks, missing = node_marks(data), log_gap_bars(data)
-    bars = {
-        name: (*node_bars(dated_periods(data, name), spans[name], lines, end_us), *missing.get(name, ()))
-        for name in spans
-    }
-    lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in spans]
+    bars = {name: (*node_bars(phases[name], lines), *missing.get(name, ())) for name in phases}
+    lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in phases]
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _evidence_by_source(data: ClusterData, spans: Mapping[str, Sequence[Span]]) -> Lines:
+def _evidence_by_source(data: ClusterData, phases: Mapping[str, Sequence[NodePhase]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
     sources: set[Source | None] = {stay.source for stays in stays_of(data).values() for stay in stays}
     sources |= {*failed.sources for failed in data.failed_operations}
-    sources |= {period.source for periods in history_of(data).nodes.values() for period in periods}
-    sources |= {span.source for of_node in spans.values() for span in of_node}
+    sources |= {phase.source for of_node in phases.values() for phase in of_node}
     events = events_at(data, sources)
     return {source: Evidence(*source, message_text(event.text)[:LONGEST_QUOTE]) for source, event in events.items()}
 
 
-def _partition_bar(data: ClusterData, partition: Partition, timeline_end: datetime) -> Bar:
-    fact = fact_of_partition(data, partition)
-    end_us = fact.end.time_us if fact.end else None
-    end = utc(end_us) or timeline_end
-    sides = " | ".join(listed(side) for side in partition.sides)
-    return Bar(instant(fact.time_us or partition.begin_us), min(end, timeline_end), "parted", sides)
+def _split_bar(split: SplitPhase, timeline_end: datetime) -> Bar:
+    end = utc(split.end_us) or timeline_end
+    sides = " | ".join(listed(side) for side in split.sides)
+    return Bar(instant(split.begin_us), min(end, timeline_end), "parted", sides)
 
 
 def _cluster_lanes(data: ClusterData, end: datetime) -> list[Lane]:
     """Return the lanes for partitions and configuration changes."""
-    split = tuple(_partition_bar(data, partition, end) for partition in partitions(data))
+    split = tuple(_split_bar(phase, end) for phase in split_phases(data))
     lanes = [
         Lane("partitions", "partitions", split),
         Lane("changes", "changes", (), tuple(change_marks(data))),

@@ -4,7 +4,7 @@ The lane of a group or clone sums up its members: the node that runs the group, 
 and the node that has it promoted.
 """
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -22,11 +22,8 @@ from ha_report.common.times import instant
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.facts.specifics import StopCause
-from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import POSSIBLY_ACTIVE_STATES, State, begin_order
-from ha_report.history.periods import history_of
 from ha_report.incidents.resource_downtime import outage_periods
-from ha_report.incidents.segments.stays import Stay, possible_stays, second_stays, stays_of
+from ha_report.incidents.segments.stays import Stay, possible_stays, ran_outside_stays, second_stays, stays_of
 from ha_report.views.timeline.node_lanes import Lines
 from ha_report.views.timeline.segment_bars import subtract_bars, with_segments
 from reports.content.report_data import Bar, Lane, Mark
@@ -232,34 +229,12 @@ def _group_bars(data: ClusterData, names: Sequence[str], runs: Sequence[Stay], e
         if node is None:
             state = "twice" if runs_twice else "apart"
         else:
-            others = {_state_outside_runs(data, name, node, begin) for name in names if name not in running}
-            if State.UNKNOWN in others and State.STOPPED not in others:
+            others_ran = {ran_outside_stays(data, name, node, begin) for name in names if name not in running}
+            if None in others_ran and False not in others_ran:
                 continue
-            state = "part" if State.STOPPED in others else "started"
+            state = "part" if False in others_ran else "started"
         bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
     return _merge_adjacent(bars)
-
-
-def _state_outside_runs(data: ClusterData, name: str, node: str, time_us: int) -> State:
-    """Return the state of a resource on a node at a time that none of its run intervals covers.
-
-    If it is later found active, and the node's log has no start in between, it was already running.
-    """
-    history = history_of(data)
-    periods = history.periods.get(name, {}).get(node, ())
-    index = bisect_right(periods, time_us, key=begin_order)
-    if not periods or (index and periods[index - 1].state != State.UNKNOWN):
-        return State.STOPPED
-    if index == len(periods):
-        return State.UNKNOWN
-    following = periods[index]
-    if not is_same_or_later(coverage_of(data).logged_until(node, time_us), begin_order(following)):
-        return State.UNKNOWN
-    if following.operation == "start":
-        return State.STOPPED
-    if following.operation == "stop" or following.cause is PeriodCause.FAILURE:
-        return State.UNKNOWN  # it may have failed long before that was noticed
-    return State.RUNNING if following.state in POSSIBLY_ACTIVE_STATES else State.STOPPED
 
 
 def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:

@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from ha_report.cluster.model.core import NodeState, ResourceState, Source
-from ha_report.history.periods import history_of
+from ha_report.incidents.node_phases import node_phases
 from ha_report.views.timeline.build_timeline import merge_bars
 from ha_report.views.timeline.marks import failure_marks, merge_marks, node_marks
-from ha_report.views.timeline.node_lanes import log_gap_bars, node_bars, node_spans
+from ha_report.views.timeline.node_lanes import log_gap_bars, node_bars
 from ha_report.views.timeline.resource_lanes import outage_bars
 from ha_report.views.timeline.segment_bars import subtract_bars
 from reports.content.report_data import Bar, Mark
@@ -113,7 +113,7 @@ def test_lines_are_missing_where_a_node_joins_and_none_of_its_logs_says_so(value
 
 def bars_of_node01(*events):
     made = cluster_data(events, nodes=[NodeState("node01", None)])
-    bars = list(node_bars(history_of(made).nodes.get("node01", ()), node_spans(made, "node01"), {}, END.time_us))
+    bars = list(node_bars(node_phases(made, "node01", END.time_us), {}))
     return [(*span, bar.is_dc) for span, bar in zip(spans(bars), bars, strict=True)]
 
 
