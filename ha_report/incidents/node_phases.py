@@ -8,12 +8,13 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Source
+from ha_report.cluster.model.state_causes import Onset
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.network_episodes import fact_of_partition
 from ha_report.history.changes.revisions import saved_configurations
 from ha_report.history.model import Membership, NodePeriod, Span
-from ha_report.history.nodes.absences import Onset, absences_of
+from ha_report.history.nodes.absences import absences_of
 from ha_report.history.nodes.away_periods import away_periods, is_only_in_fencing_history
 from ha_report.history.nodes.dc_and_modes import dc_times
 from ha_report.history.nodes.partitions import partitions

@@ -3,12 +3,11 @@
 from collections.abc import Collection, Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.state_causes import BanCause, Onset
 from ha_report.cluster.time_tolerances import SETTLED, SLOW_COMMAND
+from ha_report.common.time_bounds import Bounds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
-from ha_report.history.model import BanCause
-from ha_report.history.nodes.absences import Onset
-from ha_report.history.time_bounds import Bounds
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, position_of
 from ha_report.incidents.account.trouble_links import links_for_failures
 from ha_report.incidents.chronicle.model import ChronicleEvent, Rank

@@ -7,11 +7,12 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.state_causes import PeriodCause
+from ha_report.common.time_bounds import is_same_or_later
 from ha_report.history.coverage.sources import coverage_of
-from ha_report.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause, State, begin_order
+from ha_report.history.model import POSSIBLY_ACTIVE_STATES, State, begin_order
 from ha_report.history.periods import history_of
 from ha_report.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
-from ha_report.history.time_bounds import is_same_or_later
 
 
 class Stay(NamedTuple):

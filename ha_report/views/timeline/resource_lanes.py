@@ -16,8 +16,6 @@ from ha_report.cluster.config.lookups import CLONES, agent_of, multi_node_resour
 from ha_report.cluster.config.promotion_support import promotes_several
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
-from ha_report.cluster.model.state_causes import PeriodCause
-from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import instant
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
