@@ -42,7 +42,7 @@ lazy from ha_report.views.incident_list.entries import incident_entries
 lazy from ha_report.views.incident_list.overview import overview_of
 lazy from ha_report.views.incident_tabs import other_tabs, tab_findings
 lazy from ha_report.views.postmortem.build_postmortem import postmortem_of
-lazy from ha_report.views.story_steps import ranked_story, story_of
+lazy from ha_report.views.story_steps import ranked_story, story_of, with_chronicle
 lazy from ha_report.views.ticket_details import ticket_details
 lazy from ha_report.views.timeline.build_timeline import build_timeline
 lazy from ha_report.views.timeline.metric_charts import metric_charts
@@ -202,7 +202,9 @@ def _base_report(data: ClusterData, findings: Sequence[Finding], version: str, q
 
 
 def _story(data: ClusterData, report: Report) -> tuple[StoryStep, ...]:
-    return ranked_story(story_of(data, report.incidents), report.main_incident)
+    answer = report.answer
+    story = with_chronicle(data, story_of(data, report.incidents), answer)
+    return ranked_story(story, answer.chronicle, answer.incident)
 
 
 def _quoted_lines(summary: Summary) -> list[Evidence]:

@@ -14,7 +14,7 @@ from ha_report.incidents.story.outdated import is_older_than_logs
 from ha_report.incidents.their_findings import findings_by_number
 from ha_report.results.finding import Finding
 from ha_report.views.postmortem.build_postmortem import postmortem_of
-from ha_report.views.story_steps import ranked_story
+from ha_report.views.story_steps import ranked_story, steps_of_incident, with_chronicle
 from ha_report.views.ticket_details import ticket_details
 from reports.content.report_data import IncidentTab, Report
 
@@ -49,12 +49,13 @@ def other_tabs(data: ClusterData, report: Report) -> tuple[IncidentTab, ...]:
         if is_told and not data.event_rows:
             continue  # without logs, the answer has all that is known of it
         answer = whole_answer(data, choice, report.findings, report.state)
+        story = with_chronicle(data, steps_of_incident(report.story, answer), answer)
         tab = IncidentTab(
             entry=entry,
             answer=answer,
             findings=tuple(choice.subject.findings),
             postmortem=postmortem_of(data, replace(report, answer=answer)),
-            story=ranked_story([step for step in report.story if entry.number in step.incidents], entry),
+            story=ranked_story(story, answer.chronicle, entry.number),
         )
         tabs.append(tab._replace(ticket=ticket_details(data, report.on_tab(tab), until_us=entry.end_us)))
     return tuple(tabs)

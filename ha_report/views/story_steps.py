@@ -1,17 +1,22 @@
-"""Gives each step of the story its incidents and its rank.  Both follow from its facts, not from its time."""
+"""Gives each step of the story its incidents and its rank.  Both follow from its facts and the chronicle."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from heapq import merge
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.times import utc
+from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.common.times import microseconds, utc
+from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact, FactKind
-from ha_report.incidents.account.model import main_links
+from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.chronicle.model import Chronicle, Rank
 from ha_report.incidents.story.build_story import fact_steps
 from ha_report.incidents.story.changes import with_change_steps
+from ha_report.wording.times import is_vague, time_formatter, when_phrase
 from reports.content.report_data import StoryStep
-from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.model import IncidentEntry
+from reports.summary.answer_data import Answer
 
 _FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")
 _MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
@@ -56,12 +61,46 @@ def _incident_numbers(facts: Iterable[Fact], numbers_by_fact: Mapping[str | None
     return tuple(sorted(numbers))
 
 
-def ranked_story(story: Sequence[StoryStep], headline_incident: IncidentEntry | None) -> tuple[StoryStep, ...]:
-    """Rank the steps: the account of the headline's incident and the last step, errors, the rest of the incidents, others.
+def steps_of_incident(story: Sequence[StoryStep], answer: Answer) -> list[StoryStep]:
+    """Return the steps of the answer's incident, and those on the other events of its postmortem."""
+    facts = {*event.link.statement.facts for event in answer.chronicle.for_postmortem}
+    return [step for step in story if answer.incident in step.incidents or not facts.isdisjoint(step.facts)]
+
+
+def with_chronicle(data: ClusterData, story: Sequence[StoryStep], answer: Answer) -> list[StoryStep]:
+    """Return `story` with a step for each event of the chronicle that neither it nor the answer's table has."""
+    told = {*step.facts for step in story if not step.is_routine}
+    steps = []
+    for event in answer.chronicle.dated:
+        link = event.link
+        is_shown = event.rank >= Rank.CONTEXT or not told.isdisjoint(link.statement.facts)
+        if not is_shown and data.asked.holds(link.time.time_us):
+            steps.append(_step_for(data, link, answer.incident))
+    return list(merge(story, steps, key=lambda step: microseconds(step.time) if step.time else END_OF_TIME))
+
+
+def _step_for(data: ClusterData, link: AccountLink, incident: int | None) -> StoryStep:
+    sentence = link.statement.text
+    if is_vague(link.time) and not link.states_time:
+        sentence = Phrase("{what} {when|}", what=sentence, when=when_phrase(link.time, time_formatter(data)))
+    return StoryStep(
+        time=utc(link.time.time_us),
+        node=link.node,
+        severity="error" if link.role is LinkRole.FAULT else "notice",
+        kind=link.role.value,
+        sentence=sentence,
+        source=next(iter(link.statement.sources), None),
+        facts=link.statement.facts,
+        incidents=(incident,) if incident and not link.is_outside_incident else (),
+    )
+
+
+def ranked_story(story: Sequence[StoryStep], chronicle: Chronicle, incident: int | None) -> tuple[StoryStep, ...]:
+    """Rank the steps: the best events of `chronicle` and the last step, errors, the rest of `incident`, others.
 
     Among equals the latest is first.  Minor steps and frequent repetitions rank last.
     """
-    essential = _essential_steps(story, headline_incident)
+    essential = _essential_steps(story, chronicle)
     last = max((number for number, step in enumerate(story) if step.kind not in _MINOR_STEPS), default=None)
     repeats: Counter[str] = Counter()
     merits = {}
@@ -69,7 +108,7 @@ def ranked_story(story: Sequence[StoryStep], headline_incident: IncidentEntry | 
         repeats[step.sentence] += 1
         is_news = repeats[step.sentence] <= _MAX_REPEATS and step.kind not in _MINOR_STEPS
         is_severe = step.severity == "error" or step.kind in _FENCING_STEPS
-        is_of_headline = headline_incident is not None and headline_incident.number in step.incidents
+        is_of_headline = incident in step.incidents
         merits[number] = (
             number in essential or number == last,
             is_news,
@@ -83,8 +122,8 @@ def ranked_story(story: Sequence[StoryStep], headline_incident: IncidentEntry | 
     )
 
 
-def _essential_steps(story: Sequence[StoryStep], headline_incident: IncidentEntry | None) -> set[int]:
-    """Return the numbers of the steps with the first and the last fact of each main link of the account."""
-    links = main_links(headline_incident.account, MAX_LINKS) if headline_incident else []
-    facts = {fact_id for link in links for fact_id in (*link.statement.facts[:1], *link.statement.facts[-1:])}
+def _essential_steps(story: Sequence[StoryStep], chronicle: Chronicle) -> set[int]:
+    """Return the numbers of the steps with the first and the last fact of each event that the postmortem has."""
+    statements = (event.link.statement for event in chronicle.for_postmortem)
+    facts = {*(statement.facts[0], statement.facts[-1]) for statement in statements}
     return {number for number, step in enumerate(story) if not facts.isdisjoint(step.facts)}

@@ -62,7 +62,7 @@ class StoryStep(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     incidents: tuple[int, ...] = ()  # the numbers of those that it belongs to
     rank: int = 0  # a shortened story keeps the lowest
-    is_essential: bool = False  # the account of the main incident states it
+    is_essential: bool = False  # the postmortem has it
     is_routine: bool = False  # the page leaves it out
 
 

@@ -16,7 +16,6 @@ from reports.summary.answer_data import Answer
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
 
-MAX_LINKS = 14
 UNDATED_HEADING = Phrase("Failures whose time is not known")
 
 

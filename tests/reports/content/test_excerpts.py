@@ -1,6 +1,7 @@
 from datetime import timedelta
 
 from ha_report.answer.event_importance import by_column, event_table
+from ha_report.incidents.chronicle.model import Chronicle
 from ha_report.views.event_excerpt import MAX_REPEATS, MAX_SHOWN, excerpt_of
 from ha_report.views.story_steps import ranked_story
 from reports.content.report_data import StoryStep
@@ -65,7 +66,7 @@ def step(minute, severity="notice", text="r_ip started on node01"):
 def chosen(story, most):
     return [
         (part.folded, [step_.sentence for step_ in part.steps])
-        for part in shortened_story(ranked_story(story, None), most)
+        for part in shortened_story(ranked_story(story, Chronicle(), None), most)
     ]
 
 

@@ -12,6 +12,7 @@ from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
+from ha_report.incidents.chronicle.details import MAX_DETAILED
 from ha_report.incidents.unnoticed_outages import outage_of_lapse
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.finding import Finding
@@ -21,7 +22,6 @@ from ha_report.views.postmortem.build_postmortem import postmortem_of
 from ha_report.views.postmortem.form import paragraph
 from ha_report.views.postmortem.internal_details import _without_sudo_line, without_user_names
 from ha_report.wording.times import for_how_long
-from reports.incident_list.account_rows import MAX_LINKS
 from reports.incident_list.entry_texts import downtime_text
 from reports.postmortem.as_markdown import render, text_of
 from reports.text.language import ENGLISH
@@ -184,7 +184,7 @@ def test_a_long_timeline_keeps_its_fault_and_says_that_it_is_shortened(sections)
     primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
     found = sections(lines, f"{primitives}group shop {' '.join(members)}\n")
     assert "02:10:00 | A health check found web" in found["Timeline"]
-    assert f"the main {MAX_LINKS} of" in found["all"]
+    assert f"the main {MAX_DETAILED} of" in found["all"]
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():

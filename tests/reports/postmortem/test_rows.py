@@ -75,7 +75,7 @@ def test_the_move_whose_start_failed_came_just_before(tmp_path):
         result("10:05", "start", "node01"),
     ]
     text = postmortem_on(tmp_path, lines)
-    assert "| 02:10:01 | The outage of web began |" in section(text, "Timeline")
+    assert "02:10:01" in form_row(text, "Impact")
     assert "move web to node02" in form_row(text, "Just before")
 
 
