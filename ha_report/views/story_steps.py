@@ -81,7 +81,8 @@ def with_chronicle(data: ClusterData, story: Sequence[StoryStep], answer: Answer
 
 def _step_for(data: ClusterData, link: AccountLink, incident: int | None) -> StoryStep:
     sentence = link.statement.text
-    if is_vague(link.time) and not link.states_time:
+    is_found_state = link.time.earliest_us is None and (link.is_outage or link.kind is FactKind.ABSENT)
+    if is_vague(link.time) and not (link.states_time or is_found_state):
         sentence = Phrase("{what} {when|}", what=sentence, when=when_phrase(link.time, time_formatter(data)))
     return StoryStep(
         time=utc(link.time.time_us),

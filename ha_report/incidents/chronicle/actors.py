@@ -8,12 +8,12 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import FencingRequester
 from ha_report.incidents.account.commands import is_clean_up_command, joining_command, leaving_command
-from ha_report.incidents.account.model import AccountLink
+from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.chronicle.model import Actor
 from ha_report.incidents.holds.changes_behind import change_that_began, change_that_ended
 from ha_report.incidents.period_record import people_who_acted
 
-_ACTIONS_OF_CLUSTER = (FactKind.RAN, FactKind.PROMOTED, *TRANSFERS, FactKind.FENCED, FactKind.FENCING_FAILED)
+_ACTIONS_OF_CLUSTER = (FactKind.PROMOTED, *TRANSFERS)
 _SETTINGS = (FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.BANNED, FactKind.HELD)
 
 
@@ -22,7 +22,7 @@ def actor_of(data: ClusterData, link: AccountLink) -> Actor | None:
     if link.kind is None or not link.statement.facts:
         return None
     facts = [fact_with_id(data, fact_id) for fact_id in link.statement.facts]
-    if _is_done_by_cluster(facts[0], is_end=link.is_about_end):
+    if _is_done_by_cluster(link, facts[0]):
         return Actor.CLUSTER
     changes = [fact for fact in facts if fact.kind is FactKind.CHANGED]
     change = changes[0] if changes else _change_behind(data, facts[0], is_end=link.is_about_end)
@@ -32,13 +32,15 @@ def actor_of(data: ClusterData, link: AccountLink) -> Actor | None:
     return Actor.ROOT if user == "root" else None
 
 
-def _is_done_by_cluster(fact: Fact, *, is_end: bool) -> bool:
+def _is_done_by_cluster(link: AccountLink, fact: Fact) -> bool:
+    if fact.kind in (FactKind.FENCED, FactKind.FENCING_FAILED):
+        return link.role is not LinkRole.FAULT  # if no trouble came before it, anybody may have asked for it
     if fact.kind is FactKind.FENCING_REQUESTED:
         return fact.specifics_as(FencingRequester).client is None
     if fact.kind is FactKind.BANNED:
-        return fact.follows is not None and not is_end  # after a failure
+        return fact.follows is not None and not link.is_about_end  # after a failure
     if fact.kind is FactKind.RAN:
-        return fact.was_started and not is_end  # it may have been found running, or dead
+        return fact.was_started and not link.is_about_end  # it may have been found running, or dead
     return fact.kind in _ACTIONS_OF_CLUSTER
 
 

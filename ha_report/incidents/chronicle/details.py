@@ -12,6 +12,7 @@ from ha_report.incidents.account.circumstances import Circumstances, DatedStatem
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, main_links, position_of
 from ha_report.incidents.chronicle.actors import actor_of
 from ha_report.incidents.chronicle.draft import is_same_event
+from ha_report.incidents.chronicle.main_events import is_lone_vague_fault
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
 
 MAX_DETAILED = 14  # links of an account; the others are minor
@@ -27,6 +28,8 @@ def with_account(
     None of these gets a place on the screen.
     """
     links = [link for link in account if link.time.time_us and link.statement.facts]
+    if is_lone_vague_fault(links):
+        links = []
     best = set(map(_key_of, main_links(links, MAX_DETAILED)))
     origins = list(_origin_links(data, circumstances))
     told_by_origins = _facts_told_by(origins, circumstances)

@@ -5,7 +5,7 @@ pairs a link with the finding on it, if there is one. A link's `tie` says what c
 means only that it happened at that time.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND
@@ -54,11 +54,12 @@ def _incident_events(data: ClusterData, account: IncidentAccount, focus: Focus) 
         if not _adds_cause(link, finding, shown_numbers):
             link = link._replace(title=None)
         links.append(link)
-    is_fault_alone = [link.role for link in links] == [LinkRole.FAULT]
-    if is_fault_alone and is_vague(links[0].time):
-        return ()  # it would repeat the headline, and not even date it
-    events = main_links(links, MAX_EVENTS)
-    return tuple(events)
+    return () if is_lone_vague_fault(links) else tuple(main_links(links, MAX_EVENTS))
+
+
+def is_lone_vague_fault(links: Sequence[AccountLink]) -> bool:
+    """Say whether `links` would only repeat the headline, and not even date it."""
+    return [link.role for link in links] == [LinkRole.FAULT] and is_vague(links[0].time)
 
 
 def _without_unrelated_repairs(data: ClusterData, account: IncidentAccount) -> list[ExplainedLink]:
