@@ -4,10 +4,10 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import SLOW_COMMAND
 from ha_report.common.times import SECOND
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import TRANSFERS
-from ha_report.facts.model import FactKind
 from ha_report.incidents.account.circumstances import Circumstances, DatedStatement
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, main_links, position_of
 from ha_report.incidents.chronicle.actors import actor_of
@@ -31,13 +31,11 @@ def with_account(
     if is_lone_vague_fault(links):
         links = []
     best = set(map(_key_of, main_links(links, MAX_DETAILED)))
-    origins = list(_origin_links(data, circumstances))
-    told_by_origins = _facts_told_by(origins, circumstances)
-    links = [
-        link for link in links if link.role is not LinkRole.OBSTACLE or link.statement.facts[0] not in told_by_origins
-    ]
-    events = _merged(data, chronicle.events, links)
-    events = [_raised(event) if _key_of(event.link) in best else event for event in events]
+    origins = [link for link in _origin_links(data, circumstances) if link.time.time_us]
+    events = []
+    for event in _merged(data, chronicle.events, links):
+        marked = event._replace(restates_origin=any(_restates(event.link, origin) for origin in origins))
+        events.append(_raised(marked) if _key_of(event.link) in best else marked)
     for origin in origins:
         _add_origin(data, events, origin)
     return chronicle._replace(events=tuple(events))
@@ -89,30 +87,33 @@ def _untold(data: ClusterData, links: Iterable[AccountLink], told: Sequence[Acco
 
 
 def _origin_links(data: ClusterData, circumstances: Circumstances) -> Iterator[AccountLink]:
-    """Yield the faulty change, its correction and the origins of the hindrances, each at its own time."""
-    for origin in circumstances.origins:
-        yield _link_on(data, LinkRole.TRIGGER, origin)
-    if circumstances.change and circumstances.change.correction:
-        yield _link_on(data, LinkRole.REPAIR, circumstances.change.correction)
-
-
-def _link_on(data: ClusterData, role: LinkRole, event: DatedStatement) -> AccountLink:
-    return link_of(role, event.time, event.statement, [fact_with_id(data, event.statement.facts[0])])
-
-
-def _facts_told_by(origins: Iterable[AccountLink], circumstances: Circumstances) -> set[str]:
-    """Return the facts whose link as an obstacle would tell no more than one of the `origins`."""
-    told = {*link.statement.facts for link in origins}
+    """Yield the origins of the hindrances, the faulty change and its correction, each at its own time."""
     for hindrance in circumstances.hindrances:
-        if hindrance.origin and hindrance.is_of_spare:
-            told.update(hindrance.facts)
-    return told
+        if hindrance.origin:
+            yield _link_on(data, LinkRole.TRIGGER, hindrance.origin, hindrance.facts if hindrance.is_of_spare else ())
+    if change := circumstances.change:
+        yield _link_on(data, LinkRole.TRIGGER, change.made)
+        if change.correction:
+            yield _link_on(data, LinkRole.REPAIR, change.correction)
+
+
+def _link_on(data: ClusterData, role: LinkRole, event: DatedStatement, effects: Sequence[str] = ()) -> AccountLink:
+    """Return the link on `event`.  It also stands for the facts in `effects`, such as the standby that it began."""
+    statement = event.statement._replace(facts=tuple(dict.fromkeys([*event.statement.facts, *effects])))
+    return link_of(role, event.time, statement, [fact_with_id(data, statement.facts[0])])
+
+
+def _restates(link: AccountLink, origin: AccountLink) -> bool:
+    """Say whether `link` only says that what began with `origin` was in the way later."""
+    if link.role is not LinkRole.OBSTACLE or not link.statement.facts:
+        return False
+    return link.statement.facts[0] in origin.statement.facts and _key_of(link) != _key_of(origin)
 
 
 def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink) -> None:
     """Insert `origin` before the first later event.  If one of `events` already tells it, only raise that one's rank."""
     for position, event in enumerate(events):
-        if event.link.time.time_us and _tells(event.link, origin):
+        if event.link.time.time_us and not event.restates_origin and _tells(event.link, origin):
             events[position] = _raised(event)
             return
     later = (position for position, event in enumerate(events) if _is_later(event.link, origin))
@@ -120,11 +121,11 @@ def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: Account
 
 
 def _tells(link: AccountLink, origin: AccountLink) -> bool:
-    """Say whether `link` is about the same event as `origin`, and not about the end of what began with that."""
+    """Say whether `link` is the same event as `origin`, unlike one on the later effect or end of what that began."""
     if _key_of(link) == _key_of(origin):
         return True
-    is_other_end = link.is_about_end and origin.kind is not FactKind.CHANGED
-    return not is_other_end and not set(link.statement.facts).isdisjoint(origin.statement.facts)
+    shares_fact = not set(link.statement.facts).isdisjoint(origin.statement.facts)
+    return shares_fact and link.time.is_near(origin.time, SLOW_COMMAND)
 
 
 def _is_later(link: AccountLink, origin: AccountLink) -> bool:

@@ -33,6 +33,7 @@ class ChronicleEvent(NamedTuple):
     rank: Rank
     actor: Actor | None = None  # None: nobody acted, as in a failure, or the files do not show who did
     is_of_other_service: bool = False  # than those of the incident
+    restates_origin: bool = False  # it is an obstacle, and another event tells how and when that arose
 
 
 class Chronicle(NamedTuple):
@@ -48,8 +49,8 @@ class Chronicle(NamedTuple):
 
     @property
     def dated(self) -> list[ChronicleEvent]:
-        """All facts of the incident's own services that have a time."""
-        own = (event for event in self.events if not event.is_of_other_service)
+        """What happened to the incident's own services and the nodes, each once and at its own time."""
+        own = (event for event in self.events if not (event.is_of_other_service or event.restates_origin))
         return [event for event in own if event.link.time.time_us and event.link.statement.facts]
 
     @property

@@ -27,6 +27,7 @@ from ha_report.results.claim import Topic
 from ha_report.wording.times import for_how_long
 from tests.incidents.agreement import listing_of, rotation_s
 from tests.incidents.bundle_forms import forms_of
+from tests.incidents.chronicle.nesting import flaws_of
 from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FIELD, FOLDERS, OWN, STAGED, Diagnosed, each_case, sampled_cases
 from tests.support.cluster_data import data_of, unpack_archives
@@ -75,6 +76,11 @@ def story(case):
                 yield f"steps {next_position} and {position} are in another order than in the account"
         in_story = {fact for fact, _ in positions}
         yield from (f"{link.statement.text!r} is missing" for link in events if link.statement.facts[0] not in in_story)
+
+
+def chronicle(case):
+    """For one service, the screen's events are among the postmortem's, and those among the page's."""
+    return flaws_of(case.data, case.report)
 
 
 def view(case):
@@ -180,7 +186,7 @@ def repair(case):
                 yield f"{entry.recovery.text!r} is credited with {incident.main_outage.service}"
 
 
-LAWS = (order, story, view, figure, unseen, present, citation, repair)
+LAWS = (order, story, chronicle, view, figure, unseen, present, citation, repair)
 
 
 @each_case(dict.fromkeys([*OWN, *FOLDERS]))

@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.client_services import service_name
 
 
@@ -11,7 +12,10 @@ def flaws_of(data, report):
         timeline = view.postmortem.timeline
         in_timeline = {row.facts for row in timeline}
         for link in _own_events(data, report, view.answer):
-            if link.statement.facts not in in_timeline:
+            is_told_by_origin = link.role is LinkRole.OBSTACLE and any(
+                link.statement.facts[0] in each for each in in_timeline
+            )
+            if link.statement.facts not in in_timeline and not is_told_by_origin:
                 yield f"the postmortem lacks {link.statement.text!r}"
         on_page = {*step.facts for step in view.story if not step.is_routine}
         on_page |= {*link.statement.facts for link in view.answer.events}  # the table above the story

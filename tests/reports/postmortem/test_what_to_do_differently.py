@@ -37,7 +37,8 @@ def test_a_lost_node_is_told_with_the_standby_of_its_spare(tmp_path):
     assert "pcs node standby node02" in form_row(text, "Just before")
     assert "Why did node01 fail?" in form_row(text, "Cause (partly known)")
     assert "no node in standby" in text
-    assert section(text, "Timeline").strip().splitlines()[2].startswith("| 00:08:20 |")
+    assert section(text, "Timeline").strip().splitlines()[2].startswith("| 00:08:20 | administrator |")
+    assert section(text, "Timeline").count("node standby") == 1
 
 
 def test_a_standby_that_ended_long_before_the_start_is_not_blamed(tmp_path):

@@ -1,0 +1,51 @@
+"""The screen, the postmortem and the page select from one chronicle, which says who acted."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.incidents.chronicle.nesting import flaws_of
+from tests.support.all_cases import Diagnosed
+from tests.support.cluster_data import data_of
+from tests.support.excerpts import result, start, stop
+from tests.support.paths import ROOT
+
+
+@pytest.fixture(scope="module")
+def moved_and_banned():
+    """vip failed to start on node02 and went back to node01, from which root then banned it: two incidents."""
+    folder = ROOT / "tests/data/stories/09-no-interface_move_ban/card"
+    with data_of(folder) as data:
+        yield Diagnosed(folder, data)
+
+
+def test_the_postmortem_has_the_restart_between_two_incidents_and_says_who_acted(moved_and_banned):
+    timeline = moved_and_banned.report.postmortem.timeline
+    assert [(row.who, row.facts[0].rpartition("-")[0]) for row in timeline] == [
+        ("", "failed"),
+        ("cluster", "restarted"),
+        ("root account", "changed"),
+        ("", "down"),
+    ]
+
+
+def test_the_law_notices_a_row_that_is_missing_or_repeated(moved_and_banned):
+    data, report = moved_and_banned.data, moved_and_banned.report
+    assert not list(flaws_of(data, report))
+    first, _, *rest = report.postmortem.timeline
+    changed = replace(report, postmortem=report.postmortem._replace(timeline=(first, first, *rest)))
+    assert [flaw.split()[2] for flaw in flaws_of(data, changed)] == ["lacks", "repeats"]
+
+
+def report_on(tmp_path, log):
+    (tmp_path / "messages").write_text(log)
+    with data_of(tmp_path) as data:
+        return Diagnosed(tmp_path, data).report
+
+
+def test_a_recorded_failure_of_another_service_is_on_the_screen_but_not_in_the_postmortem(tmp_path):
+    log = start(0, "db") + start(0, "web") + result(100, "monitor", 7, "db") + stop(101, "db") + start(102, "db")
+    log += result(5000, "monitor", 7, "web") + stop(5001, "web") + result(5002, "start", 1, "web")
+    report = report_on(tmp_path, log)
+    assert any("db" in link.statement.text for link in report.answer.events)
+    assert {("web" in row.what, "db" in row.what) for row in report.postmortem.timeline} == {(True, False)}
