@@ -28,7 +28,8 @@ def chronicle_for(
     If the user has asked for an incident that is over, it has only that incident's events.
     """
     incident = choice.subject.incident
-    is_about_past = choice.is_chosen and incident is not None and not incident.lasts
+    is_over = incident is not None and not incident.lasts
+    is_about_past = choice.is_chosen and is_over
     has_surroundings = not (is_about_past or causes.headline.is_healthy)
     recorded = recent_failures_on_record(data) if has_surroundings else []
     resources = {*record.service.resources for record in causes.services}

@@ -9,6 +9,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Source
 from ha_report.cluster.model.state_causes import Onset
+from ha_report.common.time_bounds import is_later
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.network_episodes import fact_of_partition
@@ -53,6 +54,7 @@ def node_phases(data: ClusterData, name: str, until_us: int) -> Iterator[NodePha
     spans = TimeIndex(_node_spans(data, name), lambda span: (span.begin_us, span.end_us))
     for period in _dated_periods(data, name):
         begin_us, end_us = period.begin_us or END_OF_TIME, min(period.end_us or until_us, until_us)
+        # An instant counts only if the state began at some time before it.
         is_empty = begin_us > end_us or (begin_us == end_us and period.is_exact)
         if period.state == Membership.UNKNOWN or is_empty:
             continue
@@ -72,7 +74,8 @@ def _divided(phase: NodePhase, spans: Sequence[Span]) -> Iterator[NodePhase]:
         mode = next((span for span in current if span.what != "dc"), None)
         dc = next((span for span in current if span.what == "dc"), None)
         state = mode.what if mode and phase.state == Membership.ONLINE.value else phase.state
-        yield NodePhase(begin_us, end_us, state, (mode or dc or phase).source, is_dc=dc is not None)
+        shown_by = mode or dc or phase  # the most specific line
+        yield NodePhase(begin_us, end_us, state, shown_by.source, is_dc=dc is not None)
 
 
 def _node_spans(data: ClusterData, name: str) -> list[Span]:
@@ -83,9 +86,9 @@ def _node_spans(data: ClusterData, name: str) -> list[Span]:
 def _mode_spans(data: ClusterData, name: str) -> Iterator[Span]:
     for fact in facts_of_node(data, name, FactKind.STANDBY, FactKind.MAINTENANCE):
         if fact.begin.latest_us is not None and fact.sources:
-            end_us = (fact.end and fact.end.time_us) or END_OF_TIME
+            end_us = fact.end.time_us if fact.end else None
             begin_us = min([fact.begin.latest_us, *_times_configured(data, name, fact)])
-            yield Span(begin_us, end_us, fact.kind.value, fact.sources[0])
+            yield Span(begin_us, end_us or END_OF_TIME, fact.kind.value, fact.sources[0])
 
 
 def _times_configured(data: ClusterData, name: str, mode: Fact) -> Iterator[int]:
@@ -96,7 +99,9 @@ def _times_configured(data: ClusterData, name: str, mode: Fact) -> Iterator[int]
     written = {cib.file: cib.written_us for cib in saved_configurations(data)}
     for file in data.facts:
         written_us = written.get(file.file)
-        if written_us and earliest_us and written_us > earliest_us and isinstance(file.facts, Configuration):
+        if written_us is None or not is_later(written_us, earliest_us):
+            continue
+        if isinstance(file.facts, Configuration):
             attributes = file.facts.nodes.get(name, {})
             if attributes.get(mode.kind.value, "").lower() in TRUE:
                 yield written_us
@@ -111,7 +116,7 @@ def _dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
         begin_us = absence.begin.latest_us if absence else None
         if absence and absence.onset is Onset.LEFT:  # not fenced, if it only heard of an earlier fencing
             periods[index] = period._replace(state=Membership.LEFT)
-        elif begin_us and before.begin_us and period.begin_us and before.begin_us < begin_us < period.begin_us:
+        elif is_later(begin_us, before.begin_us) and is_later(period.begin_us, begin_us):
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
     for index, period in enumerate(periods[:2]):  # nothing is known of the node before it went silent
         absence = by_first_period.get(period)

@@ -77,10 +77,12 @@ def _untold(data: ClusterData, links: Iterable[AccountLink], told: Sequence[Acco
     """Yield the `links` on events that are not among `told`, in the same words or in others."""
     keys = set(map(_key_of, told))
     arrivals = {*link.statement.facts for link in told if link.kind in TRANSFERS}  # one link may stand for several
-    from_elsewhere = [link for link in told if link.statement.facts and (link.is_outside_incident or link.step_number)]
+    with_facts = (link for link in told if link.statement.facts)
+    from_elsewhere = [link for link in with_facts if link.is_outside_incident or link.step_number]
     for link in links:
         is_joined = link.kind in TRANSFERS and arrivals.issuperset(link.statement.facts)
-        if is_joined or _key_of(link) in keys or any(is_same_event(data, other, link) for other in from_elsewhere):
+        is_reworded = is_joined or any(is_same_event(data, other, link) for other in from_elsewhere)
+        if is_reworded or _key_of(link) in keys:
             continue
         keys.add(_key_of(link))
         yield link
@@ -113,7 +115,7 @@ def _restates(link: AccountLink, origin: AccountLink) -> bool:
 def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink) -> None:
     """Insert `origin` before the first later event.  If one of `events` already tells it, only raise that one's rank."""
     for position, event in enumerate(events):
-        if event.link.time.time_us and not event.restates_origin and _tells(event.link, origin):
+        if not event.restates_origin and _tells(event.link, origin):
             events[position] = _raised(event)
             return
     later = (position for position, event in enumerate(events) if _is_later(event.link, origin))
@@ -122,6 +124,8 @@ def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: Account
 
 def _tells(link: AccountLink, origin: AccountLink) -> bool:
     """Say whether `link` is the same event as `origin`, unlike one on the later effect or end of what that began."""
+    if link.time.time_us is None:
+        return False
     if _key_of(link) == _key_of(origin):
         return True
     shares_fact = not set(link.statement.facts).isdisjoint(origin.statement.facts)

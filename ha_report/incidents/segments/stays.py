@@ -56,7 +56,8 @@ def ran_outside_stays(data: ClusterData, name: str, node: str, time_us: int) -> 
     """
     periods = history_of(data).periods.get(name, {}).get(node, ())
     index = bisect_right(periods, time_us, key=begin_order)
-    if not periods or (index and periods[index - 1].state != State.UNKNOWN):
+    is_state_known = index > 0 and periods[index - 1].state != State.UNKNOWN
+    if is_state_known or not periods:
         return False
     if index == len(periods):
         return None

@@ -399,3 +399,14 @@ def test_the_place_of_a_new_member_is_taken_from_the_next_cib_unless_it_has_move
 )
 def test_a_change_of_members_names_what_came_or_went(before, after, sentence):
     assert Change(0, SETTING, CHANGED, "shop", "members", before, after).what == sentence
+
+
+@pytest.mark.parametrize(
+    ("command", "user"), [("pcs resource delete vip", "alice"), ("pcs resource delete db", "root")]
+)
+def test_all_changes_of_one_edit_have_the_author_whose_command_names_one_of_them(read, command, user):
+    deletion = diff(10, 6, f"-- {GROUP}/primitive[@id='vip']")
+    cibs = inputs(with_group(1, 5, "vip", "app"), with_group(10, 6, "app"))
+    data = read(RUNS, sudo(5, command, "blue"), deletion, files=cibs)
+    edits = [change for change in changes_of(data) if seconds(change.time_us) == 10]
+    assert {(change.subject, change.user) for change in edits} == {("vip", user), ("shop", user)}

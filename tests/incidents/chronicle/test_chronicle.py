@@ -8,7 +8,7 @@ from tests.incidents.chronicle.nesting import flaws_of
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import result, start, stop
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, SHARED
 
 
 @pytest.fixture(scope="module")
@@ -27,6 +27,16 @@ def test_the_postmortem_has_the_restart_between_two_incidents_and_says_who_acted
         ("root account", "changed"),
         ("", "down"),
     ]
+
+
+@pytest.mark.long
+@pytest.mark.field
+def test_the_postmortem_has_the_move_that_sent_the_service_to_the_node_where_it_failed():
+    folder = SHARED / "stories/cases/09-no-interface_move_ban/full"
+    with data_of(folder) as data:
+        move, failure, restart, *_ = Diagnosed(folder, data).report.postmortem.timeline
+    assert "move vip to node02" in move.what
+    assert (move.who, failure.who, restart.who) == ("root account", "", "cluster")
 
 
 def test_the_law_notices_a_row_that_is_missing_or_repeated(moved_and_banned):

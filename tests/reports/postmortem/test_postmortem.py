@@ -13,6 +13,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.lapse import Lapse
 from ha_report.incidents.chronicle.details import MAX_DETAILED
+from ha_report.incidents.chronicle.draft import MAX_ON_SCREEN
 from ha_report.incidents.unnoticed_outages import outage_of_lapse
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.finding import Finding
@@ -98,7 +99,7 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     assert "The cluster fenced node01. The cluster moved web to node02." in found["What the cluster did"]
     assert "The cluster restored web at 02:10:04" in found["Repair"]
     times = re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"])
-    assert list(dict.fromkeys(times)) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
+    assert list(dict.fromkeys(times)) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00", "02:11:05"]
     assert "web moved from node01 to node02" in found["Timeline"]
 
 
@@ -137,11 +138,11 @@ NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser",
 NO_PROGRAM.insert(7, NO_PROGRAM[4].replace("02:30:00", "02:30:02"))  # the start needs the program, too
 
 
-def test_the_summary_states_the_cause_and_no_section_an_earlier_incident(sections):
+def test_the_summary_states_the_cause_and_only_the_timeline_a_failure_that_is_still_on_record(sections):
     found = sections(NO_PROGRAM)
     assert "fuser" in found["Cause"]
     assert "fuser" not in found["Timeline"]
-    assert not [text for text in found.values() if "02:01:0" in text]
+    assert {name for name, text in found.items() if "02:01:0" in text} == {"Timeline", "all"}
 
 
 def test_the_loss_of_an_idle_node_has_no_downtime(sections, tmp_path):
@@ -170,7 +171,7 @@ def test_repeated_failures_are_one_row_of_the_timeline(sections):
         lines.append(result(f"{minute}:02", "start", there))
     timeline = sections(lines)["Timeline"]
     times = re.findall(r"\| (\d\S+) \|", timeline)
-    assert (len(times), times[0], times[-1]) == (4, "02:10:00", "02:39:02")
+    assert (len(times), times[0], times[-1]) == (3, "02:10:00", "02:39:02")
     assert "30 times" in timeline
 
 
@@ -183,8 +184,10 @@ def test_a_long_timeline_keeps_its_fault_and_says_that_it_is_shortened(sections)
     members = ["web", *(f"app{number}" for number in range(1, 20))]
     primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
     found = sections(lines, f"{primitives}group shop {' '.join(members)}\n")
-    assert "02:10:00 | A health check found web" in found["Timeline"]
-    assert f"the main {MAX_DETAILED} of" in found["all"]
+    rows = re.findall(r"(?m)^\| \d.*", found["Timeline"])
+    assert re.match(r"\| 02:10:00 \|.* A health check found web", rows[0])
+    assert MAX_DETAILED <= len(rows) <= MAX_DETAILED + MAX_ON_SCREEN
+    assert f"the main {len(rows)} of" in found["all"]
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():
