@@ -9,7 +9,6 @@ from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.model.configuration import Configuration
 from ha_report.cluster.model.core import TRUE, Source
 from ha_report.cluster.model.state_causes import Onset
-from ha_report.common.time_bounds import is_later
 from ha_report.facts.all_facts import facts_of_node
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.network_episodes import fact_of_partition
@@ -96,10 +95,12 @@ def _times_configured(data: ClusterData, name: str, mode: Fact) -> Iterator[int]
     if not mode.lasts:
         return
     earliest_us = mode.begin.earliest_us or data.window_us[0]
+    if earliest_us is None:
+        return
     written = {cib.file: cib.written_us for cib in saved_configurations(data)}
     for file in data.facts:
         written_us = written.get(file.file)
-        if written_us is None or not is_later(written_us, earliest_us):
+        if written_us is None or written_us <= earliest_us:
             continue
         if isinstance(file.facts, Configuration):
             attributes = file.facts.nodes.get(name, {})
@@ -116,7 +117,7 @@ def _dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
         begin_us = absence.begin.latest_us if absence else None
         if absence and absence.onset is Onset.LEFT:  # not fenced, if it only heard of an earlier fencing
             periods[index] = period._replace(state=Membership.LEFT)
-        elif is_later(begin_us, before.begin_us) and is_later(period.begin_us, begin_us):
+        elif _is_between(begin_us, before.begin_us, period.begin_us):
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
     for index, period in enumerate(periods[:2]):  # nothing is known of the node before it went silent
         absence = by_first_period.get(period)
@@ -126,6 +127,11 @@ def _dated_periods(data: ClusterData, name: str) -> list[NodePeriod]:
             periods[index] = period._replace(begin_us=min(begin_us, period.begin_us))
     unlogged = _fencings_with_unknown_end(data, name)
     return [period for period in periods if period not in unlogged]
+
+
+def _is_between(time_us: int | None, first_us: int | None, last_us: int | None) -> bool:
+    """Say whether all three times are known, and `time_us` lies strictly between the others."""
+    return bool(time_us and first_us and last_us and first_us < time_us < last_us)
 
 
 def _fencings_with_unknown_end(data: ClusterData, name: str) -> set[NodePeriod]:

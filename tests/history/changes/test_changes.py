@@ -407,6 +407,6 @@ def test_a_change_of_members_names_what_came_or_went(before, after, sentence):
 def test_all_changes_of_one_edit_have_the_author_whose_command_names_one_of_them(read, command, user):
     deletion = diff(10, 6, f"-- {GROUP}/primitive[@id='vip']")
     cibs = inputs(with_group(1, 5, "vip", "app"), with_group(10, 6, "app"))
-    data = read(RUNS, sudo(5, command, "blue"), deletion, files=cibs)
+    data = read(RUNS, start(1, "db", "blue"), sudo(5, command, "blue"), deletion, files=cibs)
     edits = [change for change in changes_of(data) if seconds(change.time_us) == 10]
     assert {(change.subject, change.user) for change in edits} == {("vip", user), ("shop", user)}
