@@ -4,16 +4,20 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.core import Source
 from ha_report.cluster.time_tolerances import SLOW_COMMAND
 from ha_report.common.times import SECOND
-from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import TRANSFERS
-from ha_report.incidents.account.circumstances import Circumstances, DatedStatement
+from ha_report.facts.model import Fact, FactKind
+from ha_report.incidents.account.circumstances import Circumstances, DatedStatement, dated
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, main_links, position_of
 from ha_report.incidents.chronicle.actors import actor_of
 from ha_report.incidents.chronicle.draft import is_same_event
 from ha_report.incidents.chronicle.main_events import is_lone_vague_fault
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Part
 
 MAX_DETAILED = 14  # links of an account; the others are minor
 
@@ -39,6 +43,27 @@ def with_account(
     for origin in origins:
         _add_origin(data, events, origin)
     return chronicle._replace(events=tuple(events))
+
+
+def with_changes_behind(data: ClusterData, chronicle: Chronicle, finding: Finding) -> Chronicle:
+    """Return `chronicle` with the changes that `finding` names.  Beside an unknown cause, only a trigger counts."""
+    events = list(chronicle.events)
+    for part in finding.wording.parts:
+        is_tied = part.is_trigger or finding.is_explained
+        if is_tied and (change := _change_in(data, part)):
+            _add_origin(data, events, _link_on(data, LinkRole.TRIGGER, dated(change)))
+    return chronicle._replace(events=tuple(events))
+
+
+def _change_in(data: ClusterData, part: Part) -> Fact | None:
+    """Return the fact on the change that `part` dates and cites, if any."""
+    if part.change is None:
+        return None
+    time_us, text = part.change
+    lines = {Source(line.file, line.line) for line in part.proof}
+    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)
+    citing = [fact for fact in changes if not lines.isdisjoint(fact.sources)]
+    return max(citing, key=lambda fact: dated(fact).statement.text == text, default=None)  # one edit makes several
 
 
 def _key_of(link: AccountLink) -> _Key:
