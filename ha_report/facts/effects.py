@@ -142,14 +142,14 @@ def _earliest_shutdown_us(data: ClusterData, absence: Fact) -> int:
 
 
 def _effects_of_request(data: ClusterData, request: Fact) -> Iterator[Fact]:
-    """Yield the results.  Nodes that fence each other log none, and only a boot shows that the target went down."""
+    """Yield the results.  The target's own log has none: only its boot or its return shows that it went down."""
     if results := _results_by_request(data).get(request.id):
         yield from results
     elif request.time_us:
         absences = facts_during(data, (request.time_us, request.time_us + LONGEST_BOOT), FactKind.ABSENT)
         unexplained = (fact for fact in absences if fact.node == request.node and fact.onset is Onset.UNKNOWN)
         soon = (fact for fact in unexplained if 0 < order_of(fact) - request.time_us <= LONGEST_BOOT)
-        yield from (fact for fact in soon if facts_following(data, fact, FactKind.BOOTED))
+        yield from (fact for fact in soon if fact.end or facts_following(data, fact, FactKind.BOOTED))
 
 
 def _effects_of_fencing(data: ClusterData, result: Fact) -> Iterator[Fact]:

@@ -12,9 +12,12 @@ from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.of_failures import failures_by_fact
 from ha_report.facts.specifics import StopCause
 from ha_report.history.coverage.sources import coverage_of
+from ha_report.history.final_resources import final_resources
+from ha_report.history.operations.model import Failure
 from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.history.unlogged_operations import long_gaps, nodes_with_blind_spans
 from ha_report.history.unobserved_runs import long_gaps_of
+from ha_report.history.waiting_resources import blocking_roots
 
 
 def seen_span(data: ClusterData, outage: Fact) -> SpanUs:
@@ -77,14 +80,29 @@ def _is_present_apart(data: ClusterData, resource: str | None) -> bool:
     """Say whether a resource that is down now may be so for another reason than the one for which it last stopped.
 
     The record of a failure bridges a gap.  Without a failure, the logs of the other nodes do.  The loss of a node does
-    so only until that node is back.
+    so only until that node is back.  What only waits for a resource that has failed goes by that failure.
     """
     stop = _doubt_before_present(data, resource)
     if stop is None:
         return False
-    if failure := failures_by_fact(data).get(stop.follows or _failure_before_gap(data, stop)):
+    if failure := _failure_behind(data, stop):
         return is_cleaned_up(data, failure)
+    awaited = _doubt_before_present(data, _awaited_resources(data).get(resource))
+    failure = _failure_behind(data, awaited) if awaited else None
+    if failure and is_cleaned_up(data, failure):
+        return True
     return coverage_of(data).has_long_gap(order_of(stop), stop.span[1]) or _is_unseen_after_return(data, stop)
+
+
+def _failure_behind(data: ClusterData, doubt: Fact) -> Failure | None:
+    return failures_by_fact(data).get(doubt.follows or _failure_before_gap(data, doubt))
+
+
+@per_cluster
+def _awaited_resources(data: ClusterData) -> dict[str | None, str]:
+    """Return the resource for which each one that is stopped at the end waits, if it waits for any."""
+    roots = blocking_roots(data, list(final_resources(data).stopped))
+    return {edge.dependent: root for root, edges in roots.items() for edge in edges}
 
 
 def _is_unseen_after_return(data: ClusterData, doubt: Fact) -> bool:

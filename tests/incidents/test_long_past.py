@@ -6,7 +6,20 @@ from ha_report.common.times import SECOND
 from ha_report.history.operations.folded_failures import failures_at
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
 from ha_report.incidents.service_downtime import service_outages
-from tests.support.excerpts import controller, corosync, fenced, line, lost, result, row, scheduler, start, status, stop
+from tests.support.excerpts import (
+    controller,
+    corosync,
+    fenced,
+    line,
+    lost,
+    result,
+    row,
+    scheduler,
+    stack_started,
+    start,
+    status,
+    stop,
+)
 
 DAY = 86400
 ON_RED = {"red/crm_mon.txt": status(row("web", "Started red"), second=2 * DAY)}
@@ -72,6 +85,28 @@ def test_the_services_of_a_fenced_node_are_down_from_when_it_went_silent(read, s
     silent = corosync(100, "red", "[TOTEM ] A processor failed, forming new configuration."), lost(105, "blue")
     data = read(*started, *silent, *signs_of_life, fenced(140, "blue"), start(142), files=ON_RED)
     assert lengths(data)[0][0] == least
+
+
+def test_the_log_of_a_node_that_was_fenced_for_a_failed_stop_tells_one_incident_without_the_boot(read):
+    failed = result(100, "monitor", 7), result(101, "stop", 1)
+    request = controller(102, "red", "Requesting fencing (reboot) of node red")
+    probes = result(161, "probe", 7), result(161, "probe", 7, "db")
+    shown = {"red/crm_mon.txt": status(row("web", "Started blue"), row("db", "Started blue"), second=DAY)}
+    data = read(start(0), start(1, "db"), *failed, request, stack_started(155, "red"), *probes, files=shown)
+    assert len(incidents_of(data)) == 1
+
+
+@pytest.mark.parametrize(("is_cleaned_up", "count"), [(True, 2), (False, 1)])
+def test_a_member_that_waits_in_a_group_ties_no_repaired_failure_to_that_of_today(read, is_cleaned_up, count):
+    failed = stop(101, "app"), stop(102), result(103, "start", 1), stop(104)
+    counts = [fail_count(103.1, "red", "(unset) -> INFINITY")]
+    if is_cleaned_up:
+        counts.append(fail_count(120, "red", "INFINITY -> (unset)"))
+    today = fail_count(2 * DAY - 5, "blue", "(unset) -> INFINITY"), result(2 * DAY - 4, "start", 1), stop(2 * DAY - 3)
+    group = f" Resource Group: shop\n    {row('web', 'Stopped')}    {row('app', 'Stopped')}"
+    shown = {"red/crm_mon.txt": status(group, second=2 * DAY, dc="blue")}
+    data = read(start(0), start(1, "app"), *failed, *counts, *today, files=shown)
+    assert len(incidents_of(data)) == count
 
 
 @pytest.mark.parametrize(("name", "is_planned"), [("extra", True), ("other", False)])
