@@ -22,7 +22,7 @@ from ha_report.common.phrases import abbreviated_list, format_time
 from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import Fact, ids_of
+from ha_report.facts.model import ids_of
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.client_services import service_name
@@ -201,15 +201,17 @@ def _ban_lines(data: ClusterData, told: Told) -> Iterator[StateLine]:
     by_service = grouped(_untold_bans(data, told), lambda ban: service_name(data, str(ban.resource)))
     down = {service_name(data, name) for name in present_state(data).impaired}
     texts = []
-    listed_bans: list[Fact] = []
+    listed_bans: list[Hold] = []
     for service, all_bans in by_service.items():
         bans = [ban for ban in all_bans if service not in down or is_hidden_by_standby(data, ban)]
         if bans:
             nodes = sorted({str(ban.node) for ban in bans})
             texts.append(Phrase("{service} from {nodes}", service=service, nodes=list_text(nodes)))
-            listed_bans += [ban.fact for ban in bans]
+            listed_bans += bans
     if texts:
-        yield StateLine("doubtful", Phrase("Still banned"), abbreviated_list(texts), ids_of(*listed_bans))
+        is_in_doubt = any(ban.may_be_lifted for ban in listed_bans)
+        label = Phrase("May still be banned") if is_in_doubt else Phrase("Still banned")
+        yield StateLine("doubtful", label, abbreviated_list(texts), ids_of(*(ban.fact for ban in listed_bans)))
 
 
 def _untold_bans(data: ClusterData, told: Told) -> list[Hold]:

@@ -50,6 +50,38 @@ def test_the_stop_that_follows_a_ban_confirms_it_and_shows_its_node(tmp_path):
     assert holds_in(files(tmp_path, *log, state="Started node02")) == [(HoldKind.MANUAL_BAN, "node01", "mira", True)]
 
 
+@pytest.mark.parametrize(
+    ("more", "label"),
+    [
+        ((), "May still be banned"),
+        (
+            ("Negative Location Constraints:", " cli-ban-shop-on-node01\tprevents shop from running on node01"),
+            "Still banned",
+        ),
+    ],
+)
+def test_a_ban_is_said_to_last_only_if_more_than_its_command_shows_it(tmp_path, more, label):
+    log = sudo(600, "pcs resource ban shop node01"), *stopped(601), result(604, "start", "node02")
+    screen = printed("show", files(tmp_path, *log, state="Started node02", more=more))
+    assert f"{label}: shop from node01" in screen
+    assert ("shop is banned" in screen) is bool(more)
+
+
+@pytest.mark.parametrize(("version", "nodes"), [("2.0.5", ["node01"]), ("2.1.5", [])])
+def test_a_move_by_pcs_leaves_a_ban_only_where_pcs_cannot_be_new_enough_to_remove_it(tmp_path, version, nodes):
+    log = sudo(600, "pcs resource move shop"), *stopped(601), result(604, "start", "node02")
+    status = files(tmp_path, *log, state="Started node02") / "crm_mon.txt"
+    status.write_text(status.read_text().replace("2.1.5", version))
+    assert [node for _, node, *_ in holds_in(tmp_path)] == nodes
+
+
+@pytest.mark.parametrize(("rest", "nodes"), [(["property stonith-enabled=false"], []), ([], ["node02"])])
+def test_a_whole_configuration_without_constraints_ends_a_ban(tmp_path, rest, nodes):
+    folder = files(tmp_path, sudo(600, "crm resource ban shop node02"))
+    write(folder, {"crm.txt": ["node 1: node01", "node 2: node02", "primitive shop Dummy", *rest]})
+    assert [node for _, node, *_ in holds_in(folder)] == nodes
+
+
 def test_a_standby_that_the_status_shows_is_dated_by_its_command(tmp_path):
     folder = files(tmp_path, sudo(600, "pcs node standby node02"), spare="Node node02: standby")
     assert holds_in(folder) == [(HoldKind.STANDBY, "node02", "mira", True)]

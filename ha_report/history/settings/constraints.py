@@ -15,7 +15,7 @@ from ha_report.cluster.config.constraint_graph import (
 )
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED
-from ha_report.cluster.model.configuration import TYPED_COMMANDS, Constraint
+from ha_report.cluster.model.configuration import TYPED_COMMANDS, Configuration, Constraint
 from ha_report.cluster.model.core import ListedBan, Snapshot, base_name
 from ha_report.cluster.time_tolerances import ONE_COLLECTION
 from ha_report.common.safe_regex import lazy_compile
@@ -85,13 +85,20 @@ def _configured_records(data: ClusterData) -> Iterator[SettingRecord]:
             holders = (holder_of_constraint(row.id),) if row.id else ()
             records.append(record._replace(constraint=row, holders=holders))
     yield from records
-    if any(each.source_format == "cib" or each.constraints for each in configurations(data)):
+    if any(map(_lists_constraints, configurations(data))):
         listed = frozenset(record.key for record in records)
         for kind in CONSTRAINT_KINDS:
             absence = configured(
                 data, SettingKey(kind, None, None, None), rows[0].source if rows else None, value=False
             )
             yield absence._replace(source=None, spared=listed)
+
+
+def _lists_constraints(configuration: Configuration) -> bool:
+    """Say whether `configuration` would show a ban.  The crm shell prints those between the resources and properties."""
+    if configuration.source_format == "cib" or configuration.constraints:
+        return True
+    return configuration.source_format == "crm" and configuration.is_whole and bool(configuration.resources)
 
 
 def _listed_records(data: ClusterData, placed: PlacedStatus) -> Iterator[SettingRecord]:

@@ -15,6 +15,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.core import Source, base_name
 from ha_report.cluster.model.timed_event import TimedEvent
+from ha_report.cluster.software_versions import has_pacemaker, package_version
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY, SETTLED, SLOW_COMMAND
 from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.history.changes.of_settings import configuration_changes
@@ -55,11 +56,25 @@ def _requests(data: ClusterData) -> list[_Request]:
     requests = []
     for command in sorted(sudo_commands(data), key=lambda command: command.time_us):
         for action in actions_asked_by(command) if command.time_us < until_us else ():
-            # A ban from promotion has a name, and one with a lifetime a value.
-            is_plain = action.verb is not Verb.BAN or not (action.name or action.value)
+            is_plain = action.verb is not Verb.BAN or _is_lasting_ban(data, action, command)
             if is_plain and (action.node is None or action.node in _node_names(data)):
                 requests.append(_Request(_with_node_of_ban(data, action, command.time_us), command))
     return requests
+
+
+def _is_lasting_ban(data: ClusterData, ban: Action, command: Change) -> bool:
+    """Say whether `ban` keeps its resource off the node until somebody clears it.
+
+    A ban from promotion has a name, and one with a lifetime a value.  From pcs 0.11 on, which needs Pacemaker 2.1,
+    `move` removes its ban by itself.
+    """
+    if ban.name or ban.value:
+        return False
+    if command.command_text.split()[:3] != ["pcs", "resource", "move"]:
+        return True
+    if pcs := package_version(data, "pcs"):
+        return pcs < (0, 11)
+    return not has_pacemaker(data, 2, 1)
 
 
 def _records_of(data: ClusterData, request: _Request) -> Iterator[SettingRecord]:

@@ -10,7 +10,8 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.settings.lineage import lineage_of
-from ha_report.incidents.holds.changes_behind import change_that_began, change_that_ended
+from ha_report.history.settings.model import Kind, SettingKey
+from ha_report.incidents.holds.changes_behind import change_that_began, change_that_ended, is_line_of_command
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.node_records import node_record
 from ha_report.incidents.present_state import present_state
@@ -27,7 +28,16 @@ def hold_of(data: ClusterData, fact: Fact) -> Hold:
         return Hold(kind, fact, set_by=fact_with_id(data, fact.follows))
     change = change_that_began(data, fact)
     user = change_of(data, change).user if change else None
-    return Hold(kind, fact, change, change_that_ended(data, fact), user)
+    return Hold(kind, fact, change, change_that_ended(data, fact), user, _may_be_lifted(data, fact))
+
+
+def _may_be_lifted(data: ClusterData, fact: Fact) -> bool:
+    """Say whether `fact` is a lasting ban of which the latest record is its command in sudo's log."""
+    if fact.kind is not FactKind.BANNED or not fact.lasts:
+        return False
+    key = SettingKey(Kind.BAN, str(fact.resource), fact.node, fact.constraint or "")
+    last = present_state(data).settings.setting(key).last
+    return last is not None and is_line_of_command(data, last.source)
 
 
 def _kind_of(fact: Fact) -> HoldKind:

@@ -41,6 +41,11 @@ def change_at(data: ClusterData, time_us: int | None, constraint: str | None = N
     return exact[0] if len(exact) == 1 else None
 
 
+def is_line_of_command(data: ClusterData, source: Source | None) -> bool:
+    """Say whether `source` is the line of a command in sudo's log."""
+    return source in _commands_by_line(data)
+
+
 @per_cluster
 def _commands_by_line(data: ClusterData) -> dict[Source, Fact]:
     """Return the facts on the commands in sudo's log, by sudo's line.  A command may be merged with its edit."""

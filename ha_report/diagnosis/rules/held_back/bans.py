@@ -179,12 +179,15 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
         banned_from = listed(node for node, score in scores if score in MINUS_INFINITY)
         pinned_to = listed(node for node, score in scores if score not in MINUS_INFINITY)
         clauses = []
-        if banned_from:
+        bans = [ban for ban in bans_of(data, name) if ban.is_constraint]
+        is_in_doubt = any(ban.may_be_lifted for ban in bans)
+        if banned_from and is_in_doubt:
+            clauses.append(Phrase("may still be banned from {nodes}", nodes=banned_from))
+        elif banned_from:
             clauses.append(Phrase("is banned from {nodes}", nodes=banned_from))
         if pinned_to:
             clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
         bans_current_node = any(_bans_where_it_runs(data, name, constraint) for constraint in move_constraints)
-        bans = [ban for ban in bans_of(data, name) if ban.is_constraint]
         stated = ids_of(*(ban.fact for ban in bans))
         trouble = trouble_of_refusal(data, [name], context=stated)
         by_user = _ban_by_user(data, name, bans)
@@ -194,7 +197,8 @@ def leftover_constraint_findings(data: ClusterData, explained: set[str | None]) 
             name=name,
             what=listed(clauses),
         )
-        confidence = CERTAIN if all(ban.is_certain for ban in bans) else LIKELY
+        is_shown = all(ban.is_certain for ban in bans) and (by_user or not is_in_doubt)  # an outage bears a ban out
+        confidence = CERTAIN if is_shown else LIKELY
         offer = state_cause(title, confidence, _effect_sentence(name, move_constraints, is_banned=bool(banned_from)))
         # Without a configuration, there may be other bans, which somebody still needs.
         is_only_known_ban = len(bans) == len(move_constraints) == 1 and not has_configuration(data)
