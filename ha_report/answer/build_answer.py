@@ -22,15 +22,20 @@ from ha_report.answer.state_lines import state_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.service_state import ServiceState
+from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataWarning
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount
+from ha_report.incidents.chain.build_chain import chain_of
+from ha_report.incidents.chain.model import ChainRole
 from ha_report.incidents.course import course_of
+from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.request import PlanRequest
 from ha_report.results.finding import Finding
+from reports.findings.chain_texts import labelled_texts
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.answer_data import Answer, StateLine
 lazy from ha_report.plan.planner import plan_of
@@ -66,6 +71,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     events = chronicle.for_screen
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events))
     notes = _notes(account, causes, warnings, events) if account else ()
+    if account and incident:
+        notes = _with_chain(data, incident, account, notes, events)
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
     has_other_causes = bool(causes.related_troubles) or len(blocks) > 1
     is_only_trouble = not (is_anything_bad or has_other_causes)
@@ -186,3 +193,25 @@ def _notes(
     if has_finding_on_replicas or data_at_risk.warns_of_lost_writes([*warnings]):
         course = course._replace(replication=())
     return recovery_notes(course, events)
+
+
+def _with_chain(
+    data: ClusterData,
+    incident: Incident,
+    account: IncidentAccount,
+    notes: tuple[tuple[str, str], ...],
+    events: Sequence[AccountLink],
+) -> tuple[tuple[str, str], ...]:
+    """Add to the `notes` on a past incident the change behind it, unless an event tells that, and what closed its spares."""
+    if incident.lasts:  # the lines on the nodes have the holds
+        return notes
+    chain = chain_of(data, incident, account)
+    told = {*link.statement.facts for link in events}
+    changes = [link for link in chain.of_role(ChainRole.TRIGGER) if link.confidence and told.isdisjoint(link.facts)]
+    states = {each.facts for each in account.circumstances.hindrances if not each.followed_fault}
+    holds = [link for link in chain.of_role(ChainRole.OBSTACLE) if link.facts in states]
+    added = labelled_texts([*changes, *holds], lasts=False)
+    texts = {label: Phrase("{sentence}.", sentence=text) for label, text in added}
+    for label, text in notes:
+        texts[label] = Phrase.joined([texts.get(label, ""), text])
+    return tuple(texts.items())

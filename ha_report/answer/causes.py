@@ -29,6 +29,7 @@ from ha_report.cluster.model.service_state import ServiceState
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, order_of
 from ha_report.incidents.client_services import ClientService, service_of
+from ha_report.incidents.failure_records import explained_records
 from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
@@ -279,10 +280,18 @@ def _other_troubles(
     others = []
     for subject in choice.others:
         for finding in _main_causes(data, subject):
+            if finding.resource in choice.subject.down_resources and _was_put_right_by_restart(data, finding):
+                continue
             is_told = finding.number in own or _repeats_shown_proof(finding, shown)
             if not is_told and not _is_past_lag_from_same_cause(finding, fault.finding):
                 others.append(finding)
     return others
+
+
+def _was_put_right_by_restart(data: ClusterData, finding: Finding) -> bool:
+    """Say whether `finding` keeps nothing down, and its resource has started again wherever it had failed."""
+    records = explained_records(data, finding)
+    return bool(records) and not finding.claim.outages and all(record.was_restarted for record in records)
 
 
 def _is_past_lag_from_same_cause(finding: Finding, leading: Finding | None) -> bool:

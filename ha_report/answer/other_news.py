@@ -119,7 +119,7 @@ def _only_other_incident(data: ClusterData, choice: Choice, findings: Sequence[F
     return Phrase(
         "Another incident, at {time}: {title} (--incident {number}).",
         time=time_formatter(data)(other.begin.time_us),
-        title=headline.circumstances.around(headline.sentence),
+        title=headline.missing_spare or headline.sentence,
         number=str(other.number),
     )
 

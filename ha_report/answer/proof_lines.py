@@ -29,8 +29,9 @@ _RESULT_KINDS = ("operation-", "action-")  # how the kinds of these events begin
 _ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?[^\s"'<>]+["']?""")
 _SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
 _USAGE_TEXT = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
-# Messages that say why nodes lost each other, or that they ran apart: they can be the deciding line at any position.
-_DECISIVE_MESSAGE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
+# Messages that say why nodes lost each other, that they ran apart, or that an address was gone when IPaddr2 came to stop
+# it: they can be the deciding line at any position.
+_DECISIVE_MESSAGE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected|IP status = no")
 # What keeps resources stopped, as configurations and statuses write it.
 _BLOCKING_SETTING = lazy_compile(
     r"""(?:standby|maintenance|maintenance-mode|stop-all-resources)(?:" value)?="?(?:on|true)\b"?|target[-_]role(?:" value)?="?Stopped"?"""
@@ -202,7 +203,7 @@ def _exit_reason_candidates(
 
 
 def _decisive_candidates(evidence: Sequence[Evidence]) -> Iterator[tuple[Evidence, str]]:
-    """Yield the lines of `evidence` that say why nodes lost contact, or that there were two DCs."""
+    """Yield the lines of `evidence` that have a `_DECISIVE_MESSAGE`."""
     for line in evidence:
         match = _DECISIVE_MESSAGE.search(line.text)
         if match:

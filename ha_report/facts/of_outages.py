@@ -188,7 +188,11 @@ def _split_at_first_doubt(data: ClusterData, name: str, fact: Fact) -> Iterator[
         yield fact
         return
     yield fact._replace(kind=FactKind.DOWN, end=Bounds(doubt_us, fact.end and fact.end.latest_us))
-    yield fact._replace(begin=at(doubt_us))
+    rest = fact._replace(begin=at(doubt_us))
+    failure = _latest_failure(data)
+    if fact.lasts and failure and failure.resource == name and order_of(fact) < order_of(failure) <= doubt_us:
+        rest = rest._replace(specifics=StopCause.FAILURE, follows=failure.id)  # whatever had stopped it at first
+    yield rest
 
 
 def _down_in_earlier_bundle_us(data: ClusterData, unseen: Fact) -> int | None:

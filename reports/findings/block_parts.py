@@ -70,6 +70,8 @@ def explanation_of(
     first = without_parts(parts_not_in_account(best, events), lambda part: _is_idle(part, block, events))
     if finding and finding.is_cause_settled:  # the headline and its explanation already give the decisive difference
         first = _without_needless_clues(first, finding, quote, cause_lines)
+    if finding and finding.is_cause_certain:
+        first = _without_rivals_of_proof(first, quote)
     first = _without_parts_shown_elsewhere(first, block, report)
     first = without_repeated_messages(first, quote.part if quote else None)
     shown: list[Part] = []
@@ -90,6 +92,13 @@ def _without_needless_clues(
     groups = without_parts(groups, lambda part: _compares_file_in_faulty_folder(part, finding))
     groups = without_parts(groups, lambda part: part.restates_message and quote is not None)
     return _without_further_messages(groups, quote)
+
+
+def _without_rivals_of_proof(groups: list[LabelledParts], quote: Quote | None) -> list[LabelledParts]:
+    """If the headline has the words of its proof, drop that program's other messages: they would pass for the proof."""
+    if quote is None or not (quote.part and quote.is_told):
+        return groups
+    return without_parts(groups, lambda part: bool(part.words) and part.speaker == quote.speaker)
 
 
 def _first_lines_of_causes(groups: list[LabelledParts]) -> list[Evidence]:
@@ -230,6 +239,8 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
         return Quote(part.words, part.speaker, next(iter(part.proof), None), marked if is_basis else (), is_told, part)
     has_leads = finding and any(part.words for part in finding.wording.parts)  # they stand among the clues
     if headline.is_healthy or has_leads or not (proof.first and proof.states_claim):
+        return None
+    if proof.is_result and finding and finding.basis.names_cause:  # it shows the failure, and not its cause
         return None
     line = (proof.deciding or proof.first)[0]
     marked = tuple(words for words in proof.highlighted_words if words in line.text)

@@ -123,7 +123,7 @@ def _heading(headline: Headline, explanation: Explanation) -> tuple[str, str | N
         return headline.text, explanation.failure  # the headline has its subject
     if len(finding.wording.gist.with_failure) > _LONGEST_HEADING:
         return headline.text, finding.wording.gist.failure
-    return headline.circumstances.around(finding.wording.gist.with_failure), None
+    return headline.missing_spare or finding.wording.gist.with_failure, None
 
 
 def _blocks(report: Report) -> Iterator[tuple[Report, Block]]:

@@ -22,7 +22,7 @@ def _blocks(listing: IncidentList, say: Language) -> Iterator[str]:
         yield "## " + (literal(section.title) or say("Incidents"))
         if section.rows:
             heads = header([literal(head) for head in section.heads])
-            yield "\n".join([*heads, *(row(map(literal, cells)) for cells in section.rows)])
+            yield "\n".join([*heads, *(row(map(literal, cells)) for cells in section.whole_rows)])
         if section.remark:
             yield literal(section.remark)
     if listing.notes:

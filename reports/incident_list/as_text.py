@@ -1,8 +1,8 @@
 """The list for a terminal."""
 
 import shlex
-from collections.abc import Iterator, Sequence
-from itertools import chain, dropwhile
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, dropwhile, zip_longest
 
 from reports.incident_list.model import IncidentList
 from reports.incident_list.sections import ListSection, sections_of
@@ -37,13 +37,21 @@ def _table_lines(section: ListSection, terminal: Terminal) -> Iterator[str]:
     while len(widths) > 1 and sum(widths) + len(_GAP) * (len(widths) - 1) > terminal.width:
         widths.pop()
     yield terminal.paint(_aligned(heads, widths), "soft")
-    for cells in rows:
+    for cells, further in zip_longest(rows, section.further_lines, fillvalue=()):
         yield _aligned(cells, widths)
-        for column in range(len(widths), len(cells)):
-            if cell := cells[column]:
-                is_sentence = section.heads[column] in section.sentences
-                text = cell if is_sentence else f"{heads[column]}: {cell}"
-                yield from terminal.wrapped(text, _INDENT, _INDENT + _GAP, cuts_words=False)
+        for text in _texts_below(section, heads, cells, len(widths), map(terminal.say.text, further)):
+            yield from terminal.wrapped(one_line(text), _INDENT, _INDENT + _GAP, cuts_words=False)
+
+
+def _texts_below(
+    section: ListSection, heads: Sequence[str], cells: Sequence[str], fitting: int, further: Iterable[str]
+) -> Iterator[str]:
+    """Yield the `cells` after the first `fitting` ones, and the `further` lines of that row."""
+    for column, cell in enumerate(cells):
+        if cell and column >= fitting:
+            yield cell if section.heads[column] in section.sentences else f"{heads[column]}: {cell}"
+        if section.heads[column] in section.sentences[:1]:
+            yield from further
 
 
 def _aligned(cells: Sequence[str], widths: Sequence[int]) -> str:

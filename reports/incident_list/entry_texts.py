@@ -8,9 +8,8 @@ from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.wording.times import for_how_long, length_text
+from reports.findings.chain_texts import WHY_IT_LASTED
 from reports.incident_list.model import IncidentEntry
-
-WHY_IT_LASTED = Phrase("Why it lasted")
 
 
 def compact_length_text(length: Bounds) -> str:

@@ -8,9 +8,10 @@ from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink, Recovery
+from ha_report.incidents.chain.model import Chain, ChainRole
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import ServiceOutage
-from reports.findings.labelled_parts import short_title
+from reports.findings.chain_texts import as_sentences, labelled_texts, link_text
 
 if TYPE_CHECKING:
     from reports.content.replication_data import GapEntry
@@ -36,7 +37,7 @@ class IncidentEntry(NamedTuple):
     lasts: bool
     downtimes: tuple[ServiceDowntime, ...]  # the service that was hit hardest first
     response: str  # what the cluster did; empty if the files show nothing
-    full_title: str
+    full_title: str  # of the finding on the fault, with its times and quotations
     finding: int | None  # the position of the finding that has the title
     facts: tuple[str, ...]
     names: tuple[str, ...] = ()  # of the services in `downtimes`, for readers
@@ -44,15 +45,13 @@ class IncidentEntry(NamedTuple):
     account: tuple[AccountLink, ...] = ()
     course: RecoveryCourse = RecoveryCourse()
     other_courses: tuple[RecoveryCourse, ...] = ()  # only of the incident that a report tells
-    proof: tuple[Evidence, ...] = ()  # of a finding's title; masking needs the lines that it quotes
-    setback: str | None = None  # the title of a later fault that prolonged the outage
-    other_failures: tuple[str, ...] = ()  # what failed besides, of resources that neither title is about
+    chain: Chain = Chain()
+    other_failures: tuple[str, ...] = ()  # what failed besides, of resources that the chain is not about
     is_maintenance: bool = False  # the cluster would not have seen an outage
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
     recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
-    cause: str = ""  # of an incident: what somebody would have to do differently, shorter than the title
     failed_services: tuple[str, ...] = ()  # if the files show no outage: those of the resources that failed
-    circumstances: Circumstances = Circumstances()  # `cause` and `title` include these
+    circumstances: Circumstances = Circumstances()
     is_uncorrected: bool = False  # nothing that could remove the cause was changed afterwards
     has_logs: bool = True  # without any, an outage that is over leaves no trace
 
@@ -62,32 +61,28 @@ class IncidentEntry(NamedTuple):
         return [each.service for each in self.downtimes] or list(self.failed_services)
 
     @property
-    def title(self) -> str:
-        """The title for a row.  It is shortened only here, after masking."""
-        return self.title_from(self.fault_title)
+    def cause(self) -> str:
+        """The fault, or what planned work was.  It is shortened only here, after masking."""
+        return link_text(self.chain.fault) if self.chain.links else self.full_title
 
     @property
-    def fault_title(self) -> str:
-        """The part of the title that is about the first fault."""
-        title = short_title(self.full_title) if self.proof else self.full_title
-        return self.circumstances.without_second_failures.around(title)
-
-    def title_from(self, beginning: str) -> str:
-        """Return `beginning`, followed by the setback and the other failures."""
-        title = self._with_setback(beginning)
-        if not self.other_failures:
-            return title
+    def further_lines(self) -> list[str]:
+        """The other links of the chain and the other failures, each with its label."""
+        links = (link for link in self.chain.links if link.role is not ChainRole.FAULT)
+        lines = [_labelled(label, text) for label, text in labelled_texts(links, lasts=self.lasts)]
         others = list(self.other_failures[:_MAX_OTHER_FAILURES])
         if omitted := len(self.other_failures) - len(others):
             others.append(Phrase.counted("{count} more failure", "{count} more failures", omitted))
-        return Phrase("{title}. Also: {failures}", title=title, failures=Phrase.joined(others, "; "))
+        return [*lines, _labelled(Phrase("Also"), Phrase.joined(others, "; "))] if others else lines
 
-    def _with_setback(self, title: str) -> str:
-        if self.setback and self.setback[0].isupper():
-            return Phrase.joined([Phrase("{sentence}.", sentence=title), short_title(self.setback)])
-        if self.setback:
-            return Phrase("{first}; then {later}", first=title, later=short_title(self.setback))
-        return title
+    @property
+    def title(self) -> str:
+        """The cause and the further lines, for an output that has only one field."""
+        return as_sentences([self.cause, *self.further_lines])
+
+
+def _labelled(label: str, text: str) -> str:
+    return Phrase("{label}: {text}", label=label, text=text)
 
 
 class ListedTotals(NamedTuple):

@@ -1,19 +1,17 @@
 """The tables of `ha-report list`, for the terminal and for Markdown."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import tzinfo
-from itertools import takewhile
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.time_bounds import Bounds, within
 from ha_report.common.times import TimeWord, local
 from ha_report.common.translation import Phrase
-from ha_report.facts.model import FactKind
-from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.model import ServiceOutage
 from ha_report.wording.times import for_how_long, is_vague, length_text, when_phrase
 from reports.content.replication_data import GapEntry
+from reports.findings.chain_texts import as_sentences
 from reports.incident_list.availability_texts import availability_caveats, availability_texts
 from reports.incident_list.entry_texts import downtime_text, recovery_text, services_text
 from reports.incident_list.model import IncidentEntry, IncidentList
@@ -33,6 +31,16 @@ class ListSection(NamedTuple):
     rows: Sequence[Sequence[str]] = ()
     remark: str = ""
     sentences: Sequence[str] = ()  # the heads of the columns whose cells make sense without them
+    further_lines: Sequence[Sequence[str]] = ()  # for each row, what continues its first such cell
+
+    @property
+    def whole_rows(self) -> list[list[str]]:
+        """The rows with their further lines in their cells."""
+        rows = [list(cells) for cells in self.rows]
+        for cells, lines in zip(rows, self.further_lines, strict=False):
+            column = self.heads.index(self.sentences[0])
+            cells[column] = as_sentences([cells[column], *lines])
+        return rows
 
 
 def sections_of(listing: IncidentList) -> list[ListSection]:
@@ -57,52 +65,33 @@ def _incident_section(listing: IncidentList) -> ListSection:
         return ListSection("", remark=Phrase("ha-report found no incident in these files."))
     sentences = Phrase("Cause"), Phrase("Recovery")
     heads = "#", *_entry_titles(listing), *sentences
-    return ListSection("", heads, list(_incident_rows(listing)), sentences=sentences)
+    rows = list(_incident_rows(listing))
+    return ListSection("", heads, [cells for cells, _ in rows], "", sentences, [lines for _, lines in rows])
 
 
-def _incident_rows(listing: IncidentList) -> Iterator[tuple[str, ...]]:
-    """Yield a row for each incident, below the planned stop that led to it."""
+def _incident_rows(listing: IncidentList) -> Iterator[tuple[tuple[str, ...], list[str]]]:
+    """Yield the cells and the further lines of each incident, below the planned stop that led to it."""
     stops = grouped(listing.overview.planned, lambda work: work.continued_by)
     for series in incident_series(listing.incidents):
         entry = series.latest
         for stop in stops.get(entry.number, ()):
             title = Phrase("Planned, before incident {number}: {work}", number=str(entry.number), work=stop.title)
-            yield "", *_cells(stop, listing.zone), title, ""
-        yield str(entry.number), *_cells(entry, listing.zone), _series_title(series, listing.zone), recovery_text(entry)
+            yield ("", *_cells(stop, listing.zone), title, ""), []
+        cause = _series_title(series, listing.zone)
+        yield (str(entry.number), *_cells(entry, listing.zone), cause, recovery_text(entry)), entry.further_lines
 
 
 def _series_title(series: IncidentSeries, zone: tzinfo) -> str:
     latest, earlier = series
     if not earlier:
-        return _title_with_fencing(latest)
+        return latest.cause
     return Phrase(
         "{title} ({count} incidents since {time}; also {numbers})",
-        title=latest.title,
+        title=latest.cause,
         count=len(earlier) + 1,
         time=_time_text(earlier[0].begin.time_us, zone),
         numbers=list_text([f"#{each.number}" for each in earlier], _MAX_REPEATS),
     )
-
-
-def _title_with_fencing(entry: IncidentEntry) -> str:
-    """Return the title, and whom the cluster fenced in response unless the recovery says so."""
-    fenced = _fenced_nodes(entry.account)
-    is_in_recovery = entry.recovery is not None and not entry.recovery.is_by_hand
-    if is_in_recovery or not fenced:
-        return entry.title
-    before_setback = takewhile(lambda link: not link.is_setback, entry.account)
-    if entry.setback and _fenced_nodes(before_setback) == fenced:
-        return entry.title_from(_with_fenced(entry.fault_title, fenced))
-    return _with_fenced(entry.title, fenced)
-
-
-def _fenced_nodes(links: Iterable[AccountLink]) -> list[str]:
-    responses = (link for link in links if link.role is LinkRole.RESPONSE)
-    return [link.node for link in responses if link.kind is FactKind.FENCED and link.node]
-
-
-def _with_fenced(title: str, nodes: Sequence[str]) -> str:
-    return Phrase("{title}; the cluster fenced {nodes}", title=title, nodes=list_text(nodes))
 
 
 def _unnoticed_section(listing: IncidentList) -> ListSection:

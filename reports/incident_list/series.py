@@ -26,4 +26,4 @@ def _repeat_key(entry: IncidentEntry) -> Hashable:
     has_lost_node = any(link.kind in (FactKind.ABSENT, FactKind.FENCED, FactKind.SPLIT) for link in entry.account)
     if entry.downtimes or entry.lasts or has_lost_node:
         return entry.number
-    return entry.full_title, entry.setback, entry.other_failures, entry.response
+    return entry.full_title, tuple(entry.further_lines), entry.response

@@ -4,7 +4,6 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
-from ha_report.incidents.account.circumstances import Circumstances
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.chronicle.model import Chronicle
 from ha_report.results.finding import Finding
@@ -60,12 +59,12 @@ class Headline(NamedTuple):
     evidence: tuple[Evidence, ...] = ()
     is_healthy: bool = False  # a status output shows that all is well
     reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
-    circumstances: Circumstances = Circumstances()  # of an incident that is over
+    missing_spare: str | None = None  # stands for all other words, if a planned stop met a closed spare
 
     @property
     def text(self) -> str:
         """The cause alone, where `sentence` also has what failed and a program's words."""
-        return self.circumstances.around(self.finding.headline if self.finding else self.sentence)
+        return self.missing_spare or (self.finding.headline if self.finding else self.sentence)
 
 
 class RelatedTrouble(NamedTuple):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.answer.headline import opening_statement, related_troubles_of
+from ha_report.answer.headline import related_troubles_of
 from ha_report.answer.healthy_headline import is_healthy, no_failure_headline
 from ha_report.answer.remaining_risks import remaining_risk_lines
 from ha_report.answer.subject import Question, Subject
@@ -16,6 +16,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.chain.openings import opening_statement
 from ha_report.incidents.service_state import service_state
 from ha_report.results.claim import Claim, ClaimScope, StateAtEnd, Topic
 from ha_report.results.finding import Finding

@@ -2,11 +2,11 @@
 
 import pytest
 
-from ha_report.answer.headline import opening_statement
 from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
+from ha_report.incidents.chain.openings import opening_statement
 from ha_report.wording.statements import Statement
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.answer.headline import opening_statement, related_troubles_of
+from ha_report.answer.headline import related_troubles_of
 from ha_report.answer.healthy_headline import signs_of_trouble
 from ha_report.answer.service_checks import unmanaged_service_names
 from ha_report.answer.subject import Subject
@@ -11,6 +11,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink, ExplainedLink, IncidentAccount, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
+from ha_report.incidents.chain.openings import opening_statement
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.results.claim import Claim
 from ha_report.results.finding import Finding, Links

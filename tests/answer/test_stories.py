@@ -89,7 +89,7 @@ def test_the_page_the_ticket_the_postmortem_and_all_have_the_same_lines_on_the_n
     line = "vip is banned from node01 after a failed start: node01 found no interface"
     assert line in story.files["index.html"]
     assert line in story.files["report.md"]
-    assert line in form_row(story.files["postmortem.md"], "Cause")
+    assert line in form_row(story.files["postmortem.md"], "Still open")
     assert line in unwrapped(story.run("show", "--all"))
 
 
@@ -177,10 +177,10 @@ def test_the_clean_up_of_a_banned_node_gets_the_spare_back():
     assert "To get the spare back 1. Clear the failures of vip on node01" in card("27").text
 
 
-def test_the_postmortem_dates_the_failure_that_bars_the_spare_and_leaves_its_repair_for_later():
+def test_the_postmortem_dates_the_failure_that_bars_the_spare_and_calls_its_ban_open():
     text = card("25").files["postmortem.md"]
     assert "vip failed to start on node01" in text.partition("## Timeline")[2]
-    assert "Then get node01 back as a spare" in form_row(text, "Repair")
+    assert "banned from node01" in form_row(text, "Still open")
 
 
 def test_a_failed_stop_that_was_only_cleaned_up_gets_a_reminder():
@@ -202,3 +202,9 @@ def test_an_earlier_edit_is_suspected_of_barring_the_node_that_it_emptied():
     assert story.text.index("app failed its monitor on node01") < story.text.index("has been off node02 since root")
     assert "Why no node runs app" in story.text  # vip still runs
     assert "crm_resource --resource g_svc --clear --node node02" in story.text
+
+
+def test_an_address_that_was_gone_is_proved_by_the_line_of_its_agent():
+    evidence = card("25").files["postmortem.md"].partition("## Evidence")[2]
+    assert "IP status = no" in evidence
+    assert "not running" not in evidence

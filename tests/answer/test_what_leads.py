@@ -48,7 +48,7 @@ def test_what_keeps_a_service_down_leads_and_the_records_keep_the_first_fault(tm
     for text in (verdict["headline"], report.main_incident.title):
         assert text.startswith("disk could not start")
     assert case.report.main_incident.cause in form_row(postmortem(case), "Cause")
-    assert "then shop could not start" in report.main_incident.title
+    assert "Also blocking: shop could not start" in report.main_incident.title
 
 
 CLEAN_UP = said(620, "Removing resource mail from executor for 7")

@@ -41,4 +41,4 @@ def test_a_long_wait_for_the_fencing_is_named_beside_the_wait_for_a_node(tmp_pat
 def test_the_list_names_the_fencing_before_the_failed_start_that_followed(tmp_path):
     with story(tmp_path, 130):
         text = unwrapped(wide_list(tmp_path))
-    assert "; the cluster fenced blue; then mail could not start on red" in text
+    assert "declare blue lost and fence it. mail could not start on red" in text

@@ -94,7 +94,7 @@ def test_a_clean_up_is_not_told_as_the_doing_of_the_cluster(tmp_path):
     with data_of(tmp_path) as data:
         text = postmortem(Diagnosed(tmp_path, data))
     assert "cleared or expired" in text
-    assert "cleared or expired" not in form_row(text, "What the cluster did")
+    assert "cleared or expired" not in form_row(text, "Cause")
 
 
 @pytest.mark.parametrize(("failed_at", "count"), [(900, 2), (125, 1)])
@@ -113,7 +113,7 @@ def test_only_the_node_without_a_later_start_is_left_open(tmp_path):
     cleared = "".join(line(200, "red", "pacemaker-attrd", erased.format(node)) for node in ("red", "blue"))
     write(tmp_path, fault + on_blue + cleared + started(203), row("web", "Started red"), second=300)
     with data_of(tmp_path) as data:
-        still_open = form_row(postmortem(Diagnosed(tmp_path, data)), "Open at")
+        still_open = form_row(postmortem(Diagnosed(tmp_path, data)), "Still open")
     assert "web may still fail on blue" in still_open
     assert "could not start" not in still_open
 

@@ -73,6 +73,10 @@ def clock(link):
     return f"{instant(link.time.time_us):%T}"
 
 
+FORM_LABELS = ("Impact", "Cause", "Repair", "Still open")
+
+
 def form_row(markdown, label):
-    """Return the row of a postmortem's form whose label begins with some words."""
-    return only_line(markdown.partition("\n## ")[0], f"| {label}")
+    """Return the row of a postmortem's form that has one of the `FORM_LABELS`; empty if it is left out."""
+    assert label in FORM_LABELS
+    return "".join(line for line in markdown.partition("\n## ")[0].splitlines() if line.startswith(f"| {label}"))

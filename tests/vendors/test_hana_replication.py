@@ -298,11 +298,10 @@ def test_a_refused_takeover_does_not_pass_for_the_reason_why_the_primary_was_los
     files["crm_mon.txt"] = [status.replace("DC: node01", "DC: node02")]
     with data_of(write(tmp_path, files)) as data:
         text = render(build_report(data, findings_of(data), version="1"))
-    summary, _, rest = text.partition("Also blocking: ")
-    assert "| Cause (not known) | node02 lost contact with node01" in summary
-    assert "out of sync" not in summary
-    assert rest.startswith("No instance of hana is promoted: node02 is out of sync")
-    assert "What was the underlying cause?" in rest
+    fault, _, rest = text.partition("No instance of hana is promoted: node02 is out of sync")
+    assert "| Cause | node02 lost contact with node01" in fault
+    assert "out of sync" not in fault
+    assert "To be completed" in rest.splitlines()[0]
 
 
 def test_a_hook_that_the_polling_contradicts_is_no_all_clear(tmp_path):

@@ -18,7 +18,7 @@ from ha_report.common.translation import Phrase
 from ha_report.evidence.clues import clue_of
 from ha_report.evidence.said import first_of_each_shape
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.evidence.voice import voice_of
+from ha_report.evidence.voice import Voice, voice_of
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.history.nodes.boots import boots_by_node
 from ha_report.logs.lines.collected_sections import collected_sections
@@ -119,6 +119,16 @@ def interrupted_work_clues(data: ClusterData, trouble: Trouble, run: TimeRange) 
         error = last_words.get(message.pid)
         if message.level in ("error", "crit") or (error and message.level is None and error.time_us == message.time_us):
             last_words[message.pid] = message
-    for clue in map(clue_of, first_of_each_shape(last_words.values())[:_MAX_CLUES]):
+    errors = first_of_each_shape(last_words.values())[:_MAX_CLUES]
+    for clue in (clue_of(error) for error in errors if not _may_be_of_client(data, voice, trouble.node, error)):
         sentence = Phrase("as {resource} was stopped, it logged: “{words}”", resource=trouble.resource, words=clue.text)
         yield Clue(sentence, clue.proof, clue.time)
+
+
+def _may_be_of_client(data: ClusterData, voice: Voice, node: str | None, error: LogMessage) -> bool:
+    """Say whether another unit ended with `error`, whose tag a client such as mysql can share with its server."""
+    if error.origin:
+        return False
+    period = TimeRange(error.time_us, error.time_us + ROUNDING)
+    exits = node_messages(data, node, period, lambda line: "Main process exited" in line)
+    return any(message.program == "systemd" and not voice.wrote(message) for message in exits)

@@ -1,17 +1,14 @@
 """What somebody would have to do differently, besides the fault itself: a change, and what prevented a failover.
 
 These are the *circumstances* of an incident.  In "oncall edited /etc/shop.conf, and shop failed to start, while node02
-was still in standby", the edit is the *faulty change* and the standby is a *hindrance*. The classes here hold them, and
-add them to the headline of the fault.
+was still in standby", the edit is the *faulty change* and the standby is a *hindrance*. `incidents/chain/` makes links of them.
 """
 
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.common.phrases import listed
-from ha_report.common.sentence_case import as_clause, capitalised
 from ha_report.common.time_bounds import Bounds
-from ha_report.common.translation import Phrase, values_in
+from ha_report.common.translation import values_in
 from ha_report.facts.model import Fact
 from ha_report.wording.statements import Statement, describe_start
 
@@ -83,6 +80,13 @@ class FaultyChange(NamedTuple):
         """Whether the change is to a file, and the records show no later one."""
         return self.subject.startswith("/") and not (self.correction or self.successor)
 
+    @property
+    def confidence(self) -> str | None:
+        """How sure it is that this is the cause of the fault; None unless the outage ended with its correction."""
+        if self.correction is None or self.broke_restart:
+            return None
+        return "certain" if self.is_confirmed else "likely"
+
     def is_named_in(self, text: str) -> bool:
         """Say whether `text`, the title or headline of the fault, already tells this change."""
         names = {value.partition("=")[0] for value in values_in(text)}  # a parameter may come with its value
@@ -96,56 +100,9 @@ class Circumstances(NamedTuple):
     hindrances: tuple[Hindrance, ...] = ()
     planned_stop: str | None = None  # "node01 was put in standby", if nothing failed and a hindrance is to blame
 
-    def around(self, fault: str) -> str:
-        """Return the title or headline `fault` with the change before it and the hindrances after it."""
-        if self.change and self.change.broke_restart:
-            after = as_clause(self.change.clause)
-            return Phrase("{what} after {change}", what=self._with_hindrances(fault), change=after)
-        if self.change and not self.change.is_named_in(fault):
-            fault = Phrase("{what}, and {effect}", what=self.change.clause, effect=as_clause(fault))
-        return self._with_hindrances(fault)
-
-    def briefly(self, fault: str) -> str:
-        """Return the shortest cause for the headline `fault`."""
-        if self.change and self.replaces(fault):
-            return self._with_hindrances(self.change.clause)
-        return self.around(fault)
-
-    def replaces(self, fault: str) -> bool:
-        """Say whether the change stands for the headline `fault`: it is confirmed, or was made during a maintenance."""
-        if self.change is None:
-            return False
-        if self.change.broke_restart or self.change.is_named_in(fault):
-            return False
-        return self.change.is_confirmed or any(each.kind is HindranceKind.MAINTENANCE for each in self.hindrances)
-
-    def _with_hindrances(self, fault: str) -> str:
-        states = listed([each.clause for each in self.hindrances if not each.followed_fault])
-        if states and self.planned_stop:
-            return Phrase("{state} when {stop}", state=capitalised(states), stop=self.planned_stop)
-        if states:
-            fault = Phrase("{fault}, while {state}", fault=fault, state=states)
-        for hindrance in self.hindrances:
-            if hindrance.followed_fault:
-                fault = Phrase("{first}; then {later}", first=fault, later=as_clause(hindrance.clause))
-        return fault
-
     @property
     def origins(self) -> list[DatedStatement]:
         """The change, and how each hindrance came about, in order of time."""
         origins = [each.origin for each in self.hindrances] + [self.change.made if self.change else None]
         known = (each for each in origins if each and each.time.time_us)
         return sorted(known, key=lambda each: each.time.time_us or 0)
-
-    @property
-    def without_second_failures(self) -> Circumstances:
-        """The same, for an output that tells the later troubles by themselves."""
-        change = None if self.change and self.change.broke_restart else self.change
-        hindrances = tuple(each for each in self.hindrances if not each.followed_fault)
-        return self._replace(change=change, hindrances=hindrances)
-
-    @property
-    def for_screen(self) -> Circumstances:
-        """The same without what a screen has in its rows: a second failure, and a change that nothing confirms."""
-        rest = self.without_second_failures
-        return rest if rest.change and rest.change.correction else rest._replace(change=None)

@@ -6,12 +6,13 @@ of a node began.)
 """
 
 from collections.abc import Iterable, Sequence
-from itertools import islice
+from itertools import dropwhile
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.state_causes import Onset
+from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, ROUNDING, SETTLED
 from ha_report.common.time_bounds import is_later
 from ha_report.common.times import microseconds
@@ -40,7 +41,7 @@ def is_spontaneous(trouble: Fact) -> bool:
     return trouble.kind in _LOSSES_OF_CONTACT or trouble.operation is Operation.MONITOR
 
 
-def onset_of(incident: Incident) -> list[Fact]:
+def onset_of(data: ClusterData, incident: Incident) -> list[Fact]:
     """Return the first trouble of `incident`, followed by the other signs of the same fault.
 
     - If the first trouble is a fencing, the files do not show what called for it.  The fencing itself is then the
@@ -50,8 +51,8 @@ def onset_of(incident: Incident) -> list[Fact]:
     """
     if not incident.troubles:
         return []
-    first = incident.troubles[0]
-    later = islice(incident.troubles, 1, None)
+    later = iter(_from_first_fault(data, incident))
+    first = next(later)
     if is_fencing(first):
         return _fencing_steps(first, later)
     signs = [first]
@@ -64,6 +65,20 @@ def onset_of(incident: Incident) -> list[Fact]:
     if loss is None:
         return signs
     return [fact for fact in signs if not _is_further_loss(loss, fact)]
+
+
+def _from_first_fault(data: ClusterData, incident: Incident) -> Sequence[Fact]:
+    """Return the troubles of `incident`, without the failures of fence devices that precede the cause of an outage.
+
+    A fence device serves no client.  Its failure can hold up the recovery from a later fault, but interrupts nothing.
+    """
+    if not incident.outages:
+        return incident.troubles
+    devices = fence_devices(data)
+    rest = list(dropwhile(lambda fact: fact.kind is FactKind.FAILED and fact.resource in devices, incident.troubles))
+    has_outage = any(not set(devices).issuperset(outage.parts) for outage in incident.outages)
+    has_own_fault = bool(rest) and is_spontaneous(rest[0])
+    return rest if has_outage and has_own_fault else incident.troubles
 
 
 def _fencing_steps(first: Fact, later: Iterable[Fact]) -> list[Fact]:
@@ -264,7 +279,7 @@ def _indexed_troubles(data: ClusterData, number: int | None) -> tuple[list[Fact]
     if number is None:
         return [], set(), {}
     incident = incidents_of(data)[number - 1]
-    onset = onset_of(incident)
+    onset = onset_of(data, incident)
     return onset, {fact.id for fact in onset}, {fact.id: fact for fact in incident.troubles}
 
 

@@ -57,7 +57,7 @@ def hindrances_of(
     recovered_unaided = account.recovery and not account.recovery.is_by_hand
     if failed_after_change or recovered_unaided:
         return maintenance
-    states = [_hold_hindrance(data, hold, outage) for hold in _earlier_holds(data, incident, outage, account)]
+    states = [hold_hindrance(data, hold, outage) for hold in _earlier_holds(data, incident, outage, account)]
     states = states or list(_scheduler_hindrances(data, incident, outage, account))
     return *states[:_MAX_STATES], *maintenance, *_second_failures(data, account)
 
@@ -137,7 +137,7 @@ def _is_effect(state: Fact, incident: Incident) -> bool:
     return any(trouble.id in (state.id, state.follows) for trouble in incident.troubles)
 
 
-def _hold_hindrance(data: ClusterData, hold: Hold, outage: ServiceOutage) -> Hindrance:
+def hold_hindrance(data: ClusterData, hold: Hold, outage: ServiceOutage) -> Hindrance:
     """Return the hindrance for `hold`, which kept the service of `outage` off a spare."""
     state, words = hold.fact, {"service": outage.service, "node": hold.node}
     match hold.kind:

@@ -55,7 +55,7 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
     """
     explanatory = explanatory_findings(findings)
     fault = fault_finding(data, incident, findings)
-    onset = onset_of(incident)
+    onset = onset_of(data, incident)
     owners = _findings_by_trouble(incident, explanatory)
 
     def repeat_key(fact: Fact) -> tuple[object, ...]:

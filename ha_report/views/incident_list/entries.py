@@ -2,10 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.answer.headline import opening_statement, orderly_stop_text
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.model.core import Evidence
 from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind, ids_of
@@ -15,6 +13,8 @@ from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.interventions import was_carrying_out
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
+from ha_report.incidents.chain.build_chain import chain_of
+from ha_report.incidents.chain.model import Chain
 from ha_report.incidents.course import course_of, other_courses_of
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.incidents.model import Incident
@@ -22,17 +22,14 @@ from ha_report.incidents.period_record import period_record
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
 from ha_report.incidents.their_findings import findings_by_number
-from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
 from ha_report.wording.times import enclosing_bounds
-from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, ServiceDowntime
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
 _MODES = (FactKind.MAINTENANCE, FactKind.STANDBY, FactKind.HELD)
-_LONGEST_QUOTING_CAUSE = 220  # characters; a longer one would bury the title of a postmortem
 
 
 def incident_entries(
@@ -113,42 +110,23 @@ def _entry(data: ClusterData, incident: Incident, account: IncidentAccount, titl
 
 
 def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAccount) -> IncidentEntry:
-    """Shorten an account to its fault, and a later one that prolonged the outage."""
-    fault = account.fault.finding
-    setback = account.setback
-    title = fault.title if fault else opening_statement(account, orderly_stop_text(data, account)).text
-    if incident.may_be_requested:
-        title = Phrase("{what}; the files do not show whether that was meant to stop it, too", what=title)
-    entry = _entry(data, incident, account, title)
-    proof: list[Evidence] = []
-    for finding in (fault, setback):
-        if finding:
-            proof += finding.evidence
+    chain, fault = chain_of(data, incident, account), account.fault.finding
+    entry = _entry(data, incident, account, fault.title if fault else chain.fault.text)
     return entry._replace(
-        cause=account.circumstances.briefly(_telling_headline(fault) if fault else title),
+        chain=chain,
         circumstances=account.circumstances,
         is_uncorrected=account.is_uncorrected,
         recovery=account.recovery,
-        proof=tuple(proof),
-        setback=setback.title if setback else None,
-        other_failures=_other_failures(incident, account, setback),
+        other_failures=_other_failures(incident, account, chain),
         failed_services=tuple(failed_services(data, incident)),
         has_logs=period_record(data, data.asked).has_logs,
     )
 
 
-def _telling_headline(fault: Finding) -> str:
-    """Return the headline of `fault`; unless that is a known cause, with what failed and any quoted words."""
-    is_quoted = fault.basis is Basis.QUOTED and len(fault.title) <= _LONGEST_QUOTING_CAUSE
-    if is_quoted:
-        return fault.title
-    return fault.headline if fault.is_explained or fault.claim.topic is not Topic.FAULT else full_headline(fault)
-
-
-def _other_failures(incident: Incident, account: IncidentAccount, setback: Finding | None) -> tuple[str, ...]:
-    """Return the first failure of each resource that neither the fault nor the setback is about."""
+def _other_failures(incident: Incident, account: IncidentAccount, chain: Chain) -> tuple[str, ...]:
+    """Return the first failure of each resource that `chain` is not about."""
     fault = account.fault.finding
-    findings = [finding for finding in (fault, setback) if finding]
+    findings = [finding for _, finding in account.explained_links if finding and finding.number in chain.claims]
     subjects = {finding.resource for finding in findings}
     failed = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.resource not in subjects]
     if not failed:

@@ -18,13 +18,14 @@ from ha_report.incidents.account.circumstances import FaultyChange, Hindrance, H
 from ha_report.incidents.account.commands import starts_cluster, unconfirmed_clean_up
 from ha_report.incidents.account.faulty_changes import can_alter
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
+from ha_report.incidents.chain.model import ChainRole
+from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.model import of_kind
 from ha_report.logs.lines.message_form import without_varying_numbers
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
 from ha_report.wording.statements import describe_end, describe_start
 from ha_report.wording.times import time_formatter, when_phrase
-from reports.findings.block_parts import full_headline
 from reports.incident_list.model import IncidentEntry, PeriodCause
 
 
@@ -71,20 +72,17 @@ def _occurrences(
         change = circumstances.change if link in blamed_on_change else None
         if link.kind in OUTAGES and finding is None and change is None:
             continue
-        text = _fault_text(finding) if finding else link.statement.text
-        text = circumstances._replace(change=change, hindrances=()).around(text)
+        text = finding_link(ChainRole.FAULT, finding).text if finding else link.statement.text
+        if change and not change.is_named_in(text):
+            text = Phrase.joined([Phrase("{sentence}.", sentence=change.clause), text])
         state = _state_of_change(data, change) or _state_of_fault(data, entry, link, finding)
         if state.stands is False and change and change.is_file_left_as_edited:  # a workaround may have let it start
             state = _State(stands=None, text=Phrase("no later edit of {path} was found", path=change.subject))
         key = change.made.statement.facts if change else _key_of(finding) or (entry.number, link.statement.facts)
         yield _Occurrence(key, PeriodCause(text, numbers, *state, proof=link.proof))
-    for hindrance in circumstances.without_second_failures.hindrances:
+    for hindrance in (each for each in circumstances.hindrances if not each.followed_fault):
         cause = PeriodCause(capitalised(hindrance.clause), numbers, *_state_of_hindrance(data, hindrance))
         yield _Occurrence(hindrance.facts, cause)
-
-
-def _fault_text(finding: Finding) -> str:
-    return finding.title if finding.basis is Basis.QUOTED else full_headline(finding)
 
 
 def _key_of(finding: Finding | None) -> Hashable | None:

@@ -1,40 +1,31 @@
 """Puts the draft of a postmortem together: without commands to run and people's names, and with gaps to fill in."""
 
-import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import partial
 
 from ha_report.answer.headline import headline_on
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.core import Evidence
-from ha_report.cluster.time_tolerances import QUICK_RECOVERY
-from ha_report.common.phrases import duration_text, listed
-from ha_report.common.time_bounds import Bounds
-from ha_report.common.times import SECOND, TimeWord, instant
+from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.incidents.account.model import LinkRole
+from ha_report.incidents.chain.model import ChainRole
 from ha_report.incidents.chronicle.main_events import MAX_EVENTS
-from ha_report.incidents.model import ServiceOutage
-from ha_report.results.claim import Basis, Topic
+from ha_report.plan.prevention import proposals_for, safeguards_against
+from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
-from ha_report.views.postmortem.downtimes import shared_length
 from ha_report.views.postmortem.form import form_of
 from ha_report.views.postmortem.internal_details import without_user_names
 from ha_report.views.postmortem.paragraphs import labelled, paragraph
-from ha_report.views.postmortem.proposals import proposals_for, safeguards_against
 from ha_report.views.postmortem.review import Review, review_of
-from ha_report.views.postmortem.terms import explanations_for
 from ha_report.views.postmortem.timeline import timeline_of
-from ha_report.wording.times import for_how_long, length_text
+from ha_report.views.postmortem.title import title_of
 from reports.content.report_data import Postmortem, Report
 from reports.findings.block_parts import quote_of
 from reports.findings.labelled_parts import speaker_label
 from reports.text.formatting import zone_word
 
 _MAX_FINDINGS = 3  # that get a quotation and proposals
-_MAX_SERVICES = 3  # that a title names
 
 
 def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
@@ -44,8 +35,7 @@ def postmortem_of(data: ClusterData, report: Report) -> Postmortem:
     draft = _on_trouble(review) if has_trouble else _on_quiet_period(review)
     caveats = (line.full_text for line in report.answer.state_lines if line.kind == "caveat")
     doubts = paragraph(labelled(Phrase("Note"), text) for text in (*caveats, *report.answer.gaps))
-    terms = explanations_for(" ".join([*(row.contents for row in draft.form), *(row.what for row in draft.timeline)]))
-    notes = tuple(note for note in (*draft.notes, doubts, Phrase.joined(terms)) if note)
+    notes = tuple(note for note in (*draft.notes, doubts) if note)
     return _for_outsiders(data, draft._replace(notes=notes))
 
 
@@ -77,12 +67,12 @@ def _on_quiet_period(review: Review) -> Postmortem:
 
 
 def _on_trouble(review: Review) -> Postmortem:
-    findings = [each for each in (review.fault, *review.setbacks) if each][:_MAX_FINDINGS]
+    findings = review.chain_findings[:_MAX_FINDINGS]
     proposals = dict.fromkeys(safeguards_against(review.circumstances.hindrances))
     proposals |= dict.fromkeys(text for finding in findings for text in proposals_for(finding))
     timeline, remark = timeline_of(review)
     return Postmortem(
-        title=_title(review),
+        title=title_of(review),
         opening=paragraph(_opening(review)),
         form=form_of(review),
         questions=tuple(_questions(review)),
@@ -94,54 +84,6 @@ def _on_trouble(review: Review) -> Postmortem:
     )
 
 
-def _title(review: Review) -> str:
-    main = review.main
-    if main is None and review.is_planned_work:
-        return labelled(Phrase("Planned work"), review.cause)
-    if main is None or not main.is_certain:
-        return labelled(Phrase("Incident report"), review.cause)
-    outage = _outage_text(review.certain_downtimes)
-    if review.fault and review.fault.claim.topic is Topic.HELD_BACK:  # its headline begins with what is down
-        says_more = main.end or main.label
-        return Phrase("{title} ({outcome})", title=review.cause, outcome=outage) if says_more else review.cause
-    return labelled(outage, review.cause)
-
-
-def _outage_text(downtimes: Sequence[ServiceOutage]) -> str:
-    """Return the services of `downtimes` by their names for readers, with one figure.  The first was hit hardest."""
-    main = downtimes[0]
-    if main.end is None:
-        downtimes = [each for each in downtimes if each.end is None]
-    else:
-        downtimes = [main, *(each for each in downtimes[1:] if _is_news_beside(each.length, main.length))]
-    names = listed((each.label or each.name for each in downtimes), _MAX_SERVICES)
-    if main.end is None:
-        length = ""
-    elif len(downtimes) == 1:
-        length = for_how_long(main.length)
-    else:
-        length = shared_length(downtimes) or _longest_length(downtimes)
-    return Phrase("{service} down {length|}", service=names, length=length)
-
-
-def _is_news_beside(length: Bounds, main: Bounds) -> bool:
-    """Say whether a downtime of `length` belongs in a title beside the `main` one, unlike that of a mere move."""
-    if (length.earliest_us or 0) >= QUICK_RECOVERY:
-        return True
-    if length.latest_us is None or main.latest_us is None:
-        return False
-    return max(main.latest_us / 2, QUICK_RECOVERY) <= length.latest_us <= main.latest_us
-
-
-def _longest_length(downtimes: Sequence[ServiceOutage]) -> str:
-    least_us, most_us = max((each.length for each in downtimes), key=lambda length: length.latest_us or END_OF_TIME)
-    if most_us is None:
-        return ""
-    is_exact = most_us - (least_us or 0) <= SECOND
-    length = length_text(Bounds(least_us, most_us)) if is_exact else duration_text(most_us / SECOND, math.ceil)
-    return Phrase("for up to {length}", length=length)
-
-
 def _opening(review: Review) -> Iterator[str]:
     if review.onset_us:
         time = TimeWord(review.onset_us, dated=True)
@@ -150,8 +92,6 @@ def _opening(review: Review) -> Iterator[str]:
             yield Phrase("Planned work since {time} ({zone})", time=time, zone=zone)
         else:
             yield Phrase("Incident of {time} ({zone})", time=time, zone=zone)
-    else:
-        yield Phrase("The records do not show when this began")
     main = review.main
     if main and main.end is None and main.is_certain:
         words = {"service": main.name, "time": review.end_time}
@@ -165,7 +105,7 @@ def _questions(review: Review) -> Iterator[str]:
         yield Phrase("What was the change meant to do?")
         return
     yield Phrase("What did users notice, and how many were affected?")
-    if review.entry and review.links(LinkRole.TRIGGER) and not review.circumstances.planned_stop:
+    if review.entry and review.chain.of_role(ChainRole.TRIGGER):
         yield Phrase("What was the change meant to do?")
     yield Phrase("Why was this possible, and who will do what by when to prevent it?")
 

@@ -13,10 +13,11 @@ from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_nodes import shows_beginning
-from ha_report.incidents.account.circumstances import Circumstances, HindranceKind, dated
-from ha_report.incidents.account.model import AccountLink, LinkRole, position_of
+from ha_report.incidents.account.circumstances import Circumstances
+from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.all_incidents import incidents_of
-from ha_report.incidents.holds.changes_behind import change_at
+from ha_report.incidents.chain.build_chain import chain_of_finding
+from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import unmeasured_outage
 from ha_report.incidents.unnoticed_outages import rests_on, services_named_by, with_other_faults
@@ -67,17 +68,22 @@ class Review:
         """The finding on the first fault."""
         return self.finding_of(self.links(LinkRole.FAULT)[0]) if self.entry else self.report.headline.finding
 
-    @property
-    def cause(self) -> str:
-        """What somebody would have to do differently."""
-        return self.entry.cause if self.entry else self.report.headline.text
-
     @cached_property
-    def setbacks(self) -> list[Finding]:
-        """The later troubles that the list names, and those that keep a service down according to the answer."""
-        findings = [self.finding_of(link) for link in self.account if link.is_setback]
-        findings += (each for each in self.lasting_troubles if each.claim.outages)
-        return list({each.number: each for each in findings if each}.values())
+    def chain(self) -> Chain:
+        """What set it off, the fault, and what made it last."""
+        if self.entry:
+            return self.entry.chain
+        if self.fault:
+            return chain_of_finding(self.fault, self.unnoticed)
+        return Chain((ChainLink(ChainRole.FAULT, self.report.headline.text, proof=self.report.headline.evidence),))
+
+    @property
+    def chain_findings(self) -> list[Finding]:
+        """The findings that the chain tells, in its order."""
+        if self.entry is None:
+            return [self.fault] if self.fault else []
+        numbers = (link.claim for link in self.chain.links if link.claim is not None)
+        return [self._findings_by_number[number] for number in numbers if number in self._findings_by_number]
 
     @property
     def lasting_troubles(self) -> list[Finding]:
@@ -103,22 +109,6 @@ class Review:
         """The first downtime of each service that certainly was down."""
         certain = (each for each in self.downtimes if each.is_certain)
         return [same[0] for same in grouped(certain, attrgetter("service")).values()]
-
-    @property
-    def repairs(self) -> list[AccountLink]:
-        """What people did about the outage, including the correction of a faulty change and the end of a maintenance."""
-        links, change = self.links(LinkRole.REPAIR), self.circumstances.change
-        actions = [change.correction] if change and change.correction else []
-        for hindrance in self.circumstances.hindrances:
-            if hindrance.kind is HindranceKind.MAINTENANCE and (edit := change_at(self.data, hindrance.end_us)):
-                actions.append(dated(edit))
-        told = {link.statement.facts for link in links}
-        untold = [
-            AccountLink(LinkRole.REPAIR, each.time, each.statement)
-            for each in actions
-            if each.statement.facts not in told
-        ]
-        return sorted([*links, *untold], key=position_of) if untold else links
 
     @property
     def circumstances(self) -> Circumstances:

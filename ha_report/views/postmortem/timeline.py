@@ -35,7 +35,7 @@ def timeline_of(review: Review) -> tuple[tuple[PostmortemEvent, ...], str]:
 def _with_untold_cause(review: Review, link: AccountLink) -> AccountLink:
     """Give a later fault its cause, as the screen does, unless the form has that."""
     finding = review.finding_of(link)
-    told = {each.headline for each in (review.fault, *review.setbacks, *review.lasting_troubles) if each}
+    told = {each.headline for each in (*review.chain_findings, *review.lasting_troubles)}
     if finding and (finding.is_explained or link.kind is FactKind.FENCING_FAILED) and finding.headline not in told:
         return link._replace(row_text=full_headline(finding))
     return link

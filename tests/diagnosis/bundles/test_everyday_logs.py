@@ -48,14 +48,14 @@ def test_the_title_begins_with_the_service_whose_stop_failed(tmp_path):
 def test_a_fencing_without_a_device_follows_the_loss_which_is_no_shutdown(tmp_path):
     with log_view(tmp_path, "05", "node01") as case:
         text = postmortem(case)
-    assert "lost power or its network; then node02 cannot be fenced: fence is disabled" in text.splitlines()[0]
+    assert form_row(text, "Cause").index("lost power") < form_row(text, "Cause").index("node02 cannot be fenced")
     assert "on purpose" not in text
     assert form_row(text, "Cause").count("fence is disabled") == 1
 
 
 @each_case(["everyday/05-power-loss-fence-device-disabled"])
-def test_the_disabling_of_the_fence_device_comes_just_before_the_loss(case):
-    assert "stopped fence at 13:49:35" in form_row(postmortem(case), "Just before")
+def test_the_disabling_of_the_fence_device_is_in_the_cause(case):
+    assert "stopped fence" in form_row(postmortem(case), "Cause")
 
 
 @each_case(["everyday/09-port-taken-on-spare"])
@@ -66,4 +66,4 @@ def test_an_edit_with_which_another_node_has_started_gets_no_row_beside_a_known_
 
 @each_case(["everyday/09-port-taken-on-spare"])
 def test_an_administrator_begins_a_sentence_with_a_capital(case):
-    assert "ready. An administrator set the standby" in form_row(postmortem(case), "Repair")
+    assert "| An administrator put node01 in standby" in form_row(postmortem(case), "Cause")

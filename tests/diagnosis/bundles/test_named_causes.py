@@ -64,7 +64,7 @@ def test_a_disabled_fence_device_has_not_failed(case):
     assert "luca stopped fence at 16:02:53" in text
     assert "credentials" not in text
     draft = postmortem(case)
-    assert "stopped fence at 16:02:53" in form_row(draft, "Just before")
+    assert "stopped fence" in form_row(draft, "Cause")
     assert "The fencing of" in section(draft, "Timeline")
 
 

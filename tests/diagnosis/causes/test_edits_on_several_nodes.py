@@ -57,6 +57,6 @@ def test_looking_back_names_all_nodes_and_those_left_unrepaired(tmp_path, repair
     edits = [shop_cluster.sudo(990, "vi /etc/shop.conf", node) for node in ("node01", "node02")]
     edits += [shop_cluster.sudo(1190, "vi /etc/shop.conf", node) for node in repaired]
     folder = shop_cluster.bundle(tmp_path, *edits, *failed_restart(1000), *FAILED_ON_SPARE, *BACK)
-    assert "vi /etc/shop.conf on node02" in form_row(shop_cluster.postmortem(folder), "Just before")
+    assert "/etc/shop.conf on node01 and node02" in form_row(shop_cluster.postmortem(folder), "Cause")
     [row] = shop_cluster.review(folder)
     assert state in row

@@ -60,9 +60,10 @@ def test_a_start_after_an_unexplained_pause_is_not_credited_to_the_cluster(tmp_p
 def test_a_forgotten_ban_is_on_the_screen_and_once_in_the_postmortem():
     with data_of(demo.path("morning")) as data:
         case = Diagnosed(None, data)
-        for text in (screen(case), form_row(postmortem(case), "What the cluster did")):
-            assert "no node could take g_shop: a constraint banned it from node02" in text
-        assert postmortem(case).count("no node could take") == 1
+        for text in (screen(case), form_row(postmortem(case), "Cause")):
+            assert "A leftover ban kept g_shop off node02" in text
+        assert "no node could take g_shop: a constraint banned it from node02" in screen(case)
+        assert postmortem(case).count("leftover ban") == 1
 
 
 @pytest.mark.parametrize(
@@ -90,7 +91,7 @@ def test_a_configured_wait_is_told_once_if_it_was_much_of_the_outage(tmp_path, m
     request = said(601, "Requesting fencing (reboot) of node blue", node="red")
     wait = line(601, f"pacemaker-fenced[7]:  notice: {message.format(40)}", "red")
     case = diagnosed(tmp_path, *lost(600, "blue", "red"), request, wait, fenced(641, "blue", "red"), *failover(back))
-    assert (words in form_row(postmortem(case), "What the cluster did")) is explains
+    assert (words in form_row(postmortem(case), "Cause")) is explains
     if explains:
         assert screen(case).count(words) == 1
 

@@ -9,6 +9,7 @@ from ha_report.incidents.account.fault import can_explain, cause_key, explanator
 from ha_report.incidents.model import Incident
 from ha_report.results.claim import Claim, ClaimScope, Depth, Reasoning, Topic
 from ha_report.results.finding import Finding
+from tests.reports.sample_data import quiet
 from tests.support.timed_logs import at
 
 
@@ -27,7 +28,7 @@ def refusal(**claim):
 
 def test_the_fencing_of_a_second_node_is_no_part_of_the_first():
     request, result = fact(FactKind.FENCING_REQUESTED, 10, node="red"), fact(FactKind.FENCED, 12, node="red")
-    assert onset_of(incident(request, result, fact(FactKind.FENCED, 14, node="green"))) == [request, result]
+    assert onset_of(quiet(), incident(request, result, fact(FactKind.FENCED, 14, node="green"))) == [request, result]
 
 
 @pytest.mark.parametrize("topic", [Topic.RISK, Topic.KNOWN_BUG, Topic.MISSING_DATA])

@@ -26,7 +26,7 @@ def test_a_cleanup_that_did_not_help_says_so_and_the_ban_remains(case):
     [ban] = links(case, LinkRole.AFTERMATH, FactKind.BANNED)
     assert (ban.node, ban.holds) == ("node01", True)
     assert "failed again" in only_line(section(postmortem(case), "Timeline"), "--cleanup")
-    assert "banned from node01" in form_row(postmortem(case), "Open at")
+    assert "banned from node01" in form_row(postmortem(case), "Still open")
 
 
 @staged("typo-on-both-nodes")

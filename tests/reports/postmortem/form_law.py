@@ -4,9 +4,9 @@ import re
 
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
+from ha_report.views.postmortem.title import LONGEST_TITLE
 from ha_report.wording.times import for_how_long
 
-LABELS = ("Impact", "Just before", "Cause", "What the cluster did", "Repair", "Open at")
 SECONDS = {"s": 1, "min": 60, "h": 3600, "days": 86400}
 MAX_ROUNDING = 1.4  # the figures may differ by a quarter, and their middle is rounded to whole minutes
 
@@ -19,13 +19,27 @@ def differences_from_list(report):
     ):
         if not (entry or draft.form):
             continue
-        for row, label in zip(draft.form, LABELS, strict=True):
-            if not (row.label.startswith(label) and (row.contents or row.question)):
-                yield f"no row {label}: {row}"
+        yield from (f"an empty row: {row}" for row in draft.form if not row.contents)
+        if len(draft.title) > LONGEST_TITLE:
+            yield f"a long title: {draft.title}"
         if entry:
             yield from differences_from_row(draft, entry)
+    for answer, entry in ((report.answer, report.main_incident), *((tab.answer, tab.entry) for tab in report.tabs)):
+        if entry:
+            yield from differences_from_headline(answer.from_first_fault.headline, entry.chain.fault)
     if not report.main_incident:
         yield from differences_from_unnoticed(report)
+
+
+def differences_from_headline(headline, fault):
+    """The screen and the page have the fault of the chain: the same finding, or else the same sentence."""
+    if headline.finding and not headline.missing_spare:
+        numbers = [each.number for each in (headline.finding, *headline.finding.links.repeats)]
+        is_same = fault.claim in numbers
+    else:
+        is_same = fault.text.startswith(headline.text)
+    if not is_same:
+        yield f"the screen has {headline.text!r}, the chain {fault.text!r}"
 
 
 def differences_from_unnoticed(report):
@@ -43,12 +57,10 @@ def differences_from_unnoticed(report):
 
 
 def differences_from_row(draft, entry):
-    impact, _, cause, *_ = (row.contents for row in draft.form)
-    headline = re.sub(r"/home/[^/ ]+", "/home/[^/ ]+", re.escape(entry.cause))
-    for login in logins_in(entry.cause):
-        headline = headline.replace(re.escape(login), ".+")
-    if not (re.match(headline, cause) and re.search(headline, draft.title)):
-        yield f"the list has {entry.cause!r}, the postmortem {cause!r}"
+    rows = {row.label: row.contents for row in draft.form}
+    impact = rows.get("Impact", "")
+    if not re.search(r".*".join(pattern_of(link.text) for link in entry.chain.links), rows["Cause"]):
+        yield f"the list has {entry.title!r}, the postmortem {rows['Cause']!r}"
     if shared := re.match(r"[^.]+ were down for about ([\d.]+) (s|min|h|days)", impact):  # of nearly equal figures
         yield from (f"the postmortem lacks {name}" for name in entry.services if name not in impact)
         shared_us = float(shared[1]) * SECONDS[shared[2]] * SECOND
@@ -62,6 +74,14 @@ def differences_from_row(draft, entry):
             figure = for_how_long(entry.so_far) if any(entry.so_far) else ""
         if not re.match(rf"(?:.+? \()?{re.escape(service)}\)? [a-z ]+ down ?{re.escape(figure)}", impact):
             yield f"the list has {service} {figure}, the postmortem {impact!r}"
+
+
+def pattern_of(text):
+    """Return a regular expression for a text without the names of people."""
+    pattern = re.sub(r"/home/[^/ ]+", "/home/[^/ ]+", re.escape(text))
+    for login in logins_in(text):
+        pattern = pattern.replace(re.escape(login), ".+")
+    return pattern
 
 
 def logins_in(text):

@@ -3,7 +3,7 @@
 from reports.postmortem.as_markdown import render
 from tests.incidents.pacemaker_lines import plan, result, said
 from tests.reports.postmortem.web_cluster import report_of
-from tests.support.outputs import printed
+from tests.support.outputs import form_row, printed
 from tests.support.timed_logs import line, write
 
 CONFIGURATION = [
@@ -75,6 +75,10 @@ def postmortem(folder):
 
 def title(folder):
     return postmortem(folder).splitlines()[0]
+
+
+def cause(folder):
+    return form_row(postmortem(folder), "Cause")
 
 
 def review(folder):

@@ -2,11 +2,14 @@
 
 import pytest
 
+from ha_report.diagnosis.engine import findings_of
+from ha_report.views.incident_list.entries import incident_entries
 from tests.reports.postmortem.shop_cluster import (
     BACK,
     CONFIGURATION,
     FAILED_ON_SPARE,
     bundle,
+    cause,
     edit,
     failed_restart,
     logged,
@@ -19,6 +22,7 @@ from tests.reports.postmortem.shop_cluster import (
     sudo,
     title,
 )
+from tests.support.cluster_data import data_of
 from tests.support.outputs import printed, unwrapped
 from tests.support.timed_logs import line
 
@@ -31,9 +35,9 @@ def test_an_anonymised_report_has_no_description(tmp_path, description):
     folder = bundle(
         tmp_path / "in", *power_loss(1000), *operation(1200, "start", "node02"), configuration=configuration
     )
-    assert "Acme" in title(folder)
+    assert "Acme" in postmortem(folder)
     printed("analyze", "--anonymize", folder, "-o", tmp_path / "out")
-    assert (tmp_path / "out/postmortem.md").read_text().startswith("# description")
+    assert "| Impact | description" in (tmp_path / "out/postmortem.md").read_text()
     files = [path for path in (tmp_path / "out").rglob("*") if path.is_file()]
     assert [path.name for path in files if b"Acme" in path.read_bytes()] == []
 
@@ -51,7 +55,7 @@ def test_an_anonymised_report_has_no_description(tmp_path, description):
 )
 def test_a_harmless_change_is_not_blamed_though_it_was_repeated(tmp_path, before, node, during):
     folder = bundle(tmp_path, sudo(100, before, node), *OUTAGE, sudo(1190, during, "node01"), *BACK)
-    assert "administrator" not in title(folder)
+    assert "administrator" not in title(folder) + cause(folder)
 
 
 def timeout_edit(second, epoch, seconds):
@@ -62,14 +66,14 @@ def timeout_edit(second, epoch, seconds):
 @pytest.mark.parametrize(("seconds", "is_blamed"), [(5, True), (60, False)])
 def test_a_timeout_that_was_raised_twice_is_not_the_cause(tmp_path, seconds, is_blamed):
     edits = *timeout_edit(2, 4, 20), *timeout_edit(100, 5, seconds), *timeout_edit(1190, 6, 120)
-    assert ("timeout" in title(bundle(tmp_path, *edits, *OUTAGE, *BACK))) is is_blamed
+    assert ("timeout" in cause(bundle(tmp_path, *edits, *OUTAGE, *BACK))) is is_blamed
 
 
 def test_a_correction_beside_another_repair_confirms_nothing(tmp_path):
     edits = *parameter_edit(999, 5, "/a"), *parameter_edit(1100, 6, "/b"), sudo(1190, "mount -a", "node01")
-    text = postmortem(bundle(tmp_path, *edits, *OUTAGE, *BACK))
-    assert "The outage ended after state was changed again" in text
-    assert "Correcting that change" not in text
+    with data_of(bundle(tmp_path, *edits, *OUTAGE, *BACK)) as data:
+        [entry] = incident_entries(data, findings_of(data))
+    assert entry.circumstances.change.confidence == "likely"
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def postmortem(folder, *rows, options=()):
     ("change", "is_named"), [(edit(900), True), (edit(50), False), (edit(900, "/etc/shop/shop.conf"), False)]
 )
 def test_only_an_edit_of_the_script_since_the_start_is_named(tmp_path, change, is_named):
-    assert ("edited /etc/" in postmortem(tmp_path, change).splitlines()[0]) == is_named
+    assert ("edited /etc/" in form_row(postmortem(tmp_path, change), "Cause")) == is_named
 
 
 @pytest.mark.parametrize(
@@ -44,5 +44,5 @@ def test_only_an_edit_of_the_script_since_the_start_is_named(tmp_path, change, i
 )
 def test_a_later_edit_of_the_same_file_is_a_repair(tmp_path, later, is_repair):
     text = postmortem(tmp_path, edit(900), *later, options=("--incident", "1"))  # a later failed start is another one
-    assert "could not stop" in text.splitlines()[0]
+    assert "could not stop" in form_row(text, "Cause")
     assert ("/etc/init.d/" in form_row(text, "Repair")) == is_repair

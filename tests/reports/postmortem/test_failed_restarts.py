@@ -15,7 +15,7 @@ from ha_report.wording.statements import describe_end
 from reports.findings.labelled_parts import short_title
 from reports.postmortem.as_markdown import render
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
-from tests.support.outputs import form_row, section
+from tests.support.outputs import section
 
 ROLE = "resources/primitive[@id='web']/meta_attributes[@id='web-meta_attributes']/nvpair[@id='web-meta_attributes-target-role']"
 PE_INPUT = """<cib epoch="{epoch}" num_updates="0" admin_epoch="0" execution-date="{time}"><configuration><crm_config>
@@ -109,7 +109,7 @@ def test_what_kept_the_service_down_follows_the_first_cause(source):
         failed_start("10:20", "node01"),
     )
     row, postmortem = run("list", path).stdout, render(report_of(path))
-    assert row.index("wget") < row.index("; then") < row.index("checksum")
+    assert row.index("wget") < row.index("Also blocking") < row.index("checksum")
     assert postmortem.index("wget") < postmortem.index("checksum")
 
 
@@ -167,6 +167,6 @@ def test_what_the_person_who_ended_an_outage_ran_during_it_is_shown(source, cloc
     ]
     path = source(*CRASH, failed_start("10:03", "node01"), failed_start("10:06", "node02"), *sorted(repair))
     report = report_of(path)
-    assert ("a2enmod" in form_row(render(report), "Repair")) is is_shown
+    assert ("a2enmod" in section(render(report), "Timeline")) is is_shown
     assert any("a2enmod" in link.statement.text for link in report.answer.events) is is_shown
     assert "a2enmod" not in report.main_incident.recovery.text

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
 from ha_report.views.postmortem.build_postmortem import postmortem_of
 from tests.reports.postmortem.form_law import differences_from_list
 from tests.support.all_cases import FOLDERS, OWN, STAGED, each_case, sampled_cases, staged
@@ -45,5 +46,6 @@ def test_another_cause_or_figure_breaks_the_law(case):
     entry = case.report.main_incident
     [downtime] = entry.downtimes
     longer = downtime._replace(length=downtime.length._replace(latest_us=10**9))
-    other = entry._replace(cause="The disk is broken", downtimes=(longer,))
-    assert len(list(differences_from_list(replace(case.report, incidents=(other,))))) == 2
+    chain = Chain((ChainLink(ChainRole.FAULT, "The disk is broken"),))
+    other = entry._replace(chain=chain, downtimes=(longer,))
+    assert len(list(differences_from_list(replace(case.report, incidents=(other,))))) == 3

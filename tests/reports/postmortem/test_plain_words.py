@@ -1,13 +1,12 @@
-"""The postmortem's own words: its terms, its safeguards, and steps without their commands."""
+"""The postmortem's own words: its safeguards, and steps without their commands."""
 
 import pytest
 
 from ha_report.common.translation import Phrase, translated, without_colon, without_lead_in
 from ha_report.knowledge.error_classes import Error
+from ha_report.plan.prevention import proposals_for
 from ha_report.results.claim import Claim, Reasoning
 from ha_report.results.finding import Finding
-from ha_report.views.postmortem.proposals import proposals_for
-from ha_report.views.postmortem.terms import TERMS, explanations_for
 
 
 @pytest.mark.parametrize(
@@ -36,13 +35,6 @@ def test_a_step_that_its_commands_carry_out_keeps_its_last_sentence_in_any_langu
     catalogue = {"It is closed. Open {port}:": "閉じています。{port}を開く:"}
     assert step == "It is closed. Open 80"
     assert translated(step, lambda template, *_: catalogue.get(template)) == "閉じています。80を開く"
-
-
-def test_only_the_terms_that_occur_are_explained():
-    assert explanations_for("web was down") == []
-    text = "Split brain: node01 was fenced, in standby, banned and unmanaged; its agent promoted db without quorum"
-    text += ", and a constraint had it probed in a partition with a watchdog, a monitor and a replica"
-    assert " ".join(explanations_for(text)) == " ".join(str(explanation) for _, explanation in TERMS)
 
 
 @pytest.mark.parametrize(

@@ -17,20 +17,19 @@ from ha_report.incidents.chronicle.draft import MAX_ON_SCREEN
 from ha_report.incidents.unnoticed_outages import outage_of_lapse
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, FindingWording, Part
+from ha_report.results.finding_wording import FindingWording
 from ha_report.views.build_report import build_report
 from ha_report.views.postmortem.build_postmortem import postmortem_of
-from ha_report.views.postmortem.form import paragraph
 from ha_report.views.postmortem.internal_details import _without_sudo_line, without_user_names
+from ha_report.views.postmortem.paragraphs import paragraph
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text
 from reports.postmortem.as_markdown import render, text_of
 from reports.text.language import ENGLISH
-from tests.reports.postmortem.form_law import LABELS
 from tests.reports.postmortem.web_cluster import CONFIGURATION, line, logged, report_of, result
 from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, quiet
 from tests.support.cluster_data import data_of
-from tests.support.outputs import form_row, section
+from tests.support.outputs import FORM_LABELS, form_row, section
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.bulk
@@ -66,7 +65,7 @@ def sections(tmp_path):
         (tmp_path / "crm_configure.txt").write_text(configuration)
         text = render(report_of(tmp_path))
         _, *pieces = re.split(r"^## (.*)\n", text, flags=re.MULTILINE)
-        rows = {label: form_row(text, label) for label in LABELS}
+        rows = {label: form_row(text, label) for label in FORM_LABELS}
         return dict(zip(pieces[::2], pieces[1::2], strict=True), all=text, **rows)
 
     return read
@@ -95,9 +94,9 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     found = sections((*FAILOVER[:2], fenced, *FAILOVER[2:]))
     assert "web was down for 4 s to 10.1 min" in found["Impact"]
     assert "writes" not in found["Impact"]
-    assert "What was the underlying cause?" in found["Cause"]
-    assert "The cluster fenced node01. The cluster moved web to node02." in found["What the cluster did"]
-    assert "The cluster restored web at 02:10:04" in found["Repair"]
+    assert "Why did node01 fail?" in found["Cause"]
+    assert found["Repair"] == found["Still open"] == ""
+    assert "node01 was fenced" in found["Timeline"]
     times = re.findall(r"\| (?:by )?(\d\S+) \|", found["Timeline"])
     assert list(dict.fromkeys(times)) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00", "02:11:05"]
     assert "web moved from node01 to node02" in found["Timeline"]
@@ -130,7 +129,7 @@ def test_what_a_later_incident_keeps_down_is_not_in_the_summary_of_an_earlier_on
     [tab] = report.tabs
     assert "web may have been down" in report.postmortem.form[0].contents
     earlier = " ".join(row.contents for row in tab.postmortem.form)
-    assert "restored web at 02:01:02" in earlier
+    assert "web was down" in earlier
     assert "02:30:0" not in earlier
 
 
@@ -152,9 +151,8 @@ def test_the_loss_of_an_idle_node_has_no_downtime(sections, tmp_path):
         " web\t(ocf::heartbeat:Dummy):\tStarted node02\n"
     )
     found = sections([result("00:00", "start", "node02"), FAILOVER[1]])
-    assert "web" not in found["Impact"]
-    assert "recorded no outage" in found["Impact"]
-    assert re.search("Node (down|lost): node01", found["Open at"])
+    assert found["Impact"] == ""
+    assert re.search("Node (down|lost): node01", found["Still open"])
 
 
 def test_a_customer_gets_no_command_to_run(nic):
@@ -197,14 +195,13 @@ def test_the_summary_has_the_error_from_which_the_headline_followed():
 
 @pytest.mark.parametrize(
     ("confidence", "doubt", "is_explained"),
-    [("certain", "certain", True), ("likely", "likely", True), ("possible", "unconfirmed", False)],
+    [("certain", "", True), ("likely", " (likely)", True), ("possible", " (unconfirmed)", False)],
 )
 def test_a_cause_says_how_sure_it_is_and_a_guess_leaves_a_gap(confidence, doubt, is_explained):
-    finding = NO_ROUTE._replace(confidence=confidence).reworded(parts=(Part(Aspect.CAUSE, "The route is gone."),))
+    finding = NO_ROUTE._replace(confidence=confidence)
     text = render(build_report(quiet(), [finding], version=VERSION))
-    assert f"| Cause ({doubt}) | {finding.title}." in text
+    assert f"| Cause | {finding.title}{doubt}." in text
     assert ("What was the underlying cause?" in text) is not is_explained
-    assert ("The route is gone." in text) is is_explained
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
@@ -217,7 +214,7 @@ def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
 def test_the_trigger_omits_the_employee_s_user_name():
     text = render(report_of(demo.path("outage")))
     assert "oncall" not in text
-    assert "An administrator changed the owner of /var/lib/shop" in form_row(text, "Just before")
+    assert "An administrator changed the owner of /var/lib/shop" in form_row(text, "Cause")
 
 
 def test_rounding_keeps_a_bound_true():
@@ -279,7 +276,7 @@ def test_the_cluster_gives_up_on_a_service_that_failed_to_start_everywhere(secti
         for node in ("node01", "node02")
     ]
     shown = sections([result("00:00", "start", "node01"), *failed, *starts, *bans])
-    assert "web is banned from node01 and node02" in shown["What the cluster did"]
+    assert "web is banned from node01 and node02" in shown["Still open"]
 
 
 def test_a_home_directory_does_not_give_a_name_away(sections):
@@ -302,9 +299,9 @@ def test_what_is_still_open_leaves_out_what_runs(sections, tmp_path):
         "2 nodes configured\n2 resources configured\n\nOnline: [ node02 ]\nOFFLINE: [ node01 ]\n\n"
         " web\t(ocf::heartbeat:Dummy):\tStarted node02\n mail\t(ocf::heartbeat:Dummy):\tStarted node02\n"
     )
-    state = sections(FAILOVER[:3])["Open at"]
+    state = sections(FAILOVER[:3])["Still open"]
     assert "node01" in state
-    assert "mail" not in state
+    assert "Still running" not in state
 
 
 @pytest.mark.parametrize(
@@ -337,7 +334,7 @@ def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_
 
         text = on_trouble("node01", 15)
         assert "web was down" in form_row(text, "Impact")
-        assert "web keeps reporting errors" in form_row(text, "Open at")
+        assert "web keeps reporting errors" in form_row(text, "Still open")
         assert "was down" not in on_trouble("node02", 15) + on_trouble("node01", 600)
 
 
@@ -366,31 +363,17 @@ def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events
 
         text = on_trouble_of("web")
         assert f"{impact} for 40 s" in form_row(text, "Impact")
-        assert "did not notice" in form_row(text, "What the cluster did")
+        assert "did not notice" in form_row(text, "Cause")
         assert event in section(text, "Timeline")
         assert "40 s" not in on_trouble_of("mail")
         assert "Unnoticed by the cluster: web refused" in postmortem_of(data, report).form[0].contents
 
 
-def test_without_logs_the_form_has_gaps_instead_of_claims():
-    text = render(build_report(cluster_data(), [NO_ROUTE._replace(time=None)], version=VERSION))
-    assert "do not show when this began" in text
-    assert "do not show whether a service was interrupted" in form_row(text, "Impact")
-    assert "Did the cluster react, and how?" in form_row(text, "What the cluster did")
+def test_without_logs_the_form_has_only_the_cause():
+    report = build_report(cluster_data(), [NO_ROUTE._replace(time=None)], version=VERSION)
+    assert [row.label for row in report.postmortem.form] == ["Cause"]
 
 
 def test_root_is_an_account_and_no_person_also_inside_a_sentence():
     text = Phrase("It stopped after {what}", what=Phrase("{user} ran it", user="root"))
     assert without_user_names(quiet(), text) == "It stopped after the root account ran it"
-
-
-def test_an_unknown_cause_is_to_be_looked_for_before_its_failures_are_cleared(sections):
-    repair = sections([result("10:02", "start", "node01", "error"), result("10:03", "stop", "node01")])["Repair"]
-    assert repair.index("Investigate and correct the cause") < repair.index("Clear the failures")
-
-
-def test_a_trouble_outside_any_incident_had_no_response(tmp_path):
-    (tmp_path / "messages").write_text(result("00:00", "start", "node01"))
-    with data_of(tmp_path) as data:
-        text = render(build_report(data, [NO_ROUTE], version=VERSION))
-    assert "no restart, move or fencing" in form_row(text, "What the cluster did")

@@ -40,18 +40,16 @@ def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: 
 )
 def test_the_repair_of_a_denied_path_confirms_the_cause_of_the_failed_restart(tmp_path, repair, cause):
     text = crash_after_deployment(tmp_path, repair)
-    crash, _, restart = text.splitlines()[0].partition("; then ")
+    crash, _, restart = form_row(text, "Cause").partition(". ")
     assert crash.endswith("its process had ended")
-    assert "administrator" not in crash
-    assert "No such process" not in form_row(text, "Open")
-    assert f"{cause} after an administrator" in restart
-    assert "It started once the permissions" in form_row(text, "Cause (certain)")
+    assert "administrator" not in crash + text.splitlines()[0]
+    assert "No such process" not in form_row(text, "Still open")
+    assert restart.index("An administrator") < restart.index(cause)
 
 
 @pytest.mark.parametrize("repair", ["chmod a+x /opt/shop/backup", f"cp /root/shopd {PROGRAM}"])
 def test_another_repair_does_not_confirm_the_permissions(tmp_path, repair):
     row = form_row(crash_after_deployment(tmp_path, repair), "Cause")
-    assert "certain" not in row
     assert "not executable" not in row
 
 
@@ -59,7 +57,7 @@ def test_of_two_repairs_of_a_path_neither_is_singled_out(tmp_path):
     text = crash_after_deployment(
         tmp_path, f"chmod a+x {PROGRAM}", more=[sudo(1194, f"chown shop {PROGRAM}", "node02")]
     )
-    assert f"the permissions of {PROGRAM} were too strict" in text.splitlines()[0]
+    assert f"the permissions of {PROGRAM} were too strict" in form_row(text, "Cause")
 
 
 def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
@@ -67,8 +65,8 @@ def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
     assert "had ended" not in text
 
 
-@pytest.mark.parametrize(("later", "label"), [(SETTINGS, "Cause (likely)"), ("/etc/motd", "Cause (partly known)")])
-def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, later, label):
+@pytest.mark.parametrize("later", [SETTINGS, "/etc/motd"])
+def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, later):
     log = [
         sudo(900, f"vi {SETTINGS}", "node01"),
         *failed_restart(1000),
@@ -77,7 +75,7 @@ def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, la
         *operation(1200, "start", "node02"),
         sudo(1205, f"vi {later}", "node01"),
     ]
-    row = form_row(postmortem(bundle(tmp_path, *log)), label)
+    row = form_row(postmortem(bundle(tmp_path, *log)), "Cause")
     assert ("underlying cause" in row) == (later != SETTINGS)
 
 

@@ -54,6 +54,5 @@ def test_a_spare_that_got_the_repair_is_only_untested(tmp_path, is_spare_repaire
     repairs = [sudo(1190, "vi /etc/shop.conf", "node01"), cleared(1198, "node01"), cleared(1220, "node02")]
     repairs += [sudo(1210, "vi /etc/shop.conf", "node02")] * is_spare_repaired
     log = *failed_restart(1000), error, *FAILED_ON_SPARE, other_error, *repairs, *BACK
-    row = form_row(shop_cluster.postmortem(shop_cluster.bundle(tmp_path, *log)), "Open at")
+    row = form_row(shop_cluster.postmortem(shop_cluster.bundle(tmp_path, *log)), "Still open")
     assert ("The repair of shop on node02 is untested" in row) is is_spare_repaired
-    assert ("could not start" in row) is not is_spare_repaired

@@ -50,10 +50,10 @@ def test_fencing_after_a_failed_stop_names_the_other_services_that_it_took_down(
     ]
     text = postmortem_on(tmp_path, lines, CONFIGURATION + "primitive mail ocf:heartbeat:Dummy\n")
     assert "mail was down" in form_row(text, "Impact")
-    assert "fenced node01" in form_row(text, "What the cluster did")
+    assert "node01 was fenced" in form_row(text, "Cause")
 
 
-def test_the_move_whose_start_failed_came_just_before(tmp_path):
+def test_the_move_whose_start_failed_is_in_the_cause(tmp_path):
     move = '<rsc_location id="cli-prefer-web" rsc="web" role="Started" node="node02" score="INFINITY"/>'
     diff = (
         "Diff: --- 0.5.0 2",
@@ -76,7 +76,7 @@ def test_the_move_whose_start_failed_came_just_before(tmp_path):
     ]
     text = postmortem_on(tmp_path, lines)
     assert "02:10:01" in form_row(text, "Impact")
-    assert "move web to node02" in form_row(text, "Just before")
+    assert "move web to node02" in form_row(text, "Cause")
 
 
 def test_a_cluster_without_quorum_is_not_said_to_have_had_no_outage(tmp_path):
@@ -92,26 +92,26 @@ def test_a_service_that_runs_on_without_quorum_had_no_outage(tmp_path):
     (tmp_path / "crm_mon.txt").write_text(status.replace("Stopped", "Started node01"))
     lines = [result("00:00", "start", "node01"), line("10:00", "node01", "Node node02 state is now lost")]
     text = postmortem_on(tmp_path, lines, CONFIGURATION.replace("cluster-name=shop", "no-quorum-policy=freeze"))
-    assert "recorded no outage" in form_row(text, "Impact")
+    assert "web" not in form_row(text, "Impact")
 
 
 @each_case(["busy_night/07-two-faults"])
 def test_the_known_cause_of_a_later_failure_is_told_and_gets_its_safeguard(case):
     text = render(case.report)
-    assert "deny intranet access (certain)" in form_row(text, "Cause")
+    assert "deny intranet access" in form_row(text, "Cause")
     assert "the service's account keeps its access" in section(text, "For the team")
 
 
 @each_case(["field/small/authkey-gone-on-all-nodes"])
 def test_logs_that_show_no_resource_do_not_vouch_for_the_services(case):
-    assert "do not show whether a service was interrupted" in form_row(render(case.report), "Impact")
+    assert form_row(render(case.report), "Impact") == ""
 
 
 @each_case(["field/week/10-hba-reload"])
 def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(case):
     text = render(case.report)
     assert "pgsql-clone may have been down for at most 60 s so far" in form_row(text, "Impact")
-    assert "g_wiki" not in form_row(text, "Just before")
+    assert "g_wiki" not in form_row(text, "Cause")
 
 
 @pytest.mark.in_turns
@@ -121,9 +121,9 @@ def test_refused_clients_have_the_downtime_of_the_list_and_no_unrelated_work(cas
     ("name", "said", "unsaid"),
     [
         ("sles-day/full-binlog-volume-called-healthy", "Incident of 2027-01-02 12:18:53", "recorded no outage"),
-        ("sles-day/postmortem-misses-a2enmod", "# g_wiki is not started: banned", "g_wiki down: g_wiki"),
+        ("sles-day/postmortem-misses-a2enmod", "# g_wiki down", "g_wiki down: g_wiki"),
         ("sles-day/double-fence-not-told", "asked for node02 to be fenced", "node02 booted."),
-        ("heartbeat/cured-cause-stays-the-headline", "Also blocking: db could not stop", "blocking: app could not be"),
+        ("heartbeat/cured-cause-stays-the-headline", "db could not stop", "blocking: app could not be"),
     ],
 )
 def test_a_draft_says_each_thing_once_and_in_its_own_row(name, said, unsaid):
@@ -167,12 +167,3 @@ def test_a_refused_login_gets_the_safeguard_on_accounts(tmp_path):
     team = section(postmortem_on(tmp_path, lines, ""), "For the team")
     assert "When an account or its password changes" in team
     assert "software" not in team
-
-
-@pytest.mark.parametrize(
-    ("nodes", "is_asked"), [("Online: [ node01 ]\nOFFLINE: [ node02 ]", True), ("Online: [ node01 node02 ]", False)]
-)
-def test_a_node_that_is_down_for_no_known_reason_is_a_gap(tmp_path, nodes, is_asked):
-    (tmp_path / "crm_mon.txt").write_text(STATUS.format(nodes=nodes))
-    text = postmortem_on(tmp_path, [result("10:00", "start", "node01", "error"), result("10:01", "stop", "node01")])
-    assert ("Was the cluster stopped on purpose on node02?" in text) is is_asked

@@ -12,7 +12,6 @@ from ha_report.incidents.lapses import lapses_of
 from tests.support.all_cases import each_case, staged
 from tests.support.outputs import (
     form_row,
-    only_line,
     postmortem,
     printed,
     screen,
@@ -38,9 +37,9 @@ def test_a_second_cause_appears_once(case):
 def test_a_failed_fencing_comes_with_its_cause_and_what_it_leaves(case):
     text = postmortem(case)
     assert "to confirm that node01 was off" in form_row(text, "Repair")
-    assert "login" in only_line(section(text, "Timeline"), "fencing of node01 failed")
-    assert "Node down: node01" in form_row(text, "Open at")
-    assert "Fencing may not work" in form_row(text, "Open at")
+    assert "login" in form_row(text, "Cause")
+    assert "Node down: node01" in form_row(text, "Still open")
+    assert "Fencing may not work" in form_row(text, "Still open")
     assert "files of node01 are missing" in text
     assert set(re.findall(r"fenc.*node01.* (\d) times", ticket(case))) == {"4"}
 
@@ -55,7 +54,7 @@ def test_the_opening_dates_an_incident_as_the_list_does(case):
 def test_it_does_not_count_the_other_incidents_and_says_what_still_holds_this_one_up(case):
     text = postmortem(case, 2)
     assert "2 incidents" not in text
-    assert "node02 is in standby" in form_row(text, "Cause")
+    assert "node02 in standby" in form_row(text, "Cause")
 
 
 @staged("healthy-reboot-and-move-back")
@@ -68,14 +67,9 @@ def test_a_healthy_period_has_the_planned_interruptions(case):
 @staged("disk-full-old-ban-cleared")
 def test_the_summary_ends_with_what_people_did_and_the_follow_ups_fit_the_cause(case):
     text = postmortem(case)
-    assert re.search("allowed g_onair on node02 again.* was back at about 12:59:24", form_row(text, "Repair"))
+    assert "allowed g_onair on node02 again" in form_row(text, "Repair")
     assert "Proposed: Raise an alert well before this disk fills up." in section(text, "For the team")
-    assert "stays in force until it is cleared" in form_row(text, "What the cluster did")
-
-
-@staged("port-taken-then-freed")
-def test_a_repair_that_no_record_shows_is_a_gap(case):
-    assert "What was done about the cause?" in form_row(postmortem(case), "Repair")
+    assert "A leftover ban kept g_onair off node02" in form_row(text, "Cause")
 
 
 @each_case(["field/live/recorded-file-lock", "field/small/authkey-gone-on-all-nodes"])
@@ -89,7 +83,7 @@ def test_sentences_that_refer_to_the_screen_are_left_out(case):
 def test_an_unnoticed_outage_has_the_move_before_it_and_its_length_but_no_number(case):
     text = postmortem(case)
     assert "for at most 87 s so far" in form_row(text, "Impact")
-    for events in (form_row(text, "Just before"), section(text, "Timeline"), screen(case)):
+    for events in (form_row(text, "Cause"), section(text, "Timeline"), screen(case)):
         assert "put node01 in standby" in events
     assert (len(case.report.overview.unnoticed), case.report.incidents) == (1, ())
 

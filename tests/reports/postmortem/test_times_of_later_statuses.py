@@ -10,7 +10,7 @@ from tests.reports.postmortem.web_cluster import report_of
 from tests.support.outputs import wide_list
 from tests.support.timed_logs import write
 
-HINDRANCE = "while node02 was still out of the cluster"
+HINDRANCE = "Also blocking: node02 was still out of the cluster"
 FAILURE = [
     "Migration Summary:",
     "* Node node01:",
@@ -64,7 +64,7 @@ def test_a_standby_in_a_later_status_is_named_unless_the_last_change_followed_th
     updated, *rest = status("00:20:00", ["Node node02: standby", "Online: [ node01 ]"], "Stopped")
     changed = f"Last change: Mon Nov 23 {last_change} 2026 by root via cibadmin on node01"
     text = wide_list(write(tmp_path, {"after.txt": [updated, changed, *rest, *FAILURE]}))
-    assert ("while node02 was in standby" in text) is is_named
+    assert ("Also blocking: node02 was in standby" in text) is is_named
 
 
 def stop_between_statuses(folder, failures=()):

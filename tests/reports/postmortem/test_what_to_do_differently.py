@@ -7,6 +7,7 @@ from tests.reports.postmortem.shop_cluster import (
     CONFIGURATION,
     FAILED_ON_SPARE,
     bundle,
+    cause,
     edit,
     failed_restart,
     logged,
@@ -33,9 +34,9 @@ OLD_BAN = "Forcing shop away from node02 after 1000000 failures (max=1000000)"
 
 def test_a_lost_node_is_told_with_the_standby_of_its_spare(tmp_path):
     text = postmortem(bundle(tmp_path, STANDBY, *power_loss(1000), UNSTANDBY, *BACK_ON_SPARE))
-    assert text.splitlines()[0].endswith("while node02 was still in standby")
-    assert "pcs node standby node02" in form_row(text, "Just before")
-    assert "Why did node01 fail?" in form_row(text, "Cause (partly known)")
+    assert "node02 was still in standby" in form_row(text, "Cause")
+    assert "Why did node01 fail?" in form_row(text, "Cause")
+    assert "pcs node standby node02" in section(text, "Timeline")
     assert "no node in standby" in text
     assert section(text, "Timeline").strip().splitlines()[2].startswith("| 00:08:20 | administrator |")
     assert section(text, "Timeline").count("node standby") == 1
@@ -43,11 +44,11 @@ def test_a_lost_node_is_told_with_the_standby_of_its_spare(tmp_path):
 
 def test_a_standby_that_ended_long_before_the_start_is_not_blamed(tmp_path):
     folder = bundle(tmp_path, STANDBY, sudo(600, "pcs node unstandby node02"), *power_loss(1000), *BACK_ON_SPARE)
-    assert "standby" not in title(folder)
+    assert "standby" not in cause(folder)
 
 
 @pytest.mark.parametrize(
-    ("log", "cause"),
+    ("log", "fault"),
     [
         (
             [BAN, sudo(999, "pcs node standby node01"), CLEAR],
@@ -72,12 +73,12 @@ def test_a_standby_that_ended_long_before_the_start_is_not_blamed(tmp_path):
         ),
     ],
 )
-def test_planned_work_is_not_blamed_for_what_took_the_spare_away(tmp_path, log, cause):
+def test_planned_work_is_not_blamed_for_what_took_the_spare_away(tmp_path, log, fault):
     folder = bundle(tmp_path, *log, *stranded(1000), *BACK_ON_SPARE)
-    assert title(folder).endswith(cause)
-    assert cause in form_row(postmortem(folder), "Cause (certain)")
-    assert cause in wide_list(folder)
-    assert cause in unwrapped(printed("show", "--incident", "1", folder))
+    assert fault.partition(" when ")[0].lower() in title(folder).lower()
+    assert cause(folder) == f"| Cause | {fault}. |"
+    assert fault in wide_list(folder)
+    assert fault in unwrapped(printed("show", "--incident", "1", folder))
 
 
 def test_a_node_that_had_left_before_is_named(tmp_path):
@@ -91,7 +92,7 @@ def test_a_node_that_had_left_before_is_named(tmp_path):
         sudo(1199, "pcs node unstandby node01"),
         *operation(1200, "start", "node01"),
     )
-    assert title(folder).endswith("node02 was still out of the cluster when node01 was put in standby")
+    assert "node02 was still out of the cluster when node01 was put in standby" in cause(folder)
     assert "all nodes online" in postmortem(folder)
 
 
@@ -151,30 +152,30 @@ def test_an_old_failure_stands_only_if_a_status_after_the_clean_up_lists_it(tmp_
 
 def test_an_old_failure_that_still_bans_the_spare_is_a_cause_that_stands(tmp_path):
     folder = stranded_by_old_failure(tmp_path)
-    assert "An earlier failure that had not been cleaned up kept shop off node02 when" in title(folder)
+    assert "An earlier failure that had not been cleaned up kept shop off node02 when" in cause(folder)
     assert "Clean up each failure" in postmortem(folder)
     assert any("An earlier failure" in row and "Still stands" in row for row in review(folder))
 
 
-def test_a_spare_that_cannot_start_the_service_is_in_the_title(tmp_path):
+def test_a_spare_that_cannot_start_the_service_is_in_the_cause(tmp_path):
     failure = line(1010, "shop[4]: ERROR: licence has expired", "node02"), *operation(1010, "start", "node02", "error")
     folder = bundle(tmp_path, *power_loss(1000), *failure, sudo(1198, "pcs resource cleanup shop"), *BACK_ON_SPARE)
-    assert "; then shop could not start on node02" in title(folder)
+    assert "network. shop could not start on node02" in cause(folder)
 
 
 @pytest.mark.parametrize(
-    ("change", "undo", "cause"),
+    ("change", "undo", "words"),
     [
         ("vi /etc/shop.conf", "vi /etc/shop.conf", "administrator edited /etc/shop.conf"),
         (
             "systemctl mask shop",
             "systemctl unmask shop",
-            "An administrator ran sudo systemctl mask shop on node01, and shop could",
+            "after an administrator ran sudo systemctl mask shop on node01",
         ),
-        ("pcs resource update shop state=/nowhere", "pcs resource update shop state=/run/shop", "state=/nowhere"),
+        ("pcs resource update shop state=/nowhere", "pcs resource update shop state=/run/shop", "state"),
     ],
 )
-def test_a_correction_that_ended_the_outage_points_to_the_change(tmp_path, change, undo, cause):
+def test_a_correction_that_ended_the_outage_points_to_the_change(tmp_path, change, undo, words):
     folder = bundle(
         tmp_path,
         sudo(990, change, "node01"),
@@ -184,16 +185,16 @@ def test_a_correction_that_ended_the_outage_points_to_the_change(tmp_path, chang
         *BACK,
     )
     text = postmortem(folder)
-    assert cause in text.splitlines()[0]
+    assert words in text.splitlines()[0]
     assert "To be completed" not in form_row(text, "Cause")
-    assert "at 00:19:50" in form_row(text, "Cause")
+    assert "at 00:19:50" in form_row(text, "Repair")
     [row] = review(folder)
     assert "Gone: mara" in row
 
 
 def test_a_change_after_which_the_service_started_is_not_the_cause(tmp_path):
     changes = sudo(5, "vi /etc/shop.conf", "node01"), sudo(1190, "vi /etc/shop.conf", "node01")
-    assert "shop.conf" not in title(bundle(tmp_path, *changes, *failed_restart(1000), *FAILED_ON_SPARE, *BACK))
+    assert "shop.conf" not in cause(bundle(tmp_path, *changes, *failed_restart(1000), *FAILED_ON_SPARE, *BACK))
 
 
 def test_a_stop_during_maintenance_is_told_with_the_maintenance(tmp_path):
@@ -204,8 +205,8 @@ def test_a_stop_during_maintenance_is_told_with_the_maintenance(tmp_path):
     configuration = [text.replace("ocf:heartbeat:Dummy", "systemd:shop") for text in CONFIGURATION]
     log = *edit(990, 5, on), *stop, *edit(1199, 6, off), *found, *operation(1204, "start", "node01")
     text = postmortem(bundle(tmp_path, *log, configuration=configuration))
-    assert text.splitlines()[0].endswith("while the cluster was in maintenance mode")
-    assert "out of maintenance mode at 00:19:59" in form_row(text, "Repair")
+    assert "The cluster was in maintenance mode" in form_row(text, "Cause")
+    assert "out of maintenance mode" in section(text, "Timeline")
 
 
 TWO_SERVICES = [
@@ -226,26 +227,15 @@ def two_services_lost(folder, db_back_s, *log):
 def test_services_that_were_down_equally_long_share_a_figure_under_their_descriptions(tmp_path):
     folder = two_services_lost(tmp_path, 1200)
     text = postmortem(folder)
-    assert text.startswith("# Customer portal and Orders database down for about 3 min: ")
+    assert text.startswith("# shop and db down for about 3 min: ")
     assert "Customer portal (shop) and Orders database (db) were down for about 3 min" in form_row(text, "Impact")
-    assert "moved shop and db to node02" in form_row(text, "What the cluster did")
     assert "Customer portal (shop)" in printed("list", "--format", "markdown", folder)
 
 
 def test_services_with_different_downtimes_keep_their_own(tmp_path):
     text = postmortem(two_services_lost(tmp_path, 1030))
-    assert text.startswith("# Customer portal and Orders database down for up to ")
+    assert text.startswith("# shop and db down for up to ")
     assert "Orders database (db) was down" in form_row(text, "Impact")
-
-
-@pytest.mark.parametrize(("state", "ending"), [("enabled", "itself."), ("disabled", "is not enabled at boot.")])
-def test_a_node_that_did_not_rejoin_by_itself_is_told(tmp_path, state, ending):
-    boot = line(1050, "kernel: Linux version 6.1.0-18-amd64 (debian-kernel@lists.debian.org)")
-    start = sudo(1300, "systemctl start pacemaker", "node01"), logged(1305, "Node node01 state is now member")
-    units = {"node01/unit_files.txt": ["# ha-report: unit-files", f"pacemaker.service {state} enabled"]}
-    repair = form_row(postmortem(bundle(tmp_path, *power_loss(1000), boot, *BACK_ON_SPARE, *start, **units)), "Repair")
-    assert "node01 booted at 00:17:30, but did not rejoin by itself" in repair
-    assert ending in repair
 
 
 def test_the_review_links_incidents_with_the_same_cause(tmp_path):
@@ -297,7 +287,8 @@ def test_a_parameter_that_was_put_right_is_certainly_the_cause(tmp_path):
     outage = *parameter_edit(999, 5, "/nowhere"), *failed_restart(1000), *FAILED_ON_SPARE
     folder = bundle(tmp_path, *outage, *parameter_edit(1199, 6, "/run/shop"), *operation(1200, "start", "node01"))
     assert "state=/nowhere" in title(folder)
-    assert "Correcting that change at 00:19:59 ended the outage" in form_row(postmortem(folder), "Cause (certain)")
+    assert "To be completed" not in cause(folder)
+    assert "at 00:19:59" in form_row(postmortem(folder), "Repair")
 
 
 def test_a_parameter_that_nobody_put_right_still_stands(tmp_path):
@@ -309,14 +300,14 @@ def test_a_failure_of_an_unmanaged_resource_is_told_with_that(tmp_path):
     log = *meta_edit(900, 5, "is-managed", "false"), *operation(1000, "monitor", "node01", "not running")
     back = *meta_edit(1197, 6, "is-managed", "true"), *operation(1198, "stop", "node01")
     folder = bundle(tmp_path, *log, *back, *operation(1200, "start", "node01"))
-    assert title(folder).endswith("while the cluster had been told not to manage shop")
+    assert "The cluster had been told not to manage shop" in cause(folder)
 
 
-def test_a_fencing_that_failed_is_in_the_title(tmp_path):
+def test_a_fencing_that_failed_is_in_the_cause(tmp_path):
     refusal = logged(1004, "Peer node01 was not terminated (reboot) by node02 on behalf of pacemaker-controld.9: Error")
     fenced = logged(1195, "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK")
     folder = bundle(tmp_path, *power_loss(1000)[:2], refusal, fenced, *BACK_ON_SPARE)
-    assert title(folder).endswith("; then the cluster could not fence node01")
+    assert "fencing of node01" in cause(folder)
 
 
 def test_a_standby_that_only_a_later_status_shows_is_not_called_old(tmp_path):
@@ -328,7 +319,7 @@ def test_a_standby_that_only_a_later_status_shows_is_not_called_old(tmp_path):
         "OFFLINE: [ node01 ]",
         " shop\t(ocf::heartbeat:Dummy):\tStopped",
     ]
-    assert title(bundle(tmp_path, *power_loss(1000), **{"crm_mon.txt": status})).endswith("while node02 was in standby")
+    assert "node02 was in standby" in cause(bundle(tmp_path, *power_loss(1000), **{"crm_mon.txt": status}))
 
 
 CIB_WITH_RULE = """\
@@ -344,9 +335,9 @@ CIB_WITH_RULE = """\
 """
 
 
-def test_a_rule_that_excludes_the_spare_is_in_the_title(tmp_path):
+def test_a_rule_that_excludes_the_spare_is_in_the_cause(tmp_path):
     folder = bundle(tmp_path, *power_loss(1000), configuration=[], **{"cib.xml": [CIB_WITH_RULE]})
-    assert "while no other node could take shop" in title(folder)
+    assert "No other node could take shop" in cause(folder)
 
 
 def test_a_setting_that_was_put_right_after_a_failover_is_gone(tmp_path):

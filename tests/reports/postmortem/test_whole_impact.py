@@ -69,4 +69,4 @@ def test_maintenance_is_planned_work_and_has_its_time(tmp_path):
 
 
 def test_maintenance_that_no_log_dates_gets_no_time(tmp_path):
-    assert "The records do not show when this began" in postmortem_in_maintenance(tmp_path, "")
+    assert "Planned work since" not in postmortem_in_maintenance(tmp_path, "")

@@ -117,7 +117,9 @@ def complaint_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Par
     if trigger.touched_object and (change := activity.change):
         sentence = Phrase("{change} at {time}.", change=change.what, time=time)
         proof = tuple(map(data.quotes.evidence, change.sources[:2]))
-        return Part(Aspect.CHANGED, sentence, proof, change=DatedChange(activity.begin_us, change.what))
+        return Part(
+            Aspect.CHANGED, sentence, proof, is_trigger=True, change=DatedChange(activity.begin_us, change.what)
+        )
     sentence = Phrase("On {node}, {occasion} at {time}.", node=trouble.node, occasion=activity.clause, time=time)
     row = DatedChange(activity.begin_us, Phrase("{change} on {node}", change=activity.clause, node=trouble.node))
     return Part(Aspect.CHANGED, sentence, quotes(data, (source for _, source in activity.texts[:1])), change=row)

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import quotes
+from ha_report.cluster.model.core import base_name
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.resources import reprobe_command, validate
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
@@ -24,10 +25,15 @@ _REASONS = {
 
 
 def failed_probe_findings(data: ClusterData, stopped: Sequence[str]) -> Iterator[Finding]:
-    """Report each of the `stopped` resources for which the last status gives the result of a probe."""
+    """Report each of the `stopped` resources for which the last status gives the result of a probe.
+
+    A probe whose failure is on record has a finding of its own, which knows the node and what the agent said.
+    """
     status = last_status(data)
     marked = status.snapshot.marks.flags if status else {}
-    for name in (name for name in stopped if name in marked):
+    probes = (each for each in data.failed_operations if (each.operation, each.interval_ms) == ("monitor", 0))
+    recorded = {base_name(probe.resource) for probe in probes}
+    for name in (name for name in stopped if name in marked and name not in recorded):
         flags, source = marked[name]
         for result in sorted(flags & _REASONS.keys()):
             steps = (

@@ -60,6 +60,7 @@ _NETWORK = lazy_compile(
     r"|kernel: .*(?:link is (?:not ready|down)|Link is Down)|(?:network|networking)\.service|ifdown|ntpd.*Deleting interface"
     r"|systemd-networkd.*(?:Lost carrier|Removing)"
 )
+_ADDRESS_MISSING = lazy_compile(r"IP status = no")  # ip_stop() of IPaddr2, when it finds nothing to remove
 _NETWORK_STOPPED = lazy_compile(r"Stopp(?:ing|ed) network(?:ing)?\.service")
 
 _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
@@ -139,6 +140,11 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     address = (parameters_at(data, first.resource, first.time_us) or {}).get("ip")
     last = _last_good_result(data, first)
     lines = evidence_on_failure(data, first).lines_near(_NETWORK)[:3]
+    missing = [
+        line
+        for line in evidence_on_failure(data, first).lines_near(_ADDRESS_MISSING)
+        if f"({first.resource})" in line.text
+    ]
     is_address_shared = False
     for resources in duplicate_addresses(data).values():
         if any(resource.id == first.resource for resource in resources):
@@ -159,7 +165,7 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
         clause=Phrase("{address} was gone", address=subject),
         needs_node=True,
         details=Phrase.joined([no_stop_sentence(last) if last else "", removed, *doubts, *quotations]),
-        evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines),
+        evidence=(*quotes(data, [last, preceding_address_stop(data, first)]), *lines, *missing[-1:]),
         fix=(_keep_address_step(node, lines).with_purpose(Purpose.PREVENT),),
         verify=(
             Step.run(

@@ -1,14 +1,12 @@
-"""Retells steps without their commands: those that repair, and those that prevent a repeat, or else a safeguard."""
+"""What would prevent a repeat: a finding's own steps without their commands, or else a safeguard for its kind."""
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase, without_colon, without_lead_in
 from ha_report.incidents.account.circumstances import Hindrance, HindranceKind
-from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.error_classes import Error
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Rejoin, Step, StepKind
+from ha_report.results.step import Purpose, Step, StepKind
 
 _SAME_SOFTWARE = Phrase("Install the same software, files and accounts on every node, and compare the nodes regularly")
 _TEST_SETTINGS = Phrase("Test the service's configuration after every change or release, before it is restarted")
@@ -45,36 +43,6 @@ def proposals_for(finding: Finding) -> Iterator[str]:
     yield from map(_without_commands, steps)
     if not steps and (defect := finding.claim.reasoning.defect) in SAFEGUARDS:
         yield SAFEGUARDS[defect]
-
-
-def recommendations_in(steps: Sequence[Step]) -> Iterator[str]:
-    """Yield what is still to be done.  A search counts only if no other step deals with the cause."""
-    due = [step for step in steps if step.purpose not in (Purpose.PREVENT, Purpose.VERIFY) and not step.only_tidies]
-    has_repair = any(step.kind is StepKind.TASK and not _only_releases(step) for step in due)
-    restores = any(step.purpose is Purpose.RESTORE and step.kind is not StepKind.SEARCH for step in due)
-    for step in due:
-        if restores and step.spares and not step.rejoin:  # its sentence need not name its node
-            yield Phrase("Then get {nodes} back as a spare", nodes=listed(step.spares))
-        elif step.kind is StepKind.SEARCH:
-            if not has_repair:
-                yield Phrase("Investigate and correct the cause")
-        elif step.rejoin and step.kind is StepKind.TASK:
-            yield _summary_of(step.rejoin)
-        elif step.rejoin or not (restores and step.purpose is Purpose.REJOIN):  # a spare node can wait
-            yield _without_commands(step)
-
-
-def _only_releases(step: Step) -> bool:
-    """Say whether a step only lets the cluster try again, by clearing failures or lifting a ban."""
-    return bool(step.actions) and all(action.verb in (Verb.CLEAR_FAILURES, Verb.CLEAR_BANS) for action in step.actions)
-
-
-def _summary_of(rejoin: Rejoin) -> str:
-    """Return one sentence for all steps of a recipe, whose own sentences are about their scripts."""
-    words = {"resource": rejoin.resource, "node": rejoin.node}
-    if not rejoin.means.replaces_data:
-        return Phrase("Let {resource} rejoin on {node} as a replica", **words)
-    return Phrase("Save the data of {resource} on {node}, and then rebuild that replica from the current data", **words)
 
 
 def _without_commands(step: Step) -> str:

@@ -1,0 +1,69 @@
+"""The chain of an incident as plain data.  Every output lays out these sentences, and joins no two of them into one."""
+
+from enum import Enum
+from typing import NamedTuple
+
+from ha_report.cluster.model.core import Evidence, Source
+from ha_report.wording.statements import Statement
+
+
+class ChainRole(Enum):
+    """The place of a link in its chain."""
+
+    TRIGGER = "trigger"  # what set the incident off
+    FAULT = "fault"
+    SEQUEL = "sequel"  # a further fault, such as the one that ended the service's run
+    OBSTACLE = "obstacle"  # what made the outage last
+
+
+class ChainLink(NamedTuple):
+    """One sentence of a chain, without a full stop."""
+
+    role: ChainRole
+    text: str
+    facts: tuple[str, ...] = ()  # ids of the facts that it states
+    sources: tuple[Source, ...] = ()  # the records of these
+    proof: tuple[Evidence, ...] = ()  # of a finding; masking needs the lines that the text quotes
+    claim: int | None = None  # the number of that finding
+    confidence: str | None = None  # in the cause that it names; None if it only says what happened
+    detail: str | None = None  # the cause, if `text` does not have it
+    short_texts: tuple[str, ...] = ()  # for a title that has already said what is down, the fullest first
+
+    @property
+    def is_explained(self) -> bool:
+        """Whether it names a cause that is certain or likely."""
+        return self.confidence in ("certain", "likely")
+
+
+def stated_link(role: ChainRole, statement: Statement) -> ChainLink:
+    """Return a link that only repeats `statement`."""
+    return ChainLink(role, statement.text, statement.facts, statement.sources)
+
+
+class Chain(NamedTuple):
+    """The links of an incident, in the order of `ChainRole`.  Planned work has none."""
+
+    links: tuple[ChainLink, ...] = ()
+    lost_node: str | None = None  # whose loss is the fault
+    # For a title, the change behind a fault that says too little by itself; the fullest wording first.
+    change_texts: tuple[str, ...] = ()
+    is_corrected: bool = False  # the repair was to correct that change
+
+    def of_role(self, *roles: ChainRole) -> list[ChainLink]:
+        """Return the links that have one of `roles`."""
+        return [link for link in self.links if link.role in roles]
+
+    @property
+    def fault(self) -> ChainLink:
+        """The first fault, with which the screen and the list begin."""
+        return self.of_role(ChainRole.FAULT)[0]
+
+    @property
+    def is_explained(self) -> bool:
+        """Whether it says what somebody would have to do differently."""
+        return self.fault.is_explained or self.is_corrected
+
+    @property
+    def claims(self) -> set[int]:
+        """The numbers of the findings that it tells."""
+        return {link.claim for link in self.links if link.claim is not None}
