@@ -14,6 +14,8 @@ from ha_report.cluster.config.constraint_graph import linked_resources
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_order import TimeRange
 from ha_report.cluster.time_tolerances import LONG_JOB, QUICK_COMMAND, TROUBLE_ONSET
+from ha_report.evidence.machine_messages import can_hinder_resource, concerns_machine
+from ha_report.evidence.routine import reports_trouble
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unusual import speaks_for_machine
 from ha_report.evidence.used_things import UsedThings
@@ -41,6 +43,8 @@ class Bystanders:
         """Say whether a message, or the job that it reports, is a bystander's."""
         if any(voice.wrote(message) for voice in self._voices):
             return False
+        if self._is_on_other_subject(message) and not self._used.is_named_in(message.text):
+            return True
         if speaks_for_machine(message.program) or message.program == "sudo" or self._used.is_named_in(message.text):
             # With such a tie, the same line a little earlier is a first sign.
             return self._is_usual(message, TROUBLE_ONSET)
@@ -48,6 +52,16 @@ class Bystanders:
         if is_wait and self._period.begin_us <= message.time_us <= self._latest_cause_us:
             return self._is_usual(message, QUICK_COMMAND)
         return True
+
+    def _is_on_other_subject(self, message: LogMessage) -> bool:
+        """Say whether the subject of a message rules it out, whenever it was logged."""
+        trouble = self._trouble
+        if message.program == "kernel":
+            return trouble.failure is not None and not trouble.timed_out and not can_hinder_resource(message.text)
+        is_outsider = not (speaks_for_machine(message.program) or message.program in ("sudo", "systemd"))
+        is_error_of_outsider = is_outsider and not message.resource and reports_trouble(message)
+        is_loss = trouble.kind is TroubleKind.LOST_NODE
+        return is_loss and is_error_of_outsider and not concerns_machine(message.program, message.text)
 
     @cached_property
     def _latest_cause_us(self) -> int:

@@ -105,7 +105,7 @@ def _may_matter(data: ClusterData, trouble: Trouble, period: TimeRange, used: Us
             return not is_usual(data, trouble, message)
         is_first_sign = not is_within and trouble.operation == "monitor" and is_error
         return is_first_sign and not is_of_earlier_run(data, trouble, message, period.end_us)
-    if _finds_it_gone(trouble, period, message):
+    if _finds_it_gone(trouble, period, message) or data.is_harmless(message.text):
         return False
     if resource := _resource_behind(data, message):
         return is_within and is_error and not _has_own_finding(data, resource, message, period)

@@ -12,6 +12,7 @@ from ha_report.common.message_clarity import Clarity
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.diagnosis.cause import ProgramMessage
 from ha_report.diagnosis.causes.network_cards import pasted_card_fault
 from ha_report.diagnosis.causes.triggers.in_proof import with_trigger_ids
 from ha_report.diagnosis.claims.finished_steps import finished_checks, finished_steps
@@ -23,6 +24,7 @@ from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_imp
 from ha_report.diagnosis.messages.deciding_line import leads_of
 from ha_report.diagnosis.reason_chain.corrections import misspelt_preferences
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
+from ha_report.evidence.machine_messages import can_hinder_resource, concerns_machine
 from ha_report.evidence.troubles.model import NO_RESOURCE, Trouble, TroubleKind
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
@@ -33,6 +35,7 @@ from ha_report.history.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
+from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.logs.lines.message_form import is_mentioned
 from ha_report.results.claim import Depth, Topic
 from ha_report.results.finding import Finding
@@ -97,7 +100,7 @@ def _unexplained_errors(data: ClusterData, finding: Finding, findings: Sequence[
     min_clarity = Clarity.REASON if finding.symptom and finding.confidence != CAUSE_UNKNOWN else Clarity.TROUBLE
     resource, node = (base_name(finding.resource), finding.node) if finding.resource else (NO_RESOURCE, None)
     for line in leads_of(data, Trouble(TroubleKind.MESSAGE, resource, node)):
-        if _finding_concerned(line.text, findings) is not finding:
+        if _finding_concerned(line.text, findings) is not finding or _is_on_other_subject(data, finding, line):
             continue
         is_new = line.source not in quoted and not is_mentioned(line.words, *mentioned)
         is_clear, min_clarity = (
@@ -107,6 +110,16 @@ def _unexplained_errors(data: ClusterData, finding: Finding, findings: Sequence[
         mentioned.append(line.words)
         if is_new and is_clear:
             yield also_relevant(line.speaker, line.words, quotes(data, [line.source]))
+
+
+def _is_on_other_subject(data: ClusterData, finding: Finding, line: ProgramMessage) -> bool:
+    """Say whether a line of a system log is the kernel's own affair, or beside a lost node an ordinary program's."""
+    if line.speaker == "kernel":
+        return finding.resource is not None and not can_hinder_resource(line.words)
+    is_of_system_log = data.fields_of(line.text).node is not None and line.speaker not in CLUSTER_DAEMONS
+    kinds = {fact_with_id(data, fact_id).kind for fact_id in finding.claim.facts}
+    is_logged_beside_loss = is_of_system_log and FactKind.ABSENT in kinds
+    return is_logged_beside_loss and not concerns_machine(line.speaker, line.words)
 
 
 def _finding_concerned(line: str, findings: Sequence[Finding]) -> Finding:

@@ -8,7 +8,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache, lru_cache
-from itertools import chain, islice
+from itertools import chain, groupby, islice
 from math import inf
 from typing import NamedTuple
 
@@ -30,10 +30,11 @@ from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.logs.lines.message_form import is_complaint, without_varying_numbers
+from ha_report.logs.lines.prose import is_file_of_notes, is_plain_sentence, is_prose
 from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from ha_report.logs.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.logs.lines.tool_remarks import remark_lines
-from ha_report.logs.reader.pasted_text import pasted_text
+from ha_report.logs.reader.pasted_text import paragraph_numbers, pasted_text
 
 _WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _ANY_DAY = (0, 0)
@@ -71,6 +72,12 @@ _SERVES_CLUSTER = lazy_compile(
 _STREAMS = ("stdout", "stderr")  # crm_resource puts them before the output of an agent that it runs
 _SHELL_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
 _DMESG_PREFIX = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
+_HEADER_COLUMNS = 120
+_PROCESS = lazy_compile(r"\[\d+\]:|\bkernel: |^\[ *\d+\.\d{6}\] ")
+# How programs begin a line, and people hardly a sentence: indented, or with a level, a program's name or a path.
+_PRINTED = lazy_compile(
+    r"\s|\[?(?i:error|fatal|warning|crit|emerg|failed)\b[^:]{0,20}[:\]]|[a-z/][\w./()-]{0,200}: |Job for "
+)
 
 
 class PastedLine(NamedTuple):
@@ -254,6 +261,7 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
     shows_settings = False  # that command prints a configuration file
     transcript = transcripts_of(data).get(entry.path)
     remarks = remark_lines(pasted_text(data)[entry.path]) if is_document or transcript else set()
+    prose = _prose_lines(data, entry)
     for line, event, stamp, latest_us in _lines_with_times(data, entry):
         text = line.text
         if shows_settings and text.lstrip().startswith("#") and not _TYPED_BY_ROOT.match(text):
@@ -262,7 +270,7 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
             command = _writer_of_output(typed["command"], typed["program"])
             shows_settings = typed["program"] in _FILE_VIEWERS and bool(_SETTINGS_FILE.search(typed["command"]))
             continue
-        if line.line in remarks:
+        if line.line in remarks or line.line in prose:
             continue
         if transcript and line.line in transcript.harmless_lines and not (event and event.time_us):
             continue
@@ -308,6 +316,32 @@ def _lines_of(data: ClusterData, entry: InputFile) -> Iterator[PastedLine]:
             stamp=stamp,
             latest_us=latest_us,
         )
+
+
+def _prose_lines(data: ClusterData, entry: InputFile) -> set[int]:
+    """Return the numbers of the lines of a file that a person wrote, rather than pasted.
+
+    A sentence is told by its words, and then stands for the sentences next to it.  In a file of notes, all is prose
+    that has no program's header and follows no prompt.
+    """
+    events, paragraphs = _events_by_line(data).get(entry.path, {}), paragraph_numbers(data)
+    is_notes = is_file_of_notes(entry.path)
+    prose: set[int] = set()
+    for _, group in groupby(pasted_text(data)[entry.path], lambda line: paragraphs.get(Source(line.file, line.line))):
+        lines = list(group)
+        is_output = parse_any_prompt(lines[0].text.strip()) is not None
+        unmarked = [
+            line for line in lines if line.line not in events and not _PROCESS.search(line.text, 0, _HEADER_COLUMNS)
+        ]
+        if not is_notes:  # in notes, people write the time, too
+            unmarked = [line for line in unmarked if not _LEADING_TIME.match(line.text)]
+        if is_notes and not is_output:
+            prose.update(line.line for line in unmarked)
+        elif not is_output and any(is_prose(line.text) or is_plain_sentence(line.text) for line in unmarked):
+            prose.update(line.line for line in unmarked if is_prose(line.text) or not _PRINTED.match(line.text))
+        else:  # programs, too, say "we" and "I think"
+            prose.update(line.line for line in unmarked if is_prose(line.text) and not _PRINTED.match(line.text))
+    return prose
 
 
 def _lines_with_times(

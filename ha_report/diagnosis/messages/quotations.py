@@ -18,6 +18,7 @@ from ha_report.diagnosis.messages.pasted_lines import pasted_lines
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.diagnosis.messages.service_endings import signal_cause
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, symptom_in_messages
+from ha_report.evidence.machine_messages import can_hinder_resource
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.history.nodes.ended_units import failed_unit_events
@@ -183,8 +184,11 @@ def _is_closely_related(trouble: Trouble, lead: ProgramMessage) -> bool:
 def _concerns_trouble(data: ClusterData, trouble: Trouble, line: ProgramMessage) -> bool:
     """Say whether a line concerns a trouble.
 
+    The kernel's line must be on a subject that can hinder a resource, or name it.
     Another program's line must name something that the resource uses, if it is from a bundle or was logged long before.
     """
+    if line.speaker == "kernel" and trouble.failure:
+        return can_hinder_resource(line.words) or any(has_name(line.words, name) for name in trouble.speakers)
     if line.origin is not MessageOrigin.BYSTANDER or not (trouble.failure and line.source):
         return True
     if line.source.file not in data.collected:

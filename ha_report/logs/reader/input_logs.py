@@ -14,6 +14,7 @@ from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import microseconds
 from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 from ha_report.files.vendor_traces import is_vendor_trace, may_hold_traces
+from ha_report.logs.lines.prose import is_file_of_notes
 from ha_report.logs.reader.input_texts import readable_inputs, text_of, too_large_to_unpack
 from ha_report.logs.reader.line_times import SERVICE_LOGS_FILE, LineTimes, overlaps
 from ha_report.logs.reader.text_file import (
@@ -34,6 +35,7 @@ class InputLog(NamedTuple):
     span: tuple[int, int] | None = None  # None: it may have lines of any time
     is_partial: bool = False  # only the lines around its events are at hand
     is_of_services: bool = False  # a known service's own log, or the collector's excerpts of such logs
+    is_pasted: bool = False  # no collector fetched it
 
     @classmethod
     def of(cls, times: LineTimes) -> InputLog:
@@ -52,9 +54,11 @@ def input_logs(data: ClusterData) -> list[InputLog]:
     """Return the inputs that are logs, also those of programs that ha-report does not know."""
     logs = []
     for entry, _ in readable_inputs(data):
+        if is_file_of_notes(entry.path) and not entry.events:
+            continue
         is_of_service = _may_be_service_log(entry.path)
         if is_known_log(entry) or is_of_service or _NAME_OF_A_LOG.search(entry.path):
-            log = _input_log(data, entry)
+            log = _input_log(data, entry)._replace(is_pasted=entry.path not in data.collected)
             if is_known_log(entry) or log.open().has_dated_lines or (is_of_service and log.open().ends_with_time):
                 logs.append(log)
     return logs

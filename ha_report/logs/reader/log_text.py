@@ -14,6 +14,8 @@ from ha_report.cluster.model.core import Evidence, LineFields
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.logs.lines.message_form import numbered_services
+from ha_report.logs.lines.prose import is_divider, is_plain_sentence, is_prose
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from ha_report.logs.reader.continuations import PROCESS_TAG, continues_behind_header
 from ha_report.logs.reader.line_times import LineTimes, Trace
 from ha_report.logs.reader.message import LogMessage, is_cluster_program, text_and_level
@@ -84,9 +86,14 @@ class MessageParser:
     """Makes messages of the lines of a cluster's logs."""
 
     def __init__(
-        self, fields_of: Callable[[str], LineFields], nodes: Mapping[str, str], other_hosts: Container[str] = ()
+        self,
+        fields_of: Callable[[str], LineFields],
+        nodes: Mapping[str, str],
+        other_hosts: Container[str] = (),
+        pasted_files: Container[str] = (),
     ) -> None:
         self.fields_of = fields_of
+        self._pasted_files = pasted_files  # a person may have written between their lines
         self._other_hosts = other_hosts  # of other clusters; they may have the short name of a node
         self.nodes = nodes  # by `short_host`
         # Many questions are asked about one period.
@@ -152,15 +159,27 @@ class MessageParser:
         return self._short_messages[log]
 
     def _lines_from(self, log: LineTimes, first: Evidence) -> Iterator[list[Evidence]]:
-        """Yield the lines of a message, and of those after it that have no time of their own."""
-        lines = [first]
+        """Yield the lines of a message, and of those after it that have no time of their own.
+
+        In a paste, a message ends where a person's text begins, which is no message.
+        """
+        lines, is_pasted, follows_gap, is_over = [first], first.file in self._pasted_files, False, False
         for number in range(first.line + 1, log.section_at(first.line).numbers.stop):
             text, has_time = log.file.line(number), log.written_time(number) is not None
             if has_time and not continues_behind_header(log, number, text):
                 break
             if not text.strip() or text.startswith("-- "):  # journalctl's remarks
+                follows_gap = True
                 continue
-            if len(lines) == MAX_MESSAGE_LINES or not (has_time or self._lacks_header(text)):
+            has_own_header = not (has_time or self._lacks_header(text))
+            if has_own_header:
+                is_over = False
+            elif is_pasted and not (has_time or is_over):
+                is_over = _ends_excerpt(text, follows_gap=follows_gap, is_of_service=_is_of_own_log(log, first))
+            follows_gap = False
+            if is_over:
+                continue
+            if len(lines) == MAX_MESSAGE_LINES or has_own_header:
                 yield lines
                 lines = []
             lines.append(Evidence(first.file, number, text))
@@ -222,6 +241,22 @@ class MessageParser:
             return host
         name = short_host(host)
         return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
+
+
+def _is_of_own_log(log: LineTimes, line: Evidence) -> bool:
+    return log.is_of_one_service(line.line) and not PROCESS_TAG.search(line.text, 0, MAX_QUOTE_LENGTH)
+
+
+def _ends_excerpt(text: str, *, follows_gap: bool, is_of_service: bool) -> bool:
+    """Say whether a pasted line without a header is no longer of the message above it.
+
+    A service's own log has empty lines and dividers within a message, such as the report of a crash.
+    """
+    if parse_any_prompt(text.strip()):
+        return True
+    if text[0].isspace():
+        return False
+    return is_prose(text) or (not is_of_service and (follows_gap or is_divider(text) or is_plain_sentence(text)))
 
 
 def _beginnings_among(

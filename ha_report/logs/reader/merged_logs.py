@@ -73,7 +73,8 @@ class LogReader:
         """A line is found even if it is `disorder_us` earlier or later than those around it; with None, always."""
         self.partly_searched: set[str] = set()  # the logs in which a search has ended at its limit
         self.logs = {log.name: log for log in logs}
-        self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes}, frozenset(other_hosts))
+        by_short_name, pasted = {short_host(node): node for node in nodes}, {log.name for log in logs if log.is_pasted}
+        self._parser = MessageParser(fields_of, by_short_name, frozenset(other_hosts), pasted)
         self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
         self._whole_spans = WholeSpans()

@@ -7,6 +7,7 @@ from ha_report.cluster.model.core import Evidence, NodeState, Snapshot, Source, 
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.logs.reader.positions import first_lines, lines_from
 
+NO_DEVICE_WARNING = "o stonith devices and stonith-enabled is not false"  # of pcs, after "N" or "n"
 _MAX_LINES = 400
 
 
@@ -52,7 +53,7 @@ def pcs_no_device_warning(data: ClusterData) -> tuple[Evidence, ...]:
     """
     if fence_devices(data):
         return ()
-    return status_line_of(data, "", "o stonith devices and stonith-enabled is not false")
+    return status_line_of(data, "", NO_DEVICE_WARNING)
 
 
 def unclean_nodes(data: ClusterData) -> list[NodeState]:

@@ -1,12 +1,14 @@
 """Joins the lines of a log that a terminal or a mail program broke at its width."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.logs.lines.prose import is_divider, is_plain_sentence, is_prose
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
 from parsers.system.sar_signatures import is_sar_text
 from parsers.text.forms.known_text import XML_BEGIN
 from parsers.text.forms.model import Form, Lines, NumberedLine
@@ -22,6 +24,12 @@ _MIN_EQUAL_LENGTHS = 4  # this many broken lines of equal length suggest that wi
 _USUAL_TERMINAL_WIDTH = 80
 _MIN_FULL_SHARE = 0.7  # of a terminal's broken lines; the others have lost a blank at their end
 _MAX_PARTS = 40  # of one line
+_WIDEST_MAIL, _SHORTEST_PART = 80, 45  # a header with a long word after it leaves a short line
+_TAG = lazy_compile(r"\[\d+\]:|\d\d:\d\d:\d\d\S* [\w.-]+ [a-z][\w.-]*:")  # of a program; a table of times has none
+_OTHER_OUTPUT = lazy_compile(
+    r"[<{*#]|[A-Z][\w/ ]{1,30}:(?: |$)|(?:primitive|location|colocation|order|group|clone|ms) \S+ "
+)
+_ENDS_WITH_HEADER = lazy_compile(r"(?:\[\d+\]|\s(?i:error|crit|warn|warning|notice|info)): ?$")
 _LOG_LINE_START = lazy_compile(
     r"(?:[>\s]*)(?:<\d{1,3}>1? ?)?(?:\[?\d{1,2}:\d\d:\d\d|[^\W\d_]{3,6}\.? {1,2}\d{1,2} \d\d:\d\d:\d\d|\d{4}[-/]\d\d[-/]\d\d[T_ ]\d\d:\d\d"
     r"|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d|\d{1,2}月 *\d{1,2}|[\w/.-]{1,60}(?:\([^()\s]+\))?\[\d+\](?::\s|:?$)|-- |==> "
@@ -48,7 +56,7 @@ def _breaks(head: str) -> tuple[list[str], list[_Break]]:
         return lines, []
     breaks = []
     for index, (line, following) in enumerate(pairwise(lines)):
-        if begins_log_line[index + 1] or _STATUS_LINE_START.match(following):
+        if begins_log_line[index + 1] or _STATUS_LINE_START.match(following) or is_divider(following):
             continue
         may_be_broken = begins_log_line[index] or len(line) >= _MIN_WIDTH
         if may_be_broken and line.strip() and following.strip():
@@ -123,6 +131,8 @@ def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
 def _continues(before: str, text: str, width: int) -> bool:
     if not text.strip(" \r\0") or _LOG_LINE_START.match(text) or not before.strip():
         return False
+    if is_divider(before) or is_divider(text) or (_LOG_LINE_START.match(before) and _begins_own_text(text)):
+        return False
     if XML_BEGIN.match(text) or (_LINE_OF_XML.fullmatch(before) and _LINE_OF_XML.fullmatch(text)):
         return False  # of a document beside the log
     return len(before) <= width < len(before) + len(text.partition(" ")[0]) + 2
@@ -164,5 +174,57 @@ def _join_flowed(lines: Lines) -> Iterator[NumberedLine]:
         yield (line_number, "".join(parts))
 
 
+def _may_be_rest(text: str) -> bool:
+    """Say whether a line below a log line is neither another one, nor an output, nor a person's own text."""
+    is_other = _LOG_LINE_START.match(text) or XML_BEGIN.match(text) or parse_any_prompt(text.strip())
+    return bool(text[:1].strip()) and not (is_other or _begins_own_text(text) or is_divider(text))
+
+
+def _begins_own_text(text: str) -> bool:
+    return (text[:1].isupper() and is_prose(text)) or is_plain_sentence(text)
+
+
+def _is_narrow(lines: Iterable[str]) -> bool:
+    """Say whether all log lines fit into a mail.  Those of a cluster's daemons do not, unless they were broken."""
+    return all(len(line) <= _WIDEST_MAIL for line in lines if _LOG_LINE_START.match(line))
+
+
+def _is_broken_in_prose(head: str) -> bool:
+    """Return whether an excerpt has broken lines, though too few or too uneven ones to show a width."""
+    lines, broken = _breaks(head)
+    return bool(broken) and len(list(_rejoin(enumerate(lines)))) < len(lines)
+
+
+def _rejoin(lines: Lines) -> Iterator[NumberedLine]:
+    """Join each log line that ends with its header to the next, and in a narrow excerpt each that is nearly full."""
+    all_lines = list(lines)
+    is_narrow = _is_narrow(text for _, text in all_lines)
+    line_number, parts = 0, list[str]()
+    for number, text in all_lines:
+        is_log_line = 0 < len(parts) < _MAX_PARTS and _LOG_LINE_START.match(parts[0]) and _TAG.search(parts[0])
+        is_full = is_log_line and is_narrow and _is_full(parts[-1], text)
+        if not (is_log_line and (is_full or _ENDS_WITH_HEADER.search(parts[-1])) and _may_be_rest(text)):
+            if parts:
+                yield line_number, _joined_parts(parts)
+            line_number, parts = number, []
+        parts.append(text)
+    if parts:
+        yield line_number, _joined_parts(parts)
+
+
+def _is_full(line: str, following: str) -> bool:
+    """Say whether the next word would hardly have fitted into a line of a mail, and nothing new begins there."""
+    if _OTHER_OUTPUT.match(following) or (line.rstrip().endswith((".", "!")) and following[:1].isupper()):
+        return False
+    with_next_word = len(line) + 1 + len(following.partition(" ")[0])
+    do_both_fit = max(len(line), len(following)) <= _WIDEST_MAIL
+    return do_both_fit and len(line) >= _SHORTEST_PART and with_next_word > _MIN_WIDTH
+
+
+def _joined_parts(parts: list[str]) -> str:
+    return " ".join(part.rstrip() for part in parts) if len(parts) > 1 else parts[0]
+
+
+BROKEN_IN_PROSE = Form("log lines broken within a text", _is_broken_in_prose, _rejoin)
 FLOWED = Form("lines wrapped by a mail client", _is_flowed, _join_flowed)
 WRAPPED = Form("lines wrapped at a fixed width", lambda head: _wrap_width(head) is not None, _unwrap)
