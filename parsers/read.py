@@ -44,6 +44,7 @@ from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, rem
 from parsers.logs.timestamps_and_year_rollover import CachedZone
 from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
+from parsers.pasted_files import ha_cf_in, hosts_files_in
 from parsers.pasted_sessions import configuration_in, mark_filtered_status, session_facts
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
@@ -340,6 +341,12 @@ def _add_session(file: BundleFile, time: NodeTime, statuses: Sequence[Snapshot],
     mark_filtered_status(file.head, statuses)
     if not file.is_document and (configuration := configuration_in(file.head, entry.path)):
         readings.facts.append(FileFacts(entry.path, entry.node, None, configuration))
+    lines = file.head.split("\n")
+    if entry.format != "ha.cf" and "ha.cf" in file.head and (settings := ha_cf_in(lines, entry.path)):
+        readings.facts.append(FileFacts(entry.path, entry.node, None, settings))
+    if (entry.format != "hosts" or entry.node is None) and ("localhost" in file.head or "/etc/hosts" in file.head):
+        hosts_files = hosts_files_in(lines, entry.path)
+        readings.facts += [FileFacts(entry.path, node, None, hosts) for node, hosts in hosts_files]
     for facts in session_facts(file.head, entry.path, time):
         entry.events += len(facts.resets)
         readings.facts.append(FileFacts(entry.path, entry.node, None, facts))

@@ -85,7 +85,7 @@ TEXT_SIGNATURES = (
     FormatSignature("corosync.conf", r"^[ \t]*(?:totem|nodelist|quorum) *\{", "totem {", ("{",)),
     FormatSignature("ha.cf", r"^(?:keepalive|deadtime|initdead|udpport) +\d|^crm (?:yes|respawn|on)", "keepalive 1", ("keepalive ", "deadtime ", "initdead ", "udpport ", "crm ")),
     FormatSignature("crm-configure", r"^(?:primitive|property|rsc_defaults|location|colocation|order|group|clone|ms)\b.*(?:\\$|=|:)|^[ \t]+primitive \S+ (?:[\w-]+:)+[\w-]+", "primitive r_ip IPaddr2 \\", ("primitive", "property", "rsc_defaults", "location", "order", "group", "clone", "ms")),
-    FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:")),
+    FormatSignature("pcs-config", r"^Cluster Name:|^ ?Resource: \S+ \(class=|^(?:Location|Ordering|Colocation|Ticket) Constraints:|^Cluster Properties:", "Cluster Name: alpha", ("Cluster Name:", "Resource: ", " Constraints:", "Cluster Properties:")),
     FormatSignature("quorum", r"^[ \t]*(?:(?:Q|Voteq)uorum information *$|Quorum provider:|(?:Highest expected|Total votes): +\d|Qdevice-net information *$)", "Quorum information", ("uorum ", "Highest expected:", "Total votes:", "Qdevice-net ")),
     FormatSignature("cfgtool", r"^Printing (?:ring|link) status|^Local node ID \d+", "Local node ID 1, transport knet", ("Printing ", "Local node ID ")),
     FormatSignature("cl_status", r"^Heartbeat is running on this machine", "Heartbeat is running on this machine.", ("Heartbeat is running",)),

@@ -101,7 +101,14 @@ def _longest_by_node(data: ClusterData, first_us: int, last_us: int) -> dict[str
 
 def stall_before(data: ClusterData, departure: Departure, node: str | None) -> Fact | None:
     """Return the longest stall of `node` that can explain a departure."""
-    return _longest_by_node(data, departure.time_us - PERIODIC_REPORT, departure.time_us + ONE_MOMENT).get(node)
+    return stall_at(data, node, departure.time_us)
+
+
+def stall_at(data: ClusterData, node: str | None, time_us: int | None) -> Fact | None:
+    """Return the longest stall that `node` reported at about a time, or shortly before."""
+    if time_us is None:
+        return None
+    return _longest_by_node(data, time_us - PERIODIC_REPORT, time_us + ONE_MOMENT).get(node)
 
 
 def stall_of_reporter(data: ClusterData, departure: Departure) -> Fact | None:

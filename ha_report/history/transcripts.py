@@ -9,10 +9,12 @@ from collections import deque
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import COMMAND, TYPED, Change
-from ha_report.cluster.model.core import Event, Snapshot, Source
+from ha_report.cluster.model.core import FALSE, Event, Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, Transcript, TypedCommand
+from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.common.command_effects import SHUTDOWNS, TAKE_NODE_DOWN, Effect
 from ha_report.history.nodes.own_views import has_not_joined
+from ha_report.knowledge.actions import Verb
 
 _MAX_EARLIER_COMMANDS = 50  # that may have caused a failure
 
@@ -26,6 +28,19 @@ def transcripts_of(data: ClusterData) -> dict[str, Transcript]:
 def typed_commands(data: ClusterData) -> list[TypedCommand]:
     """Return the commands of all sessions."""
     return [*transcript.commands for transcript in transcripts_of(data).values()]
+
+
+def fencing_set_by(command: TypedCommand) -> bool | None:
+    """Return whether `command` turns fencing on or off; None if it does neither."""
+    settings = (action for action in command.actions if action.verb is Verb.SET_PROPERTY)
+    values = [action.value or "" for action in settings if action.name in ("stonith-enabled", "fencing-enabled")]
+    return values[-1].lower() not in FALSE if values else None
+
+
+def is_fencing_off_at_end(data: ClusterData) -> bool:
+    """Say whether the last typed command on the matter, or else the configuration, turns fencing off."""
+    typed = [is_on for command in typed_commands(data) if (is_on := fencing_set_by(command)) is not None]
+    return not typed[-1] if typed else fencing_is_off(data)
 
 
 def change_by(command: TypedCommand) -> Change:

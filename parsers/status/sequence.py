@@ -16,6 +16,7 @@ from ha_report.cluster.model.core import Snapshot, Source
 from ha_report.cluster.model.transcript import LostCluster, ShownStatus, TypedCommand
 from ha_report.common.command_effects import TAKE_NODE_DOWN, Effect
 from parsers.status.earlier_views import EarlierViews
+from parsers.status.erased_history import without_unprobed
 from parsers.status.excerpts import is_apart, latest_status, offline_nodes, other_views
 from parsers.status.known_rows import KnownRows
 from parsers.status.partial_statuses import as_members, completed, is_known, stopped_nodes, without_answer
@@ -92,6 +93,10 @@ class _SequenceBuilder:
         """Add `status`, completed from the earlier ones; after a change, as the first of a new moment."""
         if self._moment:
             status = completed(status, self._moment[-1], self._pending, self._known)
+            status = without_unprobed(status, self._moment[-1], self._pending)
+            if status.unprobed:
+                self._known.clear()
+                self._known.add(status.resources)
         else:
             self._known.add(status.resources)
         if self._changes:

@@ -169,7 +169,9 @@ class Configuration:
     @property
     def is_whole(self) -> bool:
         """Whether this is the complete configuration: only then does a missing entry prove anything."""
-        return not self.is_cut_off and (self.source_format == "cib" or bool(self.properties))
+        is_output_of_pcs_property = self.source_format == "pcs" and not (self.resources or self.cluster_name)
+        has_all_sections = self.source_format == "cib" or (bool(self.properties) and not is_output_of_pcs_property)
+        return has_all_sections and not self.is_cut_off
 
 
 class Member(NamedTuple):

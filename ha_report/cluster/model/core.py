@@ -374,6 +374,7 @@ class Snapshot:
     own_lines: range | None = None  # in a pasted session; other statuses have the rest of its file
     is_implied: bool = False  # no status was printed: the command for it found no cluster
     has_earlier_nodes: bool = False  # it lists no nodes, so they are those of the status before it in its session
+    unprobed: tuple[str, ...] = ()  # left out of `resources`: a clean-up has just erased their state
     marks: StatusMarks = field(default_factory=StatusMarks)
 
     @property

@@ -11,7 +11,7 @@ from ha_report.cluster.event_lookups import events_of
 from ha_report.cluster.model.configuration import StackFacts
 from ha_report.cluster.model.core import Event, Source
 from ha_report.cluster.model.firewall import FirewallRule
-from ha_report.cluster.model.node_system import HostEntry
+from ha_report.cluster.model.node_system import HostEntry, SystemFacts
 from ha_report.cluster.nodes.firewall import Packet, probe_firewall
 from ha_report.cluster.nodes.node_network import Ip, ip_of, network_at
 from ha_report.cluster.nodes.node_system import system_of
@@ -107,8 +107,39 @@ def has_address(data: ClusterData, node: str, address: str) -> bool | None:
 @per_cluster
 def wrong_names(data: ClusterData) -> tuple[WrongName, ...]:
     """Return the wrong lines for the names that corosync.conf has in place of addresses."""
-    wrong = (each for node, conf in corosync_confs(data).items() if node for each in wrong_names_on(data, node, conf))
+    confs = {
+        node: conf for node in _nodes_with_pasted_hosts(data) if (conf := conf_of(data, node) or pasted_conf(data))
+    }
+    confs |= {node: conf for node, conf in corosync_confs(data).items() if node}
+    wrong = [*wrong_names_on(data, node, conf) for node, conf in confs.items()]
+    if not confs:
+        wrong += _own_names_on_loopback(data)
     return tuple(sorted(wrong, key=lambda each: each.node))
+
+
+def pasted_conf(data: ClusterData) -> StackFacts | None:
+    """Return a corosync.conf with a list of nodes that was pasted beside other outputs."""
+    pasted = (file.facts for file in data.facts if file.file not in data.collected)
+    return next((facts for facts in pasted if isinstance(facts, StackFacts) and facts.settings and facts.nodes), None)
+
+
+def _nodes_with_pasted_hosts(data: ClusterData) -> list[str]:
+    pasted = (file for file in data.facts if file.file not in data.collected and isinstance(file.facts, SystemFacts))
+    return list(dict.fromkeys(file.node for file in pasted if file.node and system_of(data, file.node).hosts))
+
+
+def _own_names_on_loopback(data: ClusterData) -> Iterator[WrongName]:
+    """Yield the pasted lines that give a node's own name a loopback address.  No corosync.conf tells whether it uses names."""
+    for node in _nodes_with_pasted_hosts(data):
+        local = (entry for entry in entries_for(data, node, node) if _is_loopback(entry.address))
+        yield from (WrongName(node, node, node, entry) for entry in local)
+
+
+def shows_own_address(data: ClusterData) -> bool:
+    """Say whether a log or an output of corosync shows an address that it uses."""
+    links = (link for file in data.facts if isinstance(file.facts, StackFacts) for link in file.facts.links)
+    is_logged = any(map(_address_in, events_of(data, "link-state", "setup-transport")))
+    return is_logged or any(link.state and ip_of(link.address) for link in links)
 
 
 def wrong_names_on(data: ClusterData, node: str, conf: StackFacts) -> Iterator[WrongName]:

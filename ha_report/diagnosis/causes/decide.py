@@ -4,6 +4,8 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.service_names import VENDOR_AGENTS
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, ProgramMessage
+from ha_report.diagnosis.causes.manual_runs import with_doubt_if_by_hand
+from ha_report.diagnosis.causes.missing_orders import missing_order_cause
 from ha_report.diagnosis.causes.node_causes import node_causes
 from ha_report.diagnosis.causes.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.causes.probed_causes import probed_causes
@@ -114,6 +116,7 @@ def _offers(
     if row and said.headline and row.kind is CauseKind.ROW and row.confidence != CERTAIN:
         row = row._replace(basis=Basis.NONE)  # the service gives another reason
         row = without_textbook(row, said.headline)
+    row = row and with_doubt_if_by_hand(data, trouble, row)
     probed = probed_causes(data, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
@@ -127,6 +130,7 @@ def _offers(
         *candidates,
         *node_causes(data, trouble, has_symptom=row is not None),
         *probed,
+        missing_order_cause(data, trouble),
         *of_instance,
         signal,
         missing_process,

@@ -16,8 +16,8 @@ from ha_report.results.step import Step
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
 SUBJECTS = (
-    "failover", "spares", "client_paths", "machines", "fencing", "fence_winner", "sbd", "corosync", "resources", "storage",
-    "replicas", "hana", "sap_enqueue", "sap_profiles", "measurements",
+    "failover", "spares", "client_paths", "machines", "fencing", "fence_winner", "sbd", "corosync", "resources", "scores",
+    "storage", "replicas", "hana", "sap_enqueue", "sap_profiles", "measurements",
 )  # fmt: skip
 _MAX_LINES = 8  # lines of evidence for each result
 

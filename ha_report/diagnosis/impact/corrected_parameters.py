@@ -10,6 +10,7 @@ from ha_report.history.changes.earlier_settings import parameters_at
 from ha_report.history.disabled_periods import REMOVED
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.periods import history_of
+from ha_report.history.transcripts import open_commands
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.base import symptoms
@@ -34,7 +35,7 @@ def is_needless_change(data: ClusterData, finding: Finding, command: Command) ->
     if command.action.verb is not Verb.SET_PARAMETER or not (resource and name):
         return False
     facts = [fact_with_id(data, fact_id) for fact_id in finding.claim.facts]
-    if history_of(data).disabled_or_removed(resource) == REMOVED:
+    if history_of(data).disabled_or_removed(resource) == REMOVED or (resource, name) in _just_set(data):
         return True
     # More time or more attempts still help a device that works now and then.
     if not _PATIENCE.search(name) and any(_has_fenced_since(data, resource, fact) for fact in facts):
@@ -47,6 +48,13 @@ def is_needless_change(data: ClusterData, finding: Finding, command: Command) ->
     if command.action.value is None:
         return name not in now and (is_over or name in then)
     return then.get(name) != now.get(name) or (is_over and name in now and _was_refused(finding))
+
+
+@per_cluster
+def _just_set(data: ClusterData) -> set[tuple[str | None, str | None]]:
+    """Return the resource and name of each parameter that somebody set below the last status of a session."""
+    actions = (action for command in open_commands(data) for action in command.actions)
+    return {(action.resource, action.name) for action in actions if action.verb is Verb.SET_PARAMETER}
 
 
 def _was_refused(finding: Finding) -> bool:

@@ -156,6 +156,9 @@ def _agent_symptoms(data: ClusterData, trouble: Trouble) -> Iterator[FoundSympto
             yield from _reason_for_giving_up(trouble, texts)
         if symptom_match := _match_messages(trouble, trouble.agent, texts, trouble.operation, trouble.rc):
             yield symptom_match
+    is_operation_assumed = trouble.failure is not None and not trouble.failure.knows_operation
+    if is_operation_assumed and (symptom_match := _match_messages(trouble, trouble.agent, texts, "stop", trouble.rc)):
+        yield symptom_match
 
 
 def _reason_for_giving_up(trouble: Trouble, texts: Sequence[str]) -> Iterator[FoundSymptom]:

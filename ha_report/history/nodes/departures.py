@@ -44,6 +44,7 @@ _WEAK_PROOF_KINDS = (
     *_FENCING_DECISIONS,
 )
 _REPORTS_MISSING_LEAVE = (2, 3, 5)  # exec/totemsrp.c of corosync
+_HEARTBEAT_NOTICE = "Received shutdown notice"
 _NUMBER = lazy_compile(r"\d{1,6}")
 _NODE_ID = lazy_compile(r"\bnodeid=([1-9]\d*)")
 
@@ -116,7 +117,7 @@ def _classify_departure(
 
     shutdown = [] if has_lost_connection(events) else _shutdown_proof(data, unclassified)
     if shutdown and not _was_fenced_meanwhile(data, unclassified, shutdown[0].time_us or time_us):
-        return with_kind("shutdown", shutdown)
+        return _dated_by_notice(data, with_kind("shutdown", shutdown))
     if _is_clean_remote_stop(data, events):
         return with_kind("shutdown", events[:1])
     alive_proof = _still_running_proof(data, unclassified) or _memberships_of_other_side(data, node, time_us, events)
@@ -128,6 +129,20 @@ def _classify_departure(
     if proof or not _corosync_reports_leave(data, events):
         return with_kind("lost", proof)
     return with_kind("left", proof)
+
+
+def _dated_by_notice(data: ClusterData, shutdown: Departure) -> Departure:
+    """Return a `shutdown` at the time of the notice that it was complete, if the node was called lost much later.
+
+    Heartbeat sends its notice when it has released its resources, and the peer still waits for deadtime.  Pacemaker is
+    complete when its controller has left, and corosync may run on.
+    """
+    begin_us = shutdown.proof[0].time_us
+    notices = [event for event in shutdown.proof if _HEARTBEAT_NOTICE in event.text]
+    notices += logged_about(data, shutdown.node, begin_us, shutdown.time_us, "node-shutdown-done")
+    if not notices or shutdown.time_us - notices[-1].time_us <= NEW_MEMBERSHIP:
+        return shutdown
+    return shutdown._replace(time_us=notices[-1].time_us, proof=tuple(dict.fromkeys((*shutdown.proof, notices[-1]))))
 
 
 def _down_unnoticed_us(data: ClusterData, node: str, since_us: int, time_us: int) -> int | None:

@@ -268,13 +268,25 @@ def _manual_run_output(data: ClusterData, last_lines: dict[str, int]) -> Iterato
     """
     results = [event for event in events_of(data, "operation-result") if event.line == last_lines.get(event.file)]
     for result in results:
-        if _MANUAL_RUN_RESULT.search(result.text) is None:
-            continue
-        for line in lines_from(data, Source(result.file, result.line + 1), _LINES_BEFORE):
-            if _END_OF_OUTPUT.search(line.text):
-                break
-            if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):
-                yield event
+        if _MANUAL_RUN_RESULT.search(result.text):
+            yield from _output_below(data, result)
+
+
+def _output_below(data: ClusterData, result: Event) -> Iterator[Event]:
+    for line in lines_from(data, Source(result.file, result.line + 1), _LINES_BEFORE):
+        if _END_OF_OUTPUT.search(line.text):
+            break
+        if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):
+            yield event
+
+
+@per_cluster
+def lines_of_manual_runs(data: ClusterData) -> frozenset[Source]:
+    """Return the lines with the result or the output of an operation that somebody ran by hand."""
+    results = (event for event in events_of(data, "operation-result") if event.text.lstrip().startswith("Operation "))
+    manual = [event for event in results if _MANUAL_RUN_RESULT.search(event.text)]
+    output = [*_output_below(data, result) for result in manual]
+    return frozenset(Source(event.file, event.line) for event in (*manual, *output, *events_of(data, "output-by-hand")))
 
 
 def _event_from_output(result: Event, text: str, number: int) -> Event | None:

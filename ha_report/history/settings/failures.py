@@ -9,10 +9,11 @@ from collections.abc import Iterable, Iterator
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.event_lookups import END_OF_TIME, timed_events_of
+from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about, timed_events_of
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import FailCount, FailedOperation, Source, base_name
 from ha_report.cluster.model.state_causes import Onset
+from ha_report.cluster.model.timed_event import TimedEvent
 from ha_report.cluster.time_tolerances import PROPAGATION_DELAY
 from ha_report.common.time_bounds import Bounds, at, first_of, within
 from ha_report.common.times import microseconds
@@ -116,9 +117,37 @@ def _logged_erasures(data: ClusterData) -> Iterator[SettingRecord]:
             key = SettingKey(Kind.FAILURE, event.base_resource, event.node or "", event.operation)
             keys = [key, key._replace(name="")]
         yield from (logged(key, at(event.time_us), Source(event.file, event.line), value=False) for key in keys)
+    for event in deletions_of_own_counts(data):
+        key = SettingKey(Kind.FAILURE, event.base_resource, event.writer or "", None)
+        yield logged(key, at(event.time_us), Source(event.file, event.line), value=False)
     for fencing in fencings(data):
         if fencing.succeeded and fencing.node:
             yield logged(SettingKey(Kind.FAILURE, None, fencing.node, None), at(fencing.end_us), None, value=False)
+
+
+@per_cluster
+def deletions_of_own_counts(data: ClusterData) -> list[TimedEvent]:
+    """Return the lines in which attrd of Pacemaker 1.1.11 and older deletes a fail count that its node is known to have had.
+
+    It writes the same line without a count whenever another node's changes.
+    """
+    deletions = []
+    counted: set[tuple[str, str | None]] = set()
+    for event in timed_events_of(data, "fail-count", "fail-count-cleared"):
+        place = event.base_resource, event.node or event.writer
+        if event.kind == "fail-count" and event.value not in CLEARED_COUNT_VALUES:
+            counted.add(place)
+        elif "Sent delete " in event.text and place in counted and not _has_just_failed(data, event):
+            counted.remove(place)
+            deletions.append(event)
+    return deletions
+
+
+def _has_just_failed(data: ClusterData, deletion: TimedEvent) -> bool:
+    """Say whether the count was raised at about the time of a `deletion`, which may then be from before it arrived."""
+    counts = events_about(data, [deletion.base_resource], "fail-count")
+    recent = between(counts, deletion.time_us - PROPAGATION_DELAY, deletion.time_us)
+    return any(count.value not in CLEARED_COUNT_VALUES for count in recent)
 
 
 @per_cluster

@@ -18,7 +18,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import start_cluster
 from ha_report.diagnosis.cause import Cause, CauseKind
 from ha_report.diagnosis.causes.network_cards import card_fault
-from ha_report.diagnosis.findings.fact_sentences import end_parts
+from ha_report.diagnosis.findings.fact_sentences import end_parts, fact_parts
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
@@ -39,6 +39,7 @@ from ha_report.evidence.troubles.from_failures import trouble_of_reports
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.validity.errors import retraction_of
 from ha_report.facts.of_nodes import absent_facts
+from ha_report.facts.of_stalls import stall_at
 from ha_report.history.last_state import is_node_up
 from ha_report.history.later_recovery import end_of_set_up, is_during_set_up
 from ha_report.history.nodes.absences import absence_at
@@ -159,7 +160,7 @@ def _finding(
     context = _context(data, problem, (*resources, *blocked), lasts=over_us is None)
     trouble = trouble_of_reports(data, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names, context=context)
     card = card_fault(data, trouble, problem.node) if symptom.needs_network else None
-    parts = []
+    parts = fact_parts(data, [stall_at(data, problem.node, problem.first_us)]) if symptom.down == NODE_DOWN else []
     if card:
         sentence = Phrase(
             "The kernel on {node|the node} reports a likely cause: {fault}.", node=problem.node, fault=card.fault

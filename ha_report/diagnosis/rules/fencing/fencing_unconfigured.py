@@ -14,10 +14,12 @@ from ha_report.cluster.config.lookups import (
 from ha_report.cluster.event_lookups import distinct_events, events_of, quotes
 from ha_report.cluster.model.core import Event, Evidence, base_name
 from ha_report.cluster.model.state_causes import Onset
+from ha_report.cluster.model.transcript import TypedCommand
 from ha_report.cluster.nodes.fence_devices import (
     fencing_is_off,
     resources_awaiting_fencing,
 )
+from ha_report.common.phrases import abbreviated_list
 from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
@@ -29,6 +31,7 @@ from ha_report.diagnosis.advice import (
     fence_devices_now,
     fencing_history,
     set_parameter,
+    status_check,
     turn_on_fencing,
 )
 from ha_report.diagnosis.cause import Cause
@@ -53,10 +56,12 @@ from ha_report.history.nodes.departures import Departure, departures
 from ha_report.history.nodes.fencing import Fencing, fencings
 from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.operations.folded_failures import failures
+from ha_report.history.transcripts import fencing_set_by, open_commands
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Verb
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.logs.reader.status_lines import (
+    NO_DEVICE_WARNING,
     pcs_no_device_warning,
     status_line_of,
     unclean_nodes,
@@ -85,6 +90,9 @@ def fencing_unconfigured(data: ClusterData) -> Iterator[Finding]:
     lost = [departure for departure in departures(data) if departure.kind == "lost"]
     if unfenced := [departure for departure in lost if was_fencing_off(data, departure.time_us)]:
         yield _fencing_off_finding(data, unfenced)
+    if cure := _cure_without_status(data):
+        yield _cured_finding(data, cure)
+        return
     if fencing_is_off(data):
         return
     last_refusals = {fencing.node: fencing for fencing in fencings(data) if fencing.no_device and not fencing.succeeded}
@@ -118,6 +126,30 @@ def _findings_before_first_start(data: ClusterData, proof: tuple[Evidence, ...])
         offer = state_cause(Phrase("Fencing is on, but no fence device is configured"), LIKELY, _NEEDS_DEVICE)
         draft = _no_device_draft(data, warning)._replace(severity="warning")
         yield decided_finding(data, trouble_of_state(TroubleKind.FENCING), draft, offer)
+
+
+def _cure_without_status(data: ClusterData) -> TypedCommand | None:
+    """Return the command that turns fencing off or adds a device, below a last status in which nothing ran for lack of one."""
+    is_all_stopped = bool(data.resources) and not any(row.runs or row.disabled for row in data.resources)
+    if not is_all_stopped or failures(data) or not status_line_of(data, "", NO_DEVICE_WARNING):
+        return None
+    cures = (each for each in open_commands(data) if fencing_set_by(each) is False or "stonith create" in each.text)
+    return next(cures, None)
+
+
+def _cured_finding(data: ClusterData, cure: TypedCommand) -> Finding:
+    stopped = list(dict.fromkeys(base_name(row.id) for row in data.resources))
+    title = Phrase(
+        "At the last status, fencing was on without a fence device, so the cluster did not start {resources}",
+        resources=abbreviated_list(stopped),
+    )
+    details = Phrase('"{command}" addresses that.', command=cure.text)
+    draft = Finding(
+        evidence=merge_evidence(status_line_of(data, "", NO_DEVICE_WARNING), quotes(data, [cure.source])),
+        steps=(Step.search(Phrase("Take a new status to see the result:"), *status_check(data).commands),),
+        claim=Claim(resources=tuple(stopped)),
+    )
+    return decided_finding(data, trouble_of_refusal(data, stopped), draft, state_cause(title, LIKELY, details))
 
 
 def _has_yet_to_form(data: ClusterData, unclean: list[str]) -> bool:

@@ -52,6 +52,7 @@ from ha_report.facts.network_episodes import (
     outages_after_network_loss,
     planned_moves_off,
 )
+from ha_report.facts.of_stalls import stall_at
 from ha_report.facts.specifics import BrokenLink
 from ha_report.history.last_state import current_away_periods
 from ha_report.history.later_recovery import cluster_recovered_after
@@ -255,9 +256,10 @@ def _lost_token_finding(data: ClusterData, silence: Silence) -> Finding:
     unknown = Part(
         Aspect.OPEN, Phrase("ha-report could not tell from these files which node it was, or whether it came back.")
     )
+    stall = fact_parts(data, [stall_at(data, event.writer, event.time_us)])
     draft = Finding(
         evidence=quotes(data, [event]),
-        wording=FindingWording(parts=tuple(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown])),
+        wording=FindingWording(parts=(*stall, *(fact_parts(data, silence.fenced, Aspect.IMPACT) or [unknown]))),
         steps=(Step.search(Phrase("Check which nodes and links are up:"), LINKS),),
         checks=(links_check(data),),
     )

@@ -11,16 +11,19 @@ from ha_report.cluster.model.core import Source
 from ha_report.cluster.nodes.membership_faults import (
     DEFAULT_PORT,
     BlockedPacket,
+    WrongName,
     blocked_packets,
     corosync_confs,
     loopbacks,
+    pasted_conf,
+    shows_own_address,
     wrong_names,
 )
 from ha_report.cluster.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.common.phrases import listed
 from ha_report.common.time_bounds import is_later
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import networking
+from ha_report.diagnosis.advice import LINKS, networking
 from ha_report.diagnosis.advice.membership import (
     add_nodes_to_conf,
     copy_corosync_conf,
@@ -40,10 +43,12 @@ from ha_report.diagnosis.rules.network.links_check import links_check
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
 from ha_report.history.conflicting_memberships import separated_nodes
+from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.node_views import View, last_views, nodes_with_contact
 from ha_report.history.nodes.own_views import has_unjoined_view
 from ha_report.history.nodes.partitions import partitions
-from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
+from ha_report.history.transcripts import earlier_snapshots
+from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, FindingWording, Part
 from ha_report.results.step import Step, Steps
@@ -145,6 +150,8 @@ def _name_findings(data: ClusterData) -> Iterator[Finding]:
             )
             proof = [*(each.source for each in bound), *(each.entry.source for each in wrong_names(data))]
             yield _finding(data, node, title, proof, tuple(correct_names(data)), confidence=CERTAIN)
+    elif local := _suspect_loopback_names(data):
+        yield _loopback_name_finding(data, local)
     elif stale := [each for each in wrong_names(data) if not each.is_loopback]:
         node, name, owner, entry = stale[0]
         title = Phrase(
@@ -155,6 +162,35 @@ def _name_findings(data: ClusterData) -> Iterator[Finding]:
             owner=owner,
         )
         yield _finding(data, node, title, [each.entry.source for each in stale], tuple(correct_names(data)))
+
+
+def _loopback_name_finding(data: ClusterData, wrong: Sequence[WrongName]) -> Finding:
+    """Return the finding on pasted loopback entries.  Without corosync.conf, only a node that cannot join makes them likely."""
+    node, name, _, entry = wrong[0]
+    words = {"node": node, "name": name, "address": entry.address}
+    title = Phrase("/etc/hosts on {node} maps {name} to the loopback address {address}", **words)
+    meaning = Phrase("If corosync uses this name, it listens where no other node can reach it.")
+    proof = [each.entry.source for each in wrong]
+    if corosync_confs(data) or pasted_conf(data) or has_unjoined_view(data):
+        return _finding(data, node, title, proof, tuple(correct_names(data)), meaning)._replace(severity="error")
+    steps = (
+        Step.search(Phrase("Check which address corosync uses on {node}:", node=node), LINKS.on(node)),
+        Step(
+            Phrase(
+                "If it is {address}, take {name} off that line of /etc/hosts, and restart the cluster there.", **words
+            )
+        ),
+    )
+    return _finding(data, node, title, proof, steps, meaning, POSSIBLE)
+
+
+def _suspect_loopback_names(data: ClusterData) -> list[WrongName]:
+    """Return the pasted loopback entries, unless the files show the address that corosync uses, or that the nodes had met."""
+    statuses = (*earlier_snapshots(data), *data.snapshots)
+    have_met = departures(data) or any(sum(node.is_active for node in status.nodes) > 1 for status in statuses)
+    if have_met or shows_own_address(data):
+        return []
+    return [each for each in wrong_names(data) if each.is_loopback and each.entry.source.file not in data.collected]
 
 
 def _unusable_address_findings(data: ClusterData, network: NodeNetwork, conf: StackFacts) -> Iterator[Finding]:

@@ -45,7 +45,7 @@ from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.nodes.pending_fencing import fencing_under_way
 from ha_report.history.remaining_effects import outside_cluster
-from ha_report.history.transcripts import change_by, departure_command, present_departure
+from ha_report.history.transcripts import change_by, departure_command, is_fencing_off_at_end, present_departure
 from ha_report.history.unlogged_operations import lone_starter_missing
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -335,10 +335,16 @@ def _steps_after_stop(data: ClusterData, name: str) -> Steps:
 
 
 def _steps_after_loss(data: ClusterData, name: str) -> Steps:
-    return (
-        Step(Phrase("Check the state of {name} itself, and collect its logs.", name=name), kind=StepKind.SEARCH),
-        Step.search(Phrase("Check whether {node} was fenced:", node=name), fencing_history(data)),
-    )
+    look_at_node = Phrase("Check the state of {name} itself, and collect its logs.", name=name)
+    if is_fencing_off_at_end(data):
+        caution = Phrase(
+            "Fencing is off, so the cluster has not made sure that {name} is down. Unless it stopped cleanly, it may"
+            " still be running resources.",
+            name=name,
+        )
+        return Step.caution(caution), Step(look_at_node, kind=StepKind.SEARCH)
+    ask_fencer = Step.search(Phrase("Check whether {node} was fenced:", node=name), fencing_history(data))
+    return Step(look_at_node, kind=StepKind.SEARCH), ask_fencer
 
 
 def _unclean_finding(data: ClusterData, node: NodeState, snapshot: Snapshot) -> Finding:

@@ -17,6 +17,7 @@ from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.history.transcripts import is_fencing_off_at_end
 from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.results.claim import Depth
@@ -50,13 +51,15 @@ def _finding(data: ClusterData, host: str | None, resets: list[Reset]) -> Findin
         length=duration_text((last_us - resets[0].booted_us) // SECOND),
     )
     details = Phrase("It was fenced, reset by a watchdog or by hand, crashed, or lost power.")
+    question = Phrase("Check whether the cluster fenced {node|the machine}:", node=host)
+    ask_fencer = [Step.search(question, fencing_history(data))]
+    if is_fencing_off_at_end(data):
+        details, ask_fencer = Phrase("It was reset by a watchdog or by hand, crashed, or lost power."), []
     draft = Finding(
         severity="warning",
         evidence=quotes(data, [reset.source for reset in resets[-_MAX_QUOTED:]]),
         steps=(
-            Step.search(
-                Phrase("Check whether the cluster fenced {node|the machine}:", node=host), fencing_history(data)
-            ),
+            *ask_fencer,
             Step.search(
                 Phrase("Read what {node|the machine} logged before its last boot:", node=host),
                 *(command.on(host or Place.UNKNOWN) for command in log_before_boot(data, last_us)),

@@ -36,7 +36,7 @@ def with_requester_named(data: ClusterData, draft: Finding, trouble: NodeTrouble
         sentence = Phrase("ha-report could not tell from these files who asked for it.")
         if request.running_job:
             sentence = Phrase.joined([sentence, request.running_job])
-        draft = draft.reworded(parts=(Part(Aspect.OPEN, sentence),))
+        draft = draft.reworded(parts=(*draft.wording.parts, Part(Aspect.OPEN, sentence)))
     return decided_finding(data, as_state(trouble, facts=trouble.facts), draft, offer)
 
 

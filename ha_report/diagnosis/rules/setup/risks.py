@@ -7,9 +7,12 @@ from ha_report.cluster.config.lookups import configurations, primitives_in
 from ha_report.cluster.model.core import TIMED_OUT, base_name
 from ha_report.diagnosis.checks.run import violation_result, violations_of
 from ha_report.diagnosis.checks.verdicts import Violation
+from ha_report.diagnosis.findings.from_cause import decided_finding
+from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.messages.deciding_line import has_given_up
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles import from_failures
+from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.nodes.departures import departures
 from ha_report.history.nodes.fencing import fencings
 from ha_report.history.nodes.partitions import partitions
@@ -67,6 +70,19 @@ def risky_configuration(data: ClusterData) -> Iterator[Finding]:
             for violation in violations_of(data, subject, check)
         )
     yield from _failed_resource_findings(data)
+
+
+@rule("unreadable-score")
+def unreadable_score(data: ClusterData) -> Iterator[Finding]:
+    """Say that a constraint or a stickiness has a score that Pacemaker cannot read, and so has no effect.
+
+    Unlike a risk, that already decides where resources run.
+    """
+    for violation in violations_of(data, "scores", "readable-scores"):
+        result = violation_result(data, "scores", "readable-scores", violation)
+        draft = Finding(severity="warning", evidence=result.proof, steps=result.fix, references=result.references)
+        offer = state_cause(result.sentence, CERTAIN, result.why)
+        yield decided_finding(data, trouble_of_state(resource=result.resource), draft, offer)
 
 
 def _failed_resource_findings(data: ClusterData) -> Iterator[Finding]:
