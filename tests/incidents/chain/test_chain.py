@@ -71,3 +71,22 @@ def test_a_title_quotes_the_program_only_if_that_fits(tmp_path, words, is_in_tit
     text = title(bundle(tmp_path, line(1002, f"shop[4]: ERROR: {words}"), *failed_restart(1000)))
     assert "start on node01" in text
     assert ("licence" in text) is is_in_title
+
+
+def test_a_title_names_one_of_many_services(tmp_path):
+    names = ("wiki", "mail", "billing")
+    configuration = [*CONFIGURATION, *(f"primitive {name} ocf:heartbeat:Dummy" for name in names)]
+    log = [*operation(10, "start", "node01", resource=name) for name in names]
+    log += [*operation(1200, "start", "node02", resource=name) for name in ("shop", *names)]
+    seen = line(995, "corosync[3]:  [TOTEM ] Token has not been received in 2250 ms", "node02")
+    lost = line(996, "corosync[3]:  [TOTEM ] A processor failed, forming new configuration.", "node02")
+    text = title(bundle(tmp_path, *log, seen, lost, *power_loss(1000), configuration=configuration))
+    assert " and other services down" in text
+    assert "node01" in text
+
+
+def test_a_long_command_gives_way_to_the_name_of_the_file_that_it_changed(tmp_path):
+    edit = "install -m 640 /var/tmp/deployments/2026-11-23/release-candidate/shop.conf /etc/shop.conf"
+    repair = sudo(1190, "vi /etc/shop.conf", "node01"), sudo(1198, "pcs resource cleanup shop")
+    log = sudo(990, edit, "node01"), *failed_restart(1000), *repair, *operation(1200, "start", "node01")
+    assert title(bundle(tmp_path, *log)).endswith("after /etc/shop.conf was changed")
