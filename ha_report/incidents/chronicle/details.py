@@ -4,9 +4,9 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import SLOW_COMMAND
-from ha_report.common.times import SECOND
+from ha_report.common.times import SECOND, microseconds
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.effects import TRANSFERS
 from ha_report.facts.model import Fact, FactKind
@@ -17,7 +17,7 @@ from ha_report.incidents.chronicle.draft import is_same_event
 from ha_report.incidents.chronicle.main_events import is_lone_vague_fault
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Part
+from ha_report.results.finding_wording import DatedChange
 
 MAX_DETAILED = 14  # links of an account; the others are minor
 
@@ -46,21 +46,30 @@ def with_account(
 
 
 def with_changes_behind(data: ClusterData, chronicle: Chronicle, finding: Finding) -> Chronicle:
-    """Return `chronicle` with the changes that `finding` names.  Beside an unknown cause, only a trigger counts."""
+    """Return `chronicle` with the changes that `finding` names, and those among its clues."""
     events = list(chronicle.events)
-    for part in finding.wording.parts:
-        is_tied = part.is_trigger or finding.is_explained
-        if is_tied and (change := _change_in(data, part)):
+    for row, proof in _changes_named_by(finding):
+        if change := _fact_on(data, row, proof):
             _add_origin(data, events, _link_on(data, LinkRole.TRIGGER, dated(change)))
     return chronicle._replace(events=tuple(events))
 
 
-def _change_in(data: ClusterData, part: Part) -> Fact | None:
-    """Return the fact on the change that `part` dates and cites, if any."""
-    if part.change is None:
-        return None
-    time_us, text = part.change
-    lines = {Source(line.file, line.line) for line in part.proof}
+def _changes_named_by(finding: Finding) -> Iterator[tuple[DatedChange, Sequence[Evidence]]]:
+    """Yield the changes with their proofs.  Of its own parts, a finding without a known cause gives only the triggers."""
+    for part in finding.wording.parts:
+        is_tied = part.is_trigger or finding.is_explained
+        if part.change and is_tied:
+            yield part.change, part.proof
+    for clue in finding.observed.done if finding.observed else ():
+        is_shown = clue.place is not None and not clue.is_bystander
+        if is_shown and clue.time:
+            yield DatedChange(microseconds(clue.time), clue.text), clue.proof
+
+
+def _fact_on(data: ClusterData, change: DatedChange, proof: Sequence[Evidence]) -> Fact | None:
+    """Return the fact that has the time of `change` and a line of its `proof`, if any."""
+    time_us, text = change
+    lines = {Source(line.file, line.line) for line in proof}
     changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)
     citing = [fact for fact in changes if not lines.isdisjoint(fact.sources)]
     return max(citing, key=lambda fact: dated(fact).statement.text == text, default=None)  # one edit makes several

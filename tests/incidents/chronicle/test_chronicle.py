@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from tests.history.changes.logged_changes import sudo
 from tests.incidents.chronicle.nesting import flaws_of
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of
@@ -59,3 +60,10 @@ def test_a_recorded_failure_of_another_service_is_on_the_screen_but_not_in_the_p
     report = report_on(tmp_path, log)
     assert any("db" in link.statement.text for link in report.answer.events)
     assert {("web" in row.what, "db" in row.what) for row in report.postmortem.timeline} == {(True, False)}
+
+
+@pytest.mark.parametrize(("command", "is_told"), [("service web stop", True), ("ls /tmp", False)])
+def test_a_command_among_the_clues_is_in_the_postmortem(tmp_path, command, is_told):
+    log = start(0) + sudo(90, command) + result(100, "monitor", 7) + stop(101) + start(102)
+    timeline = report_on(tmp_path, log).postmortem.timeline
+    assert [row.who for row in timeline if command in row.what] == (["administrator"] if is_told else [])
