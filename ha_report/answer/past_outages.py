@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.event_lookups import END_OF_TIME
+from ha_report.cluster.event_lookups import END_OF_TIME, START_OF_TIME
 from ha_report.cluster.grouping import grouped
-from ha_report.cluster.time_tolerances import APPROXIMATE_TIME
+from ha_report.cluster.time_tolerances import APPROXIMATE_TIME, RECENT_PAST
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import Fact, FactKind, ids_of, order_of
@@ -22,13 +22,16 @@ from reports.text.formatting import list_text
 def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is_healthy: bool) -> Iterator[StateLine]:
     """Yield the lines on the past outages of `headline_incident`.
 
-    Without such an incident, yield all outages, provided that one was planned or had no failure.
+    Without such an incident, yield all outages, provided that one was planned or had no failure.  Beside a
+    present trouble, only those of the last day count.
     """
     if headline_incident:
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
-    planned = list(outage_lines_of(data, Phrase("Interrupted on request"), planned_work_of(data)))
-    incidents = [incident for incident in incidents_of(data) if incident.outages]
+    since_us = START_OF_TIME if is_healthy else (data.window_us[1] or 0) - RECENT_PAST
+    work = [each for each in planned_work_of(data) if each.span[1] >= since_us]
+    planned = list(outage_lines_of(data, Phrase("Interrupted on request"), work))
+    incidents = [incident for incident in incidents_of(data) if incident.outages and incident.span[1] >= since_us]
     # If any outage is listed, so are those after failures, or the listed ones would seem to be all.
     if not planned and not ended_outages(data, [incident for incident in incidents if not incident.troubles]):
         return
