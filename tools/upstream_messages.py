@@ -3,30 +3,43 @@
 Each revision is compared with the one before it.  A pattern knows a message if that has the pattern's literal words.
 If such a message is gone, the most similar new one is taken as its successor, and must be known, too.
 The exit status is 1 if one is not, and 2 if the clone cannot be read.
+
+With --releases, it lists instead which revisions have each known message.  It then fails if the last revision has
+no message for a pattern that had one.
 """
 # ruff: noqa: INP001, T201 - a script, no package
 
 import argparse
+import ast
 import difflib
 import io
 import re
 import subprocess
 import sys
 import tarfile
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cache, cached_property
 from importlib import import_module
-from itertools import chain, islice, pairwise, product
+from itertools import accumulate, chain, groupby, islice, pairwise, product
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.knowledge.base import built_in_symptoms, patterns
 from ha_report.knowledge.toml_files import read_data_file
 
+ROOT = Path(__file__).parent.parent
+CODE_FOLDERS = ("ha_report", "parsers/logs")  # whose regexes may be for messages
+REGEX_FUNCTIONS = ("lazy_compile", "compile", "search", "match", "fullmatch", "findall", "finditer", "search_log")
 REGEX_PARSER = import_module("re._parser")
 SOURCE_FILE = re.compile(r"(?:^|/)[^./]+(?:\.(?:c|h|py|sh|pl|pm|ocf))?(?:\.in)?$")
-NOT_SHIPPED = re.compile(r"(?:^|/)(?:_?cts|tests?|docs?|documentation|man|po|xml|maint)/|regression")
+NOT_SHIPPED = re.compile(r"(?:^|/)(?:_?cts|tests?|docs?|documentation|man|po|xml|maint|rgmanager)/|regression")
 STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
+# Shell and Python also have single quotes, and an agent may pass the words of a message without any.
+SCRIPT_STRING = re.compile(
+    r"""(?:ocf_log \w+|ocf_exit_reason|logg\w+\.\w+\(|fail_usage\() *(?:'([^'\n]*)'|([A-Za-z][^"';|&\n]*)$)""", re.MULTILINE
+)
 # What lies between two parts of one string: in C, perhaps with a macro; in a shell script, a continued line.
 JOINT = re.compile(r'(?<!\\)"(?:\s|\\\n)+"|(?<!\\)"\s*(?P<macro>PRI\w+|[A-Z]+_[A-Z_\d]+)\s*(?:"|(?P<last>(?=,)))')
 STRING_MACRO = re.compile(r'#\s*define\s+(\w+)[ \t]+(?:\\\n\s*)?"([^"\n]*)"')
@@ -41,6 +54,7 @@ PHRASE = re.compile(r"[A-Za-z][\w' -]+\w")
 GAP = "\0"  # stands for the variable part of a pattern
 MOST_WORDINGS = 200  # of one pattern
 FEWEST_LETTERS = 14  # that a pattern and a message must share; fewer are a coincidence
+SHORTEST_PHRASE = 6  # letters; a known message has at least one such phrase of the pattern
 LEAST_SIMILARITY = 0.6  # of the words of a message and its successor
 CLOSE_SIMILARITY = 0.8  # from here on, no other new message can be the successor
 
@@ -58,6 +72,11 @@ class Pattern:
     def wordings(self) -> set[Wording]:
         """The literal phrases of each alternative."""
         return {frozenset(PHRASE.findall(text)) for text in literal_texts(REGEX_PARSER.parse(self.regex))}
+
+    @property
+    def phrases(self) -> set[str]:
+        """The literal phrases of all alternatives."""
+        return {*wording for wording in self.wordings}
 
     def matches(self, message: str) -> bool:
         """Say whether the regex matches a format string once that has values."""
@@ -80,6 +99,14 @@ class Pattern:
             return False
         shared = max(letters(phrase for phrase in wording if phrase in message) for wording in self.wordings)
         return self.matches(message) or 2 * shared > letters(words_of(message))
+
+
+class PatternInCode(Pattern):
+    """A regex of a module.  Nothing says which program it is for, so similar words are not enough."""
+
+    def knows(self, message: str) -> bool:
+        """Say whether the regex matches a message."""
+        return self.may_know(message) and self.matches(message)
 
 
 class Origin(NamedTuple):
@@ -136,7 +163,7 @@ def choices_at(operator: str, argument: Any) -> list[str]:
 
 
 def our_patterns() -> Iterator[Pattern]:
-    """Yield the regexes of events, symptoms, their candidates, and harmless messages."""
+    """Yield the regexes of events, symptoms, their candidates, harmless messages, and the code."""
     for event in patterns():
         yield Pattern(f"event {event.kind}", event.regex)
     for symptom in built_in_symptoms():
@@ -149,6 +176,40 @@ def our_patterns() -> Iterator[Pattern]:
                     )
     for regex in read_data_file("harmless.toml")["regexes"]:
         yield Pattern(f"harmless /{regex}/", regex)
+    for folder in CODE_FOLDERS:
+        for path in sorted((ROOT / folder).rglob("*.py")):
+            yield from patterns_in_code(path)
+
+
+def patterns_in_code(path: Path) -> Iterator[Pattern]:
+    """Yield the regexes that a module compiles or searches with, as rules and probes do."""
+    source = path.read_text()
+    if "lazy_compile" not in source and "import re\n" not in source and "search_log" not in source:
+        return
+    for call in ast.walk(ast.parse(source)):
+        if isinstance(call, ast.Call) and call.args and ast.unparse(call.func).rpartition(".")[2] in REGEX_FUNCTIONS:
+            regex = regex_in(call.args[0])
+            if " " in regex and is_valid(regex):
+                yield PatternInCode(f"code {path.relative_to(ROOT)}:{call.lineno}", regex)
+
+
+def regex_in(expression: ast.expr) -> str:
+    """Return the regex that `expression` spells.  Whatever the code inserts stands for any text."""
+    match expression:
+        case ast.Constant(value=str(text)):
+            return text
+        case ast.JoinedStr(values=parts):
+            return "".join(map(regex_in, parts))
+    return "(?:.*?)"
+
+
+def is_valid(regex: str) -> bool:
+    """Say whether `regex` compiles, which it may not if the code inserts a part of its syntax."""
+    try:
+        re.compile(regex)
+    except re.PatternError:
+        return False
+    return True
 
 
 def sources_at(clone: str, revision: str) -> Iterator[tuple[str, str]]:
@@ -179,10 +240,14 @@ def messages_at(clone: str, revision: str) -> dict[str, Origin]:
     messages = {}
     for path, source in sources.items():
         text = JOINT.sub(inserted, source)
-        for string in STRING.finditer(text):
-            call = text[max(0, string.start() - CALL_LENGTH) : string.start()]
-            if " " in string[1] and len(string[1]) <= LONGEST_MESSAGE and not DEBUG_CALL.search(call):
-                message = string[1].replace('\\"', '"').removesuffix("\\n")
+        for string in chain(STRING.finditer(text), SCRIPT_STRING.finditer(text)):
+            group = string.lastindex or 0
+            words, start = string[group], string.start(group) - 1
+            if " " not in words or len(words) > LONGEST_MESSAGE:
+                continue
+            call = text[max(0, start - CALL_LENGTH) : start] + " "
+            if not DEBUG_CALL.search(call):
+                message = words.replace('\\"', '"').removesuffix("\\n")
                 messages[message] = Origin(path, bool(ALARM_CALL.search(call)))
     return messages
 
@@ -259,16 +324,67 @@ def report(clone: str, revisions: Sequence[str], *, with_new: bool) -> bool:
     return is_reworded
 
 
+class MessageIndex:
+    """Finds the messages that a pattern knows, without trying each."""
+
+    def __init__(self, messages: Iterable[str]) -> None:
+        self.messages = list(messages)
+        self.text = "\n".join(self.messages)
+        self.ends = list(accumulate(len(message) + 1 for message in self.messages))
+
+    def known_by(self, pattern: Pattern) -> set[str]:
+        """Return the messages that `pattern` knows."""
+        phrases = (phrase for phrase in pattern.phrases if len(phrase) >= SHORTEST_PHRASE)
+        candidates = {*self.containing(phrase) for phrase in phrases}
+        return set(filter(pattern.knows, candidates))
+
+    def containing(self, phrase: str) -> Iterator[str]:
+        """Yield the messages that have `phrase`."""
+        position = self.text.find(phrase)
+        while position >= 0:
+            index = bisect(self.ends, position)
+            yield self.messages[index]
+            position = self.text.find(phrase, self.ends[index])
+
+
+def spans_with(message: str, messages: dict[str, dict[str, Origin]]) -> str:
+    """Return the revisions that have `message`, as in "v1 to v3, v5"."""
+    runs = (list(run) for has_it, run in groupby(messages, lambda each: message in messages[each]) if has_it)
+    return ", ".join(f"{run[0]} to {run[-1]}" if len(run) > 1 else run[0] for run in runs)
+
+
+def report_releases(clone: str, revisions: Sequence[str]) -> bool:
+    """Print the revisions that have each known message.  Return whether the last has none for some pattern."""
+    messages = {revision: messages_at(clone, revision) for revision in revisions}
+    origins = {**each for each in messages.values()}
+    index, is_any_gone = MessageIndex(origins), False
+    for name, family in families_for(origin.path for origin in origins.values()).items():
+        known = sorted({*index.known_by(pattern) for pattern in family})
+        if not known:
+            continue
+        is_gone = not any(message in messages[revisions[-1]] for message in known)
+        is_any_gone |= is_gone
+        print(f"{name}: {'gone' if is_gone else 'current'}")
+        for message in known:
+            print(f"  {spans_with(message, messages)}: {message}  ({origins[message].path})")
+    return is_any_gone
+
+
 def main() -> int:
     """Run the check, and return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("clone", help="a git clone of Pacemaker, corosync, resource-agents or another program")
     parser.add_argument("known", help="a revision whose messages the patterns know")
     parser.add_argument("later", nargs="*", default=["HEAD"], help="later revisions, oldest first (default: HEAD)")
-    parser.add_argument("--new", action="store_true", help="also list new warnings and errors that no pattern knows")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--new", action="store_true", help="also list new warnings and errors that no pattern knows")
+    mode.add_argument("--releases", action="store_true", help="list the revisions that have each known message")
     arguments = parser.parse_args()
+    revisions = [arguments.known, *arguments.later]
     try:
-        return int(report(arguments.clone, [arguments.known, *arguments.later], with_new=arguments.new))
+        if arguments.releases:
+            return int(report_releases(arguments.clone, revisions))
+        return int(report(arguments.clone, revisions, with_new=arguments.new))
     except subprocess.CalledProcessError as error:
         print(f"{arguments.clone}: {error.stderr.decode(errors='replace').strip()}", file=sys.stderr)
         return 2
