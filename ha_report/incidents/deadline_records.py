@@ -64,7 +64,7 @@ class DeadlineRecord(NamedTuple):
     resource: str
     operation: str  # also "probe" and "migration"
     nodes: tuple[str, ...]
-    timeout_ms: int | None
+    timeout_ms: int | None  # from the request, so with any start-delay
     is_timeout_from_logs: bool  # it may have changed since
     time_us: int | None  # when it times out
     is_overdue: bool
@@ -113,7 +113,7 @@ def _record_of(data: ClusterData, deadline: Deadline, now_us: int | None) -> Dea
         resource=pending.resource,
         operation=_operation_of(pending),
         nodes=(pending.node,),
-        timeout_ms=deadline.timeout_ms,
+        timeout_ms=deadline.timeout_ms and deadline.delay_ms + deadline.timeout_ms,
         is_timeout_from_logs=deadline.is_from_logs,
         time_us=time_us,
         is_overdue=time_us is not None and is_later(now_us, time_us + LOG_LAG),

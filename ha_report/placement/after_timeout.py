@@ -8,13 +8,15 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import configurations, resource_of, states_of
+from ha_report.cluster.model.configuration import ConfiguredOperation
 from ha_report.cluster.model.core import PROMOTED, base_name
 from ha_report.cluster.nodes.fence_devices import fence_devices, fences_by_watchdog
+from ha_report.cluster.software_versions import last_version_by_wording, pacemaker_version
 from ha_report.history.changes.earlier_settings import was_fencing_off
 from ha_report.history.pending_operations import PendingOperation
 from ha_report.placement.cib.fail_counts import expected_rc
 from ha_report.placement.cib.nodes import can_fence
-from ha_report.placement.cib.operations import ON_FAIL_BY_VALUE, OnFail, on_fail_of
+from ha_report.placement.cib.operations import OnFail, Settings, on_fail_of, response_to, valid_on_fail
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.results import DONE, TIMEOUT
 from ha_report.placement.cib.values import score_of, whole_number
@@ -51,9 +53,11 @@ def after_timeout(data: ClusterData, pending: PendingOperation) -> AfterTimeout:
             return _scheduled_response(data, cluster, resource, node, pending)
     if any(row.managed is False for row in states_of(data, pending.resource)):
         return AfterTimeout(None)
-    response = _configured_response(data, pending)
-    is_known = resource_of(data, pending.resource) and any(each.is_whole for each in configurations(data))
-    if response is OnFail.FENCE_NODE and not (is_known or fence_devices(data) or fences_by_watchdog(data)):
+    on_fail = _configured_on_fail(data, pending)
+    response = response_to(pending.operation, on_fail, has_fencing=not was_fencing_off(data, None))
+    is_whole = resource_of(data, pending.resource) and any(each.is_whole for each in configurations(data))
+    is_known = is_whole or on_fail is not None
+    if response is OnFail.FENCE_NODE and not (is_whole or fence_devices(data) or fences_by_watchdog(data)):
         return AfterTimeout(response, is_assumed=True, lacks_fence_device=True)
     return AfterTimeout(response, is_assumed=not is_known, interrupted=_lost_with_node(data, pending, response))
 
@@ -64,18 +68,26 @@ def ends_in_fencing(data: ClusterData, pending: PendingOperation) -> bool:
     return after.response is OnFail.FENCE_NODE and not after.lacks_fence_device
 
 
-def _configured_response(data: ClusterData, pending: PendingOperation) -> OnFail:
-    operation = configured_operation(data, pending, None)
-    default = next((each.op_defaults.get("on-fail") for each in configurations(data)), None)
-    value = ((operation and operation.on_fail) or default or "").lower()
-    has_fencing = not was_fencing_off(data, None)
-    if pending.operation == "stop" and value not in ("block", "ignore", "restart"):
-        return OnFail.FENCE_NODE if has_fencing else OnFail.BLOCK
-    if value == "fence":
-        return OnFail.FENCE_NODE if has_fencing else OnFail.STOP
-    if value == "demote" and pending.operation != "promote":
-        return OnFail.RESTART
-    return ON_FAIL_BY_VALUE.get(value, OnFail.RESTART)
+def _configured_on_fail(data: ClusterData, pending: PendingOperation) -> str | None:
+    """Return the on-fail of `pending` by a configuration that is no CIB."""
+    resource, own = resource_of(data, pending.resource), configured_operation(data, pending, None)
+    defaults = next((each.op_defaults for each in configurations(data)), {})
+    return valid_on_fail(
+        pending.operation,
+        {**defaults, **(_settings_of(own) if own else {})},
+        map(_settings_of, resource.operations if resource else ()),
+        pacemaker_version(data) or last_version_by_wording(data),
+    )
+
+
+def _settings_of(operation: ConfiguredOperation) -> Settings:
+    named = {
+        "name": operation.name,
+        "interval": f"{operation.interval_ms or 0}ms",
+        "role": operation.role,
+        "on-fail": operation.on_fail,
+    }
+    return operation.more | {name: value for name, value in named.items() if value}
 
 
 def _lost_with_node(data: ClusterData, pending: PendingOperation, response: OnFail) -> tuple[str, ...]:

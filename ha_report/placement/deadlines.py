@@ -1,6 +1,7 @@
 """When each pending operation times out.
 
-Source: Pacemaker's lib/pengine/pe_actions.c (the order of precedence in unpack_operation).
+Sources: Pacemaker's lib/pengine/pe_actions.c (the order of precedence in unpack_operation), and schedule_lrmd_cmd in
+daemons/execd/execd_commands.c.
 """
 
 from collections.abc import Iterator
@@ -34,13 +35,14 @@ class Deadline(NamedTuple):
     pending: PendingOperation
     timeout_ms: int | None
     is_from_logs: bool = False  # no configuration was read, so the timeout may have changed since
+    delay_ms: int = 0  # start-delay: the executor waits this long before it runs the agent, and starts the clock
 
     @property
     def time_us(self) -> int | None:
         """When the operation times out; None if the files do not tell."""
         if self.pending.begin_us is None or self.timeout_ms is None:
             return None
-        return self.pending.begin_us + self.timeout_ms * MILLISECOND
+        return self.pending.begin_us + (self.delay_ms + self.timeout_ms) * MILLISECOND
 
 
 @per_cluster
@@ -65,10 +67,14 @@ def deadline_of(data: ClusterData, resource: str, node: str) -> Deadline | None:
 
 
 def is_slow(data: ClusterData, resource: str, node: str, length_us: int) -> bool:
-    """Say whether `length_us` is long for the operation of `resource` on `node`: 20 s, or half of a shorter timeout."""
+    """Say whether `length_us` is long for the operation of `resource` on `node`: 20 s, or half of a shorter timeout.
+
+    A start-delay does not count.
+    """
     deadline = deadline_of(data, resource, node)
     half_us = deadline.timeout_ms * MILLISECOND // 2 if deadline and deadline.timeout_ms else DEFAULT_TIMEOUT
-    return length_us >= min(half_us, DEFAULT_TIMEOUT)
+    delay_us = deadline.delay_ms * MILLISECOND if deadline else 0
+    return length_us - delay_us >= min(half_us, DEFAULT_TIMEOUT)
 
 
 def status_time_us(data: ClusterData) -> int | None:
@@ -125,12 +131,13 @@ def _is_long_past(data: ClusterData, deadline: Deadline) -> bool:
 
 
 def _deadline_of(data: ClusterData, pending: PendingOperation) -> Deadline:
+    delay_ms = _start_delay_ms(data, pending)
     if timeout_ms := _configured_timeout_ms(data, pending):
-        return Deadline(pending, timeout_ms)
+        return Deadline(pending, timeout_ms, delay_ms=delay_ms)
     if pending.begin_us is None:
         return Deadline(pending, None)
     timeout_ms = logged_timeout_ms(data, pending.resource, pending.operation, pending.begin_us)
-    logged = Deadline(pending, timeout_ms, is_from_logs=True)
+    logged = Deadline(pending, timeout_ms, is_from_logs=True, delay_ms=delay_ms)
     is_disproved = logged.time_us is not None and logged.time_us + ROUNDING < (status_time_us(data) or 0)
     return Deadline(pending, None) if is_disproved else logged
 
@@ -165,10 +172,20 @@ def _default_timeout_ms(data: ClusterData, pending: PendingOperation) -> int | N
     configuration = next(configurations(data), None)
     if configuration is None:
         return None
-    value = configuration.op_defaults.get("timeout")
-    cib = latest_cib(data)
-    if cib and (resource := resource_named(cib.cluster, pending.resource)):  # its defaults may have rules
-        value = operation_settings(cib.cluster, resource, pending.operation, pending.interval_ms).get("timeout")
+    value = _default_of(data, pending, "timeout")
     if timeout_ms := milliseconds(value or configuration.properties.get("default-action-timeout")):
         return timeout_ms
     return DEFAULT_TIMEOUT // MILLISECOND if configuration.is_whole else None
+
+
+def _start_delay_ms(data: ClusterData, pending: PendingOperation) -> int:
+    own = configured_operation(data, pending, pending.begin_us)
+    return max(milliseconds((own and own.more.get("start-delay")) or _default_of(data, pending, "start-delay")), 0)
+
+
+def _default_of(data: ClusterData, pending: PendingOperation, name: str) -> str | None:
+    """Return the value of the setting `name` for `pending`, if the operation has none of its own."""
+    cib = latest_cib(data)
+    if cib and (resource := resource_named(cib.cluster, pending.resource)):  # its defaults may have rules
+        return operation_settings(cib.cluster, resource, pending.operation, pending.interval_ms).get(name)
+    return next((each.op_defaults.get(name) for each in configurations(data)), None)

@@ -5,7 +5,7 @@ import hashlib
 import pytest
 
 from ha_report.placement.cib.elements import ImplicitElement
-from ha_report.placement.cib.operations import OnFail, compare_age, on_fail_of
+from ha_report.placement.cib.operations import OnFail, compare_age, on_fail_of, valid_on_fail
 from tests.placement.cibs import (
     APP,
     FENCE_DEVICE,
@@ -264,3 +264,20 @@ def promoted_monitor(interval, value):
 def test_on_fail_comes_from_operations_templates_and_defaults(text, task, interval_ms, expected):
     moment = situation(text).cluster
     assert on_fail_of(moment, moment.resource("app"), task, interval_ms) == expected
+
+
+@pytest.mark.parametrize(
+    ("task", "own", "enabled", "version", "expected"),
+    [
+        ("stop", "stop", "true", (2, 0, 4), "stop"),
+        ("stop", "stop", "true", (2, 0, 5), None),
+        ("stop", "stop", "true", (), None),
+        ("stop", "standby", "true", (1, 1, 23), None),
+        ("demote", "", "true", (1, 1, 9), "fence"),
+        ("demote", "", "true", (1, 1, 8), None),
+        ("demote", "", "false", (2, 1, 5), None),
+    ],
+)
+def test_on_fail_is_as_the_version_takes_it(task, own, enabled, version, expected):
+    monitor = {"name": "monitor", "role": "Master", "interval": "5s", "on-fail": "fence", "enabled": enabled}
+    assert valid_on_fail(task, {"on-fail": own}, [monitor], version) == expected

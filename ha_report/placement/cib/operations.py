@@ -1,21 +1,28 @@
 """Determines the on-fail policy of an operation, and the order of the operations in a history.
 
-Source: Pacemaker's lib/pengine/pe_actions.c (pcmk__parse_on_fail, pe__is_newer_op).
+Sources: Pacemaker's lib/pengine/pe_actions.c (validate_on_fail, pcmk__parse_on_fail, pe__is_newer_op), and
+unpack_operation_on_fail in lib/pengine/utils.c of older versions.
 """
 
+from collections.abc import Iterable, Mapping
 from enum import IntEnum
 
 from ha_report.cluster.config.cib_tree import Element
+from ha_report.cluster.software_versions import parse_version
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import RuleInput
-from ha_report.placement.cib.values import milliseconds, three_way_compare, whole_number
+from ha_report.placement.cib.values import boolean, milliseconds, three_way_compare, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
 _TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;-?\d+:(?P<transition>-?\d+):-?\d+:(?P<controller>\S+)")
 _PROMOTED = ("promoted", "master")
+_DEMOTE_INHERITS_SINCE = (1, 1, 9)
+_STOP_REFUSES_STOP_SINCE = (2, 0, 5)
+
+Settings = Mapping[str, str]  # of an operation, named as in a CIB
 
 
 class OnFail(IntEnum):
@@ -33,7 +40,7 @@ class OnFail(IntEnum):
     FENCE_NODE = 9
 
 
-ON_FAIL_BY_VALUE = {
+_ON_FAIL_BY_VALUE = {
     "block": OnFail.BLOCK,
     "standby": OnFail.STANDBY_NODE,
     "ignore": OnFail.IGNORE,
@@ -91,25 +98,54 @@ def interval_of(entry: Element) -> int:
 
 def on_fail_of(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> OnFail:
     """Return what the cluster does when an operation of a resource fails."""
-    value = _configured_on_fail(cluster, resource, task, interval_ms)
-    fencing_enabled = is_on(cluster.options, "fencing-enabled")
+    value = valid_on_fail(
+        task,
+        operation_settings(cluster, resource, task, interval_ms),
+        (operation.attrib for operation in resource.operations),
+        parse_version(cluster.options.get("dc-version", "")),
+    )
+    response = response_to(task, value, has_fencing=is_on(cluster.options, "fencing-enabled"))
     is_start_or_probe = task == "start" or (task == "monitor" and interval_ms == 0)
     node = cluster.node(resource.id) if resource.is_connection else None
     resets_remote_node = node is not None and node.is_remote and not node.is_guest and not is_start_or_probe
-    if value == "fence":
-        configured: OnFail | None = OnFail.FENCE_NODE if fencing_enabled else OnFail.STOP
-    elif value == "restart-container":
-        configured = OnFail.RESTART_CONTAINER if resource.launcher is not None else None
-    else:
-        configured = ON_FAIL_BY_VALUE.get(value or "")
-    if configured is not None and not (resets_remote_node and not resource.managed):
-        return configured
+    is_configured = value == "fence" or value in _ON_FAIL_BY_VALUE
+    if is_configured and not (resets_remote_node and not resource.managed):
+        return response
     if resource.launcher is not None:
         return OnFail.RESTART_CONTAINER
     if resets_remote_node:
         return OnFail.RESET_REMOTE if resource.managed else OnFail.STOP
+    return response
+
+
+def valid_on_fail(
+    task: str, settings: Settings, operations: Iterable[Settings], version: tuple[int, ...]
+) -> str | None:
+    """Return the on-fail that Pacemaker takes for `task`; None if the default applies.
+
+    `settings` are those of `task`, with op_defaults, and `operations` all that the resource has.  An empty `version`
+    stands for the latest.
+    """
+    value = (settings.get("on-fail") or settings.get("on_fail", "")).lower() or None
+    if task == "stop" and value == "stop" and version and version < _STOP_REFUSES_STOP_SINCE:
+        return value
+    if task == "stop" and value in ("demote", "standby", "stop"):
+        return None  # they need a stop that works
+    if task == "demote" and value is None and (not version or version >= _DEMOTE_INHERITS_SINCE):
+        return _on_fail_of_promoted_monitor(operations)
+    if value == "demote" and task != "promote" and not _is_promoted_monitor(settings):
+        return None
+    return value
+
+
+def response_to(task: str, on_fail: str | None, *, has_fencing: bool) -> OnFail:
+    """Return the response to a failed `task` of an ordinary resource.  `on_fail` is from `valid_on_fail`."""
+    if on_fail == "fence":
+        return OnFail.FENCE_NODE if has_fencing else OnFail.STOP
+    if on_fail in _ON_FAIL_BY_VALUE:
+        return _ON_FAIL_BY_VALUE[on_fail]
     if task == "stop":
-        return OnFail.FENCE_NODE if fencing_enabled else OnFail.BLOCK
+        return OnFail.FENCE_NODE if has_fencing else OnFail.BLOCK
     return OnFail.RESTART
 
 
@@ -136,33 +172,20 @@ def operation_settings(cluster: ClusterModel, resource: Resource, task: str, int
     return meta
 
 
-def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> str | None:
-    element = configured_operation(resource, task, interval_ms)
-    meta = operation_settings(cluster, resource, task, interval_ms)
-    value = (meta.get("on-fail") or meta.get("on_fail", "")).lower() or None
-    if task == "stop" and value in ("demote", "standby", "stop"):
-        return None  # they need a stop that works
-    if task == "demote" and value is None:
-        return _on_fail_of_promoted_monitor(resource)
-    if value == "demote" and task != "promote" and not (element is not None and _is_promoted_monitor(element)):
-        return None
-    return value
-
-
-def _is_promoted_monitor(element: Element) -> bool:
+def _is_promoted_monitor(operation: Settings) -> bool:
     return (
-        element.attrib.get("name") == "monitor"
-        and element.attrib.get("role", "").lower() in _PROMOTED
-        and milliseconds(element.attrib.get("interval")) > 0
+        operation.get("name") == "monitor"
+        and operation.get("role", "").lower() in _PROMOTED
+        and milliseconds(operation.get("interval")) > 0
     )
 
 
-def _on_fail_of_promoted_monitor(resource: Resource) -> str | None:
+def _on_fail_of_promoted_monitor(operations: Iterable[Settings]) -> str | None:
     """Return the on-fail of the monitor for the promoted role, which counts for a demote, too."""
     values = [
-        operation.attrib["on-fail"].lower()
-        for operation in resource.operations
-        if _is_promoted_monitor(operation) and "on-fail" in operation.attrib
+        operation["on-fail"].lower()
+        for operation in operations
+        if _is_promoted_monitor(operation) and "on-fail" in operation and boolean(operation.get("enabled")) is not False
     ]
     return next((value for value in reversed(values) if value != "demote"), None)
 
