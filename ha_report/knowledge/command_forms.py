@@ -15,6 +15,17 @@ _WORD = lazy_compile(r"""(?:'[^']*'|"[^"]*"|\S)+""")
 _SYSTEMD_PROGRAMS = ("systemctl", "journalctl", "coredumpctl")
 _FILTER_OPTIONS = ("-u", "--unit", "-t", "-e")  # options of journalctl, and of a grep after it
 _UNIT_VERBS = ("status", "start", "stop", "restart")
+_UNITS_OF_STACK = ("corosync", "pacemaker")
+# What the programs of RHEL 6 and SLES 11 lack, and the form that they have.
+_OLDER_OPTIONS = {
+    "fuser -vmM {directory}": "mountpoint -q {directory} && fuser -vm {directory}",  # psmisc before 22.9
+    "pgrep -af ": "pgrep -lf ",  # procps 3.2
+    "pgrep -a ": "pgrep -lf ",
+    "ip -brief ": "ip -o ",  # iproute before 4.3
+    "dmesg -T": "dmesg",  # util-linux before 2.20
+}
+# Where Pacemaker kept its files up to 1.1.7; the longer path first.
+_OLDER_FOLDERS = {"/var/lib/pacemaker/cib": "/var/lib/heartbeat/crm", "/var/lib/pacemaker": "/var/lib/heartbeat"}
 
 
 class CommandForms(NamedTuple):
@@ -54,9 +65,31 @@ def _tool_of(program: str) -> Tool:
     return "systemd" if program in _SYSTEMD_PROGRAMS else "system"
 
 
+def with_older_options(template: str) -> str:
+    """Return the template that does the same with the programs of a system from before systemd."""
+    for option, older in _OLDER_OPTIONS.items():
+        template = template.replace(option, older)
+    return template
+
+
+def with_older_folders(template: str) -> str:
+    """Return the template for the folders of Pacemaker up to 1.1.7."""
+    for folder, older in _OLDER_FOLDERS.items():
+        template = template.replace(folder, older)
+    return template
+
+
+def script_of_unit(unit: str) -> str:
+    """Return the name of the init script that stands for `unit`."""
+    return unit.removesuffix(".service")
+
+
 @lru_cache(maxsize=256)
-def form_without_systemd(template: str, system_log: str, *, is_debian: bool) -> str | None:
-    """Return the template that does the same with syslog and init scripts; None if there is none."""
+def form_without_systemd(template: str, system_log: str, stack_script: str | None, *, is_debian: bool) -> str | None:
+    """Return the template that does the same with syslog and init scripts; None if there is none.
+
+    `stack_script` is the one script for both corosync and Pacemaker, if the cluster has such.
+    """
     program, *arguments = _WORD.findall(template)
     if program == "journalctl":
         return _search_of_syslog(arguments, system_log)
@@ -65,6 +98,8 @@ def form_without_systemd(template: str, system_log: str, *, is_debian: bool) -> 
     verb, *units = arguments
     if any(unit.startswith(("systemd", "-", "&", "|")) or "*" in unit for unit in units):
         return None
+    scripts = (stack_script if stack_script and unit in _UNITS_OF_STACK else script_of_unit(unit) for unit in units)
+    units = list(dict.fromkeys(scripts))
     if verb in _UNIT_VERBS:
         separator = "; " if verb == "status" else " && "
         return separator.join(f"service {unit} {verb}" for unit in units)

@@ -1,7 +1,7 @@
 """Reads what `pcs config`, `pcs resource config` and `pcs constraint config` print, of pcs 0.9 to 0.12.
 
 Indentation shows what a line belongs to, and the heading above it what it means.  Fencing levels, alerts, tags and quorum
-options are recognised but not kept.  pcs does not print everything: passwords are missing, and from 0.11.3 on all but the
+options are recognised but not kept.  pcs does not print everything: of a secret only its name, and from 0.11.3 on only the
 first of several sets of a resource's parameters.  Older versions do not mark values that depend on a rule.
 Sources: pcs 0.9.100, 0.9.169, 0.10.8, 0.11.1 config.py and resource.py; 0.11.9, 0.12.3 pcs/cli/resource/output.py.
 """
@@ -9,7 +9,7 @@ Sources: pcs 0.9.100, 0.9.169, 0.10.8, 0.11.1 config.py and resource.py; 0.11.9,
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from ha_report.cluster.model.configuration import Configuration
+from ha_report.cluster.model.configuration import KEPT_SECRET, Configuration
 from ha_report.common.safe_regex import lazy_compile
 from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.pcs_constraints import ConstraintSection
@@ -229,7 +229,12 @@ def _read_setting(line: PcsLine, reader: _PcsReader) -> bool:
     if line.text.startswith(("Rule", "Expression:", "Duration:", "Date Spec:")):
         reader.open_set.has_rule = True
         return True
+    if line.text.startswith("Secret ") and line.text.endswith(":"):
+        reader.open_set.lists_secrets = True
+        return True
     setting = pair(line.text) or _old_style_pair(line.text)
+    if reader.open_set.lists_secrets:
+        setting = (setting[0] if setting else line.text.split()[0], KEPT_SECRET)
     if setting is not None and not line.text.endswith(" (default)"):
         reader.open_set.pairs.append((*setting, reader.builder.source(line.number)))
     return True

@@ -38,6 +38,7 @@ class OpenSet:
     indent: int  # of its heading
     pairs: list[tuple[str, str, Source]] = field(default_factory=list)
     has_rule: bool = False
+    lists_secrets: bool = False  # the lines that follow have only names
 
     def close(self) -> None:
         """Add the pairs to the settings."""

@@ -145,6 +145,7 @@ class Constraint(NamedTuple):
     is_score_assumed: bool = False  # crm_mon's text lists any negative score, without its value
 
 
+KEPT_SECRET = "lrm://"  # noqa: S105 - stands for the value of a parameter that cibsecret keeps outside the CIB
 TYPED_COMMANDS = "typed"  # the format of a configuration that has only the resources that a pasted session creates
 
 

@@ -4,9 +4,11 @@ Symptoms and rules are written for Pacemaker on corosync under systemd.
 """
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import partial
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.software_versions import has_pacemaker
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
@@ -15,11 +17,23 @@ from ha_report.diagnosis.advice.command_template import CommandTemplate, plain
 from ha_report.diagnosis.advice.log_files import HA_LOG, MESSAGES, SYSLOG, cluster_logs, system_log
 from ha_report.diagnosis.advice.nodes import HEARTBEAT_FORMS, HEARTBEAT_STATUS, QUORUM
 from ha_report.diagnosis.advice.save_copies import with_copies_saved
-from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
+from ha_report.diagnosis.advice.tools_and_versions import (
+    has_systemd,
+    init_script_of_stack,
+    is_debian,
+    is_heartbeat,
+    runs_pacemaker,
+)
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import CLUSTER_TOOLS, Verb
-from ha_report.knowledge.command_forms import form_without_systemd, forms_of
-from ha_report.results.command import Command
+from ha_report.knowledge.command_forms import (
+    form_without_systemd,
+    forms_of,
+    script_of_unit,
+    with_older_folders,
+    with_older_options,
+)
+from ha_report.results.command import Blank, Command
 from ha_report.results.step import Step, Steps, without_void
 
 _PLAIN_PATH = lazy_compile(r"[\w./-]+")  # needs no quotes, and has no placeholder
@@ -62,10 +76,27 @@ def _adapt_command(data: ClusterData, command: Command) -> Command | None:
     adapted = command if runs_pacemaker(data) else _without_pacemaker(data, command)
     if not isinstance(adapted, CommandTemplate):
         return adapted
-    if forms_of(adapted.template).needs_systemd and not has_systemd(data):
-        template = form_without_systemd(adapted.template, system_log(data), is_debian=is_debian(data))
-        return plain(adapted.respelt(template)) if template else None
-    return plain(_with_own_log(data, adapted))
+    if has_systemd(data):
+        return plain(_with_own_log(data, adapted))
+    if forms_of(adapted.template).needs_systemd:
+        return _without_systemd(data, adapted)
+    return plain(_with_own_log(data, _for_old_system(data, adapted)))
+
+
+def _without_systemd(data: ClusterData, command: CommandTemplate) -> Command | None:
+    script = init_script_of_stack(data)
+    template = form_without_systemd(command.template, system_log(data), script, is_debian=is_debian(data))
+    if template is None:
+        return None
+    scripts = {name: script_of_unit(value) for name, value in command.values.items() if not isinstance(value, Blank)}
+    return plain(replace(command, values={**command.values, **scripts}).respelt(template))
+
+
+def _for_old_system(data: ClusterData, command: CommandTemplate) -> CommandTemplate:
+    template = with_older_options(command.template)
+    if not has_pacemaker(data, 1, 1, 8):
+        template = with_older_folders(template)
+    return command if template == command.template else command.respelt(template)
 
 
 def _for_heartbeat(data: ClusterData, command: Command) -> Command:

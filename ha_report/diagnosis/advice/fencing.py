@@ -17,6 +17,7 @@ from ha_report.cluster.config.lookups import (
     parameters_of,
     properties_of,
 )
+from ha_report.cluster.model.configuration import KEPT_SECRET
 from ha_report.cluster.nodes.fence_devices import (
     STORAGE_AGENTS,
     fence_devices,
@@ -160,7 +161,7 @@ def _steps_to_query_device(data: ClusterData, device: str, action: str, target: 
             Command(f"{program} -o list", "fence agent", place=Place.ANY_NODE),
         )
     elif program.startswith("fence_") and parameters:
-        blanks = ("SCRIPT",) if any(name in parameters for name in _PASSWORDS) else ()
+        blanks: tuple[str, ...] = ("SCRIPT",) if any(name in parameters for name in _PASSWORDS) else ()
         note = Phrase("SCRIPT stands for your own script that prints the password.") if blanks else ""
         if action == "status":
             request = Phrase(
@@ -168,7 +169,10 @@ def _steps_to_query_device(data: ClusterData, device: str, action: str, target: 
             )
         else:
             request = Phrase("Ask the device which machines it knows. {note|} This powers nothing off:", note=note)
-        text = " ".join([quote(program), f"--action={action}", *_arguments(program, parameters, target), "--verbose"])
+        secrets = {name: Blank(name.upper()) for name, value in parameters.items() if value == KEPT_SECRET}
+        arguments = _arguments(program, {**parameters, **secrets}, target)
+        text = " ".join([quote(program), f"--action={action}", *arguments, "--verbose"])
+        blanks += tuple(str(blank) for blank in secrets.values() if f"={blank} " in text)
         yield Step.run(request, Command(text, "fence agent", place=Place.ANY_NODE, blanks=blanks))
     else:
         yield Step.run(

@@ -21,7 +21,13 @@ from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.fixed_commands import cluster, cluster_daemons, networking
 from ha_report.diagnosis.advice.interfaces import remove_address
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell
-from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_heartbeat, is_pacemaker_1_0, shells
+from ha_report.diagnosis.advice.tools_and_versions import (
+    has_systemd,
+    init_script_of_stack,
+    is_heartbeat,
+    is_pacemaker_1_0,
+    shells,
+)
 from ha_report.history.last_state import is_node_up
 from ha_report.history.settings.model import UNTIL_REBOOT, SettingKey
 from ha_report.history.settings.of_actions import NODE_MODES
@@ -201,20 +207,13 @@ def show_links(data: ClusterData) -> Command:
 
 def start_cluster(data: ClusterData) -> Command:
     """Return the command that starts the cluster on a node."""
-    if script := _legacy_init_script(data):
+    if script := init_script_of_stack(data):
         return _start_node(f"service {script} start")
     # Pacemaker's unit starts corosync, and its init script starts cman, but not corosync.
     services = "corosync pacemaker"
     if has_systemd(data) or data.cluster.stack == "cman":
         services = "pacemaker"
     return _start_units(data, services)
-
-
-def _legacy_init_script(data: ClusterData) -> str | None:
-    """Return the script that starts and stops the whole stack: Heartbeat, or corosync with the plugin of Pacemaker 1.0."""
-    if is_pacemaker_1_0(data) and (data.cluster.stack or "heartbeat").lower() != "heartbeat":
-        return "corosync"
-    return "heartbeat" if is_pacemaker_1_0(data) or is_heartbeat(data) else None
 
 
 def _start_units(data: ClusterData, units: str) -> Command:
@@ -224,7 +223,7 @@ def _start_units(data: ClusterData, units: str) -> Command:
 
 def stop_cluster(data: ClusterData, node: Where = None) -> Command:
     """Return the command that stops the cluster on a node, with all resources there."""
-    script = _legacy_init_script(data)
+    script = init_script_of_stack(data)
     text = f"service {script} stop" if script else "systemctl stop pacemaker corosync"
     return _stop_node(text, node)
 

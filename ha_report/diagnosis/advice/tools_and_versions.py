@@ -23,6 +23,7 @@ Shell = Literal["crm", "pcs"]
 # Red Hat's family dropped crmsh with release 6.4, and its packages end in ".el7" and the like.
 _RED_HAT = lazy_compile(r"\.(?:el[7-9]|el\d\d|fc\d)|Red Hat|CentOS|AlmaLinux|Rocky|Fedora|Oracle Linux", re.IGNORECASE)
 _SUSE = lazy_compile(r"SUSE|SLES", re.IGNORECASE)
+_SLES_11 = lazy_compile(r"(?:SUSE Linux Enterprise|SLES)\D*11\b")
 _DEBIAN = lazy_compile(r"Debian|Ubuntu|[+~]deb\d", re.IGNORECASE)
 # Releases before Red Hat's 7, SUSE's 12, Debian 8 and Ubuntu 15.04.
 _BEFORE_SYSTEMD = lazy_compile(
@@ -123,6 +124,18 @@ def has_systemd(data: ClusterData) -> bool:
         or "openais" in stack
         or _BEFORE_SYSTEMD.search(_distribution_hints(data))
     )
+
+
+def init_script_of_stack(data: ClusterData) -> str | None:
+    """Return the script that starts and stops the whole stack, if one does: Heartbeat, or corosync with Pacemaker's plugin."""
+    if is_heartbeat(data):
+        return "heartbeat"
+    has_plugin = "openais" in (data.cluster.stack or "").lower()
+    if _SLES_11.search(_distribution_hints(data)) or (has_plugin and is_suse(data)):
+        return "openais"
+    if is_pacemaker_1_0(data):
+        return "corosync" if data.cluster.stack else "heartbeat"
+    return None
 
 
 def _is_started_by_init_script(data: ClusterData) -> bool:

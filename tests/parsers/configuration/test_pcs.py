@@ -45,9 +45,9 @@ def test_constraints_without_ids_are_read_without_ids():
     ]
 
 
-def test_a_secret_that_pcs_hides_is_not_reported():
+def test_a_secret_that_pcs_hides_is_set_as_in_the_cib():
     text = "Resource: r (class=stonith type=fence_x)\n  Attributes: r-a\n    ip=1\n    Secret Attributes:\n      password\n"
-    assert the_resource(text).parameters == {"ip": "1"}
+    assert the_resource(text).parameters == {"ip": "1", "password": "lrm://"}
 
 
 def test_a_line_that_pcs_does_not_print_is_reported():
