@@ -19,6 +19,7 @@ from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.trouble_context import lasting_outages, outage_of_service
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.adjacent import agent_lines_since
+from ha_report.evidence.busy_mounts import busy_mount_in
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.last_look import with_descendants
@@ -43,7 +44,6 @@ from ha_report.results.step import Step, StepKind
 
 _VITAL = lazy_compile(rf"{CLUSTER_PROGRAMS}|sbd|dlm|drbd|booth|c?lvm|multipathd|iscsid|watchdog|systemd|dbus|ssh")
 _SHELL = lazy_compile(r"-?(?:ba|da|k|z|t?c|fi)?sh")  # an interactive one ignores SIGTERM
-_BUSY_MOUNT = lazy_compile(r"Couldn't unmount (?P<path>/[^\s;,]{0,300}); trying cleanup")  # by the agent Filesystem
 _ROLES = {operation: str(role) for role, operation in OPERATIONS_BY_ROLE.items()}
 _TOLD_WITHOUT_CAUSE = ("stop", "demote", *MIGRATIONS)  # other rules tell starts and promotions
 
@@ -107,22 +107,20 @@ def _unlogged_operations(data: ClusterData) -> Iterator[Finding]:
 def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause | None:
     """Return the cause of the stop `request` if the agent has logged since that the file system is in use."""
     resource, node = request.base_resource, str(request.node or request.writer)
-    for line in agent_lines_since(data, request):
-        if busy := _BUSY_MOUNT.search(line.text):
-            words = {"path": busy["path"], "node": node}
-            sentence = Phrase("End the processes that use {path} on {node}. This lists them:", **words)
-            if time := fencing_time(data, resource, node):
-                sentence = Phrase(
-                    "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
-                )
-            step = Step(
-                sentence, (system.USERS_WHILE_MOUNTED.fill(directory=busy["path"]).on(node),), kind=StepKind.WORKAROUND
-            )
-            message = agent_line_message(line)
-            said = Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=message), (line,), resource, message)
-            cause = state_cause(with_reason(clause, Phrase("the agent cannot unmount {path}", **words)), CERTAIN)
-            return cause._replace(evidence=(line,), parts=(said,), fix=(step,))
-    return None
+    busy = busy_mount_in(agent_lines_since(data, request))
+    if busy is None:
+        return None
+    words = {"path": busy.path, "node": node}
+    sentence = Phrase("End the processes that use {path} on {node}. This lists them:", **words)
+    if time := fencing_time(data, resource, node):
+        sentence = Phrase(
+            "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
+        )
+    step = Step(sentence, (system.USERS_WHILE_MOUNTED.fill(directory=busy.path).on(node),), kind=StepKind.WORKAROUND)
+    message = agent_line_message(busy.line)
+    said = Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=message), (busy.line,), resource, message)
+    cause = state_cause(with_reason(clause, Phrase("the agent cannot unmount {path}", **words)), CERTAIN)
+    return cause._replace(evidence=(busy.line,), parts=(said,), fix=(step,))
 
 
 def _reason(wait: PendingWait) -> str:
