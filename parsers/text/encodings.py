@@ -19,6 +19,12 @@ _MIN_ASCII_RATIO = 1 / 3  # of the characters in a cluster's text, in whatever l
 _CODE_PAGES = ("cp932", "euc_jis_2004", "cp949", "gb18030", "cp1250", "cp1251", "cp1252", "cp1254", "koi8_r")
 _LATIN_LETTERS = lazy_compile(rb"[A-Za-z]{2}")  # one alone may be the second byte of a kanji
 _MIN_CONFIDENCE = 0.005  # chardet gives a single word about 0.02, and stray bytes less than this
+# In a few bytes without kana, chardet cannot tell Japanese from Korean or Chinese.  Logs have these words by themselves.
+_MOST_UNCLEAR_BYTES = 32
+_JAPANESE_CODE_PAGES = ("cp932", "euc_jis_2004")
+_JAPANESE_LOG_WORD = lazy_compile(
+    r"失敗|成功|異常|正常|故障|障害|警告|起動|停止|開始|終了|完了|接続|切断|拒否|不明|\d月"
+)
 # ISO-2022-JP (RFC 1468) has only ASCII bytes, and switches to kanji or half-width katakana by an escape sequence.
 ISO_2022_JP = "iso2022_jp_ext"  # the plain codec lacks those katakana, which Windows writes
 _SWITCH_TO_JAPANESE = lazy_compile(rb"\x1b(?:\$[@B]|\(I)")
@@ -47,7 +53,16 @@ def encoding_of(head: bytes) -> str | None:
         return None  # UTF-8, perhaps with some damage
     # It scores pairs of bytes: the blank that ends a Latin word tells "it’s" from "it" with a kanji.
     sample = b" ".join(word + b" " if _LATIN_LETTERS.search(word) else word for word in not_utf_8)
-    return _detect(sample, _CODE_PAGES)
+    return _japanese_code_page(sample) or _detect(sample, _CODE_PAGES)
+
+
+def _japanese_code_page(sample: bytes) -> str | None:
+    """Return the code page in which a short `sample` has a usual word of Japanese logs."""
+    for encoding in _JAPANESE_CODE_PAGES if len(sample) <= _MOST_UNCLEAR_BYTES else ():
+        with suppress(UnicodeDecodeError):
+            if _JAPANESE_LOG_WORD.search(sample.decode(encoding)):
+                return encoding
+    return None
 
 
 def is_guess(encoding: str | None) -> bool:
