@@ -28,17 +28,24 @@ def typed_actions(
         return ()
     if verb := _NODE_VERBS.get(meaning.effect):
         return tuple(Action(verb, node=node) for node in targets) or (Action(verb),)
+    asked = meaning.all_actions
     if meaning.is_local or meaning.is_for_all_nodes:
-        return tuple(action._replace(node=node) for action in meaning.actions for node in targets) or meaning.actions
+        on_targets = tuple(action._replace(node=node) for action in asked for node in targets)
+        return on_targets or tuple(map(_on_unknown_node, asked))
     answer = [lines[number - 1].strip() for number in step.output[:_LINES_OF_ANSWER]]
     banned_from = next((ban[1] for text in answer if (ban := _CREATED_BAN.search(text))), None)
     actions = []
-    for action in meaning.actions:
+    for action in asked:
         node = action.node or (banned_from if action.verb is Verb.BAN else None)
         actions.append(action._replace(node=node and nodes.get(short_host_name(node), node)))
     if step.command.split()[:3] == ["pcs", "resource", "move"] and not banned_from:
         return tuple(_after_move_by_pcs(action, answer) for action in actions)
     return tuple(actions)
+
+
+def _on_unknown_node(action: Action) -> Action:
+    """Return `action` for a host that the paste does not show.  Without a node, a clean-up would be for all."""
+    return Action(Verb.UNKNOWN, action.resource) if action.verb is Verb.CLEAR_FAILURES else action
 
 
 def _after_move_by_pcs(action: Action, answer: Sequence[str]) -> Action:

@@ -38,7 +38,8 @@ NOT_SHIPPED = re.compile(r"(?:^|/)(?:_?cts|tests?|docs?|documentation|man|po|xml
 STRING = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
 # Shell and Python also have single quotes, and an agent may pass the words of a message without any.
 SCRIPT_STRING = re.compile(
-    r"""(?:ocf_log \w+|ocf_exit_reason|logg\w+\.\w+\(|fail_usage\() *(?:'([^'\n]*)'|([A-Za-z][^"';|&\n]*)$)""", re.MULTILINE
+    r"""(?:ocf_log \w+|ocf_exit_reason|logg\w+\.\w+\(|fail_usage\() *(?:'([^'\n]*)'|([A-Za-z][^"';|&\n]*)$)""",
+    re.MULTILINE,
 )
 # What lies between two parts of one string: in C, perhaps with a macro; in a shell script, a continued line.
 JOINT = re.compile(r'(?<!\\)"(?:\s|\\\n)+"|(?<!\\)"\s*(?P<macro>PRI\w+|[A-Z]+_[A-Z_\d]+)\s*(?:"|(?P<last>(?=,)))')

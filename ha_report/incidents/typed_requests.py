@@ -1,5 +1,6 @@
 """Reads standbys, moves and bans from the commands in sudo's log.  A system log lacks the edits that these make."""
 
+from ha_report.cluster.asked_actions import actions_asked_by
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import COMMAND
 from ha_report.cluster.model.core import TRUE
@@ -19,8 +20,7 @@ BANNING_VERBS = (Verb.BAN, Verb.ADD_BAN_CONSTRAINT)
 
 def actions_of(data: ClusterData, fact: Fact) -> list[Action]:
     """Return what the command in `fact` asks of the cluster; nothing for any other kind of fact."""
-    meaning = meaning_of(*change_of(data, fact).command_text.split()) if fact.change_kind == COMMAND else None
-    return list(meaning.actions) if meaning else []
+    return list(actions_asked_by(change_of(data, fact))) if fact.change_kind == COMMAND else []
 
 
 def edits_any(data: ClusterData, fact: Fact, resources: set[str]) -> bool:

@@ -49,7 +49,10 @@ class Verb(Enum):
     CHANGE_CLUSTER = "change cluster"  # in a way that no other verb describes
     SITE_COMMAND = "site command"  # from a site's file, and it does more than read: it may do anything
 
-    UNKNOWN = "unknown"  # it was typed, and may have changed any setting
+    UNKNOWN = "unknown"  # it was typed, and may have changed any setting; with a resource, only that one's failures
+    # What a typed command does on the side.
+    END_STANDBY = "end standby"  # node, value: of the lifetime "reboot" or "forever"; by crmsh from 4.4 on
+    REPLACE_LOCATION = "replace location"  # resource, node: pcs deletes the constraints that it had for these two
 
     # resource, node, name: of an operation; None stands for all.  value: "alone", without the rest of its group.
     # interval: of that operation; None stands for 0, not for all
@@ -129,6 +132,11 @@ class Action(NamedTuple):
     def only_reads(self) -> bool:
         """Whether it is meant only to show something."""
         return self.verb in _READING_VERBS
+
+    @property
+    def is_side_effect(self) -> bool:
+        """Whether a tool does it beside what it was asked for."""
+        return self.verb in (Verb.END_STANDBY, Verb.REPLACE_LOCATION)
 
     @property
     def resumes(self) -> bool:

@@ -56,6 +56,7 @@ class Form(Enum):
     CRM_MANDATORY_ORDER = Since("crm configure order ID Mandatory:", (1, 1, 9), "crmsh", (1, 2, 5))
     CRM_MODGROUP = Since("crm configure modgroup", (1, 1, 9), "crmsh", (1, 2, 5))
     CRM_TRACE = Since("crm resource trace", (1, 1, 10), "crmsh", (1, 2, 6))
+    CRM_ONE_STANDBY = Since("crm node standby and online, which end the other lifetime", (2, 1), "crmsh", (4, 4))
     CRM_SET_OPERATION = Since("crm configure set, for an operation", None, "crmsh", (4, 2, 1))
 
     PCS_NODE_MAINTENANCE = Since("pcs node maintenance", (1, 1, 14), "pcs", (0, 9, 148))

@@ -19,7 +19,7 @@ _WITHOUT_EFFECT = ("--help", "--simulate", "--dry-run")
 # With these a command changes a copy of the configuration, cancels, warns, or only writes a record.
 _OWN_OPTIONS_WITHOUT_EFFECT = {
     "pcs": ("-f",),
-    "crm": ("-c",),
+    "crm": ("-c", "--cib"),
     "shutdown": ("-c", "-k", "--show"),
     **dict.fromkeys(("reboot", "poweroff", "halt"), ("-w", "--wtmp-only")),
 }
@@ -28,6 +28,10 @@ _OPTIONS_WITH_VALUE = {"pcs": ("--request-timeout",), "systemctl": ("-H", "--hos
 _REMOTE_HOST = lazy_compile(r"(?:^| )(?:-H ?|--host[ =])(?:\S+@)?(?P<host>\S+)")  # of systemctl
 _SCRIPT = lazy_compile(r"(?:(?:ba)?sh )?(?:\./\S+|\S+\.sh)(?: .*)?")  # a site's own, which may do anything
 _NAME = lazy_compile(r"\w[\w.:-]*")  # of a node or resource; not what the shell expands, nor a placeholder
+# The words with which an edit may switch a setting.
+_SETTING = lazy_compile(
+    r"(?i)\b(?:target[-_]role|is[-_]managed|maintenance)=|\blocation .*(?:-inf|-\d{7}| avoids )|--disabled"
+)
 _EFFECTS_OF_VERBS = {
     Verb.BAN: Effect.BAN,
     Verb.ADD_BAN_CONSTRAINT: Effect.BAN,
@@ -53,6 +57,14 @@ class Meaning(NamedTuple):
     other_resources: tuple[str, ...] = ()
     interrupts: bool = False  # a service may be down afterwards
     actions: tuple[Action, ...] = ()  # on the cluster's settings
+    side_effects: tuple[Action, ...] = ()  # what the tool does to other settings
+
+    @property
+    def all_actions(self) -> tuple[Action, ...]:
+        """The actions and side effects, in an order in which they give the tool's result."""
+        before = (each for each in self.side_effects if each.verb is Verb.REPLACE_LOCATION)
+        after = (each for each in self.side_effects if each.verb is not Verb.REPLACE_LOCATION)
+        return (*before, *self.actions, *after)
 
 
 _NOT_UNDERSTOOD = Meaning(Effect.UNKNOWN, interrupts=True, actions=_ANYTHING)
@@ -96,11 +108,27 @@ def meaning_of(*words: str) -> Meaning | None:
         return _NOT_UNDERSTOOD if _SCRIPT.fullmatch(" ".join(words[:2])) else None
     if program == "crm":
         arguments = crmsh.spelt_out(arguments)
-    actions = _actions_of(program, arguments)
+    found = _actions_of(program, arguments)
+    if found is None:
+        return _meaning_of_unmodelled(program, arguments)
+    actions = [action for action in found if not action.is_side_effect]
+    if any(action.verb is Verb.UNKNOWN for action in actions):
+        return _NOT_UNDERSTOOD
     if actions and not actions[0].only_reads:
-        return _meaning_of_actions(actions, has_all="--all" in arguments)
+        meaning: Meaning | None = _meaning_of_actions(program, actions, has_all="--all" in arguments)
+    else:
+        meaning = _meaning_in_table(program, arguments)
+        if actions and meaning and meaning.effect.is_change:
+            return None
+    return meaning and meaning._replace(side_effects=tuple(action for action in found if action.is_side_effect))
+
+
+def _meaning_of_unmodelled(program: str, arguments: list[str]) -> Meaning | None:
+    """Return what the table says of a command that no reader knows.  If it edits a setting, that is then unknown."""
     meaning = _meaning_in_table(program, arguments)
-    return None if actions and meaning and meaning.effect.is_change else meaning
+    if meaning and meaning.effect is Effect.CONFIGURE and _SETTING.search(" ".join(arguments)[:MAX_COMMAND_LENGTH]):
+        return meaning._replace(actions=_ANYTHING, interrupts=True)
+    return meaning
 
 
 def _actions_of(program: str, arguments: list[str]) -> list[Action] | None:
@@ -110,7 +138,7 @@ def _actions_of(program: str, arguments: list[str]) -> list[Action] | None:
     return reader(arguments) if reader else None
 
 
-def _meaning_of_actions(actions: Sequence[Action], *, has_all: bool) -> Meaning:
+def _meaning_of_actions(program: str, actions: Sequence[Action], *, has_all: bool) -> Meaning:
     resources = list(dict.fromkeys(action.resource for action in actions if action.resource))
     nodes = tuple(dict.fromkeys(action.node for action in actions if action.node))
     if not all(map(_NAME.fullmatch, (*resources, *nodes))):
@@ -121,7 +149,7 @@ def _meaning_of_actions(actions: Sequence[Action], *, has_all: bool) -> Meaning:
     only_lifts = verbs <= {Verb.CLEAR_BANS, Verb.REMOVE_CONSTRAINT}
     # Once the cluster manages a resource again, it carries out any stop that is due.
     ends_maintenance = Effect.MAINTAIN in effects and not all(map(_begins_maintenance, actions))
-    lacks_node = actions[0].verb in _NODE_VERBS and not nodes
+    lacks_node = (actions[0].verb in _NODE_VERBS or program == "crm_failcount") and not nodes
     return Meaning(
         effect,
         nodes,
@@ -173,7 +201,8 @@ def _meaning_in_table(program: str, arguments: list[str]) -> Meaning | None:
 def _has_no_effect(program: str, arguments: list[str]) -> bool:
     if program in _WITH_SHORT_HELP and "-h" in arguments:
         return True
-    return any(option in arguments for option in (*_WITHOUT_EFFECT, *_OWN_OPTIONS_WITHOUT_EFFECT.get(program, ())))
+    names = {argument.partition("=")[0] for argument in arguments}
+    return not names.isdisjoint((*_WITHOUT_EFFECT, *_OWN_OPTIONS_WITHOUT_EFFECT.get(program, ())))
 
 
 def _words(program: str, arguments: list[str]) -> str:

@@ -28,6 +28,10 @@ def deeply(action):
         ("pcs cluster standby ash", [STANDBY]),
         ("crm node standby ash elm", [STANDBY, STANDBY._replace(node="elm")]),
         ("crm node standby ash reboot", [STANDBY._replace(verb=Verb.SET_TRANSIENT_ATTRIBUTE)]),
+        ("crm node standby ash off", [STANDBY._replace(value="off")]),
+        ("crm node standby ash on reboot", [STANDBY._replace(verb=Verb.SET_TRANSIENT_ATTRIBUTE)]),
+        ("crm node maintenance ash off", [STANDBY._replace(name="maintenance", value="off")]),
+        ("crm -wF resource move web elm", [BAN_HERE, PREFER]),
         ("crm_standby -U ash -v on", [STANDBY]),
         ("crm_attribute --node=ash -n standby --update on", [STANDBY]),
         ("crm_attribute -N ash -n standby -v on -l reboot", [STANDBY._replace(verb=Verb.SET_TRANSIENT_ATTRIBUTE)]),
@@ -86,7 +90,20 @@ def test_a_command_is_found_as_a_shell_would_find_it(line, host):
 
 
 @pytest.mark.parametrize(
-    "line", ["pcs resource relocate run", "./failover.sh", "pcs node standby $n", "crm_resource -r web --new-option"]
+    "line",
+    [
+        "pcs resource relocate run",
+        "./failover.sh",
+        "pcs node standby $n",
+        "crm_resource -r web --new-option",
+        "pcs resource disable web --new-option",
+        "pcs property set maintenance-mode=true --new-option",
+        "pcs constraint location regexp%web.* avoids ash",
+        "crm node standby ash --new-option",
+        "crm resource move web elm tomorrow",
+        "crm -f failover.crm",
+        "crm_failcount -r web -v 3",
+    ],
 )
 def test_a_change_that_is_not_understood_is_kept(line):
     assert [step.effect for step in changes_in(line)] == [Effect.UNKNOWN]
@@ -102,6 +119,8 @@ def test_a_change_that_is_not_understood_is_kept(line):
         "pcs resource failcount show web",
         "pcs resource config web | grep -i stop",
         "crm st",
+        "crm --cib=test node standby ash",
+        "pcs node attribute ash --name standby",
         "crm configure show",
     ],
 )

@@ -15,7 +15,7 @@ from ha_report.cluster.config.lookups import (
     properties_of,
     resource_of,
 )
-from ha_report.cluster.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.cluster.model.configuration import TYPED_COMMANDS, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import PROMOTED
 from ha_report.common.phrases import alternatives, listed
 from ha_report.common.translation import Phrase
@@ -66,7 +66,9 @@ def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
 
 
 def _complete_primitives(data: ClusterData) -> list[ConfiguredResource]:
-    """Return the primitives, without the last one if the file is truncated."""
+    """Return the primitives whose operations are all known: not the last one of a truncated file, nor typed ones."""
+    if configuration_of(data).source_format == TYPED_COMMANDS:  # the shells add a monitor by themselves
+        return []
     if is_configuration_truncated(data):
         return primitives(data)[:-1]
     return primitives(data)

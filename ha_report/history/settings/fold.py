@@ -118,7 +118,8 @@ def periods_in(records: Iterable[SettingRecord]) -> list[Period]:
 def setting_after(setting: Setting, record: SettingRecord) -> Setting:
     """Return the state of `setting` after `record`.
 
-    - A record that may only lag (`_is_stale`) changes nothing. Nor does a sign, unless the setting is on.
+    - A record that may only lag (`_is_stale`) changes nothing. Nor does a sign, unless the setting is on,
+      or the end of a holder that the record needs to be known, and that is not.
     - A record without a value, or one that conflicts with a typed command in unknown order, makes the value unknown.
       The former holders become suspects.
     - Any other record turns the setting on or off, although a remaining holder can keep it on.
@@ -127,6 +128,8 @@ def setting_after(setting: Setting, record: SettingRecord) -> Setting:
     of record shows it.
     """
     if _is_stale(record, setting) or (record.origin is Origin.SIGN and not setting.value):
+        return setting
+    if record.is_for_known_holder and set(record.holders).isdisjoint(setting.holders):
         return setting
     if record.value is None or _is_unordered_conflict(record, setting):
         changed = Setting(suspects=(*setting.holders, *setting.suspects))

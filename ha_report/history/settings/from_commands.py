@@ -11,15 +11,17 @@ from ha_report.cluster.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.cluster.model.core import PROMOTED, Snapshot, Source, base_name
 from ha_report.cluster.model.transcript import ShownStatus, TypedCommand
+from ha_report.cluster.software_versions import accepts
 from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import microseconds
 from ha_report.history.settings.clean_ups import keys_erased_with_history, keys_spared_by
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Position, SettingRecord
-from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action
-from ha_report.history.settings.order import position_in_session
+from ha_report.history.settings.of_actions import CONSTRAINT_KINDS, records_of_action, without_unexpired_lifetime
+from ha_report.history.settings.order import placed_statuses, position_in_session
 from ha_report.history.transcripts import transcripts_of
 from ha_report.knowledge.actions import Action, Verb
+from ha_report.knowledge.tool_versions import Form
 
 
 def requests_of(data: ClusterData, *kinds: Kind) -> list[SettingRecord]:
@@ -37,10 +39,26 @@ def _all_requests(data: ClusterData) -> list[SettingRecord]:
                 present = step
             elif isinstance(step, TypedCommand):
                 snapshot = present.snapshot if present else None
-                for action in step.actions:
+                for action in _actions_of(data, step):
                     requests += _requests(data, step, _with_current_node(data, step, action, snapshot), present)
                 present = None
     return requests
+
+
+def _actions_of(data: ClusterData, command: TypedCommand) -> Iterator[Action]:
+    """Yield what `command` does with the tools of this cluster, up to the end of the files."""
+    for action in command.actions:
+        if action.verb is not Verb.END_STANDBY or accepts(data, Form.CRM_ONE_STANDBY):
+            yield without_unexpired_lifetime(action, command.earliest_us, last_shown_us(data))
+
+
+@per_cluster
+def last_shown_us(data: ClusterData) -> int | None:
+    """Return the latest time of a log or a status; None if a status without a time may be later."""
+    times = [status.time_us for status, _ in placed_statuses(data)]
+    if times and times[-1] is None:
+        return None
+    return max(filter(None, (*times, data.window_us[1])), default=None)
 
 
 def _with_current_node(data: ClusterData, command: TypedCommand, action: Action, status: Snapshot | None) -> Action:

@@ -21,10 +21,10 @@ from ha_report.common.time_bounds import Bounds, at, within
 from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.changes.sudo_commands import sudo_commands
 from ha_report.history.settings.constraints import signs_in_runs
-from ha_report.history.settings.from_commands import requested_constraint
+from ha_report.history.settings.from_commands import last_shown_us, requested_constraint
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, Origin, Position, SettingKey, SettingRecord
-from ha_report.history.settings.of_actions import records_of_action
+from ha_report.history.settings.of_actions import records_of_action, without_unexpired_lifetime
 from ha_report.history.settings.order import logged, placed_statuses
 from ha_report.knowledge.actions import Action, Verb
 
@@ -55,7 +55,8 @@ def _requests(data: ClusterData) -> list[_Request]:
     until_us = min((edit.time_us for edit in edits), default=END_OF_TIME) - SLOW_COMMAND
     requests = []
     for command in sorted(sudo_commands(data), key=lambda command: command.time_us):
-        for action in actions_asked_by(command) if command.time_us < until_us else ():
+        for asked in actions_asked_by(command) if command.time_us < until_us else ():
+            action = without_unexpired_lifetime(asked, command.time_us, last_shown_us(data))
             is_plain = action.verb is not Verb.BAN or _is_lasting_ban(data, action, command)
             if is_plain and (action.node is None or action.node in _node_names(data)):
                 requests.append(_Request(_with_node_of_ban(data, action, command.time_us), command))
@@ -65,7 +66,7 @@ def _requests(data: ClusterData) -> list[_Request]:
 def _is_lasting_ban(data: ClusterData, ban: Action, command: Change) -> bool:
     """Say whether `ban` keeps its resource off the node until somebody clears it.
 
-    A ban from promotion has a name, and one with a lifetime a value.  From pcs 0.11 on, which needs Pacemaker 2.1,
+    A ban from promotion has a name, and one that may have expired a value.  From pcs 0.11 on, which needs Pacemaker 2.1,
     `move` removes its ban by itself.
     """
     if ban.name or ban.value:

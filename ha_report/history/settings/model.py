@@ -105,6 +105,7 @@ class SettingRecord(NamedTuple):
     command: TypedCommand | None = None
     constraint: Constraint | None = None
     ban_cause: BanCause | None = None
+    is_for_known_holder: bool = False  # it counts only if one of its holders is known to hold the setting
 
     @property
     def is_from_sudo(self) -> bool:

@@ -10,7 +10,9 @@ primitive are itself and its parents, the nearest first.
 from collections.abc import Iterator
 
 from ha_report.cluster.config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
+from ha_report.cluster.config.durations import parse_duration_ms
 from ha_report.cluster.model.core import FALSE, TRUE, UNPROMOTED, base_name
+from ha_report.common.times import MILLISECOND
 from ha_report.history.settings.lineage import Lineage
 from ha_report.history.settings.model import (
     CLUSTER_MAINTENANCE,
@@ -48,6 +50,14 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
     match action.verb:
         case Verb.SET_NODE_ATTRIBUTE | Verb.SET_TRANSIENT_ATTRIBUTE | Verb.DELETE_TRANSIENT_ATTRIBUTE:
             return list(_node_requests(action))
+        case Verb.END_STANDBY if action.node:
+            holder = Holder(action.node, UNTIL_REBOOT if action.value == "reboot" else Kind.STANDBY.value)
+            # It stays a suspect: if the standby outlasts this, crmsh is older, or the attribute manager has restored it.
+            request = _request(SettingKey(Kind.STANDBY, node=action.node), holder, value=False)
+            return [request._replace(is_for_known_holder=True)]
+        case Verb.REPLACE_LOCATION:
+            keys = (SettingKey(kind, action.resource, action.node, None) for kind in CONSTRAINT_KINDS)
+            return [_request(key, value=False) for key in keys]
         case Verb.SET_PROPERTY:
             return list(_property_requests(action))
         case Verb.SET_META | Verb.SET_META_OF_MEMBERS if action.resource:
@@ -56,6 +66,8 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
             return list(_clean_up_requests(action, lineage))
         case Verb.STOP_NODE | Verb.FENCE if action.node:
             return list(_ended_with_cluster(action.node))
+        case Verb.UNKNOWN if action.resource:
+            return [request._replace(value=None) for request in _clean_up_requests(action, lineage)]
         case Verb.UNKNOWN | Verb.SITE_COMMAND:
             of_resources = Kind.DISABLED, Kind.DEMOTED, Kind.UNMANAGED, Kind.UNMANAGED_BY_DEFAULT
             kinds = (*NODE_MODES.values(), *of_resources, *CONSTRAINT_KINDS)
@@ -68,6 +80,14 @@ def _ended_with_cluster(node: str) -> Iterator[SettingRecord]:
     for kind in NODE_MODES.values():
         yield _request(SettingKey(kind, "", node, None), Holder(node, UNTIL_REBOOT), value=False)
     yield _request(SettingKey(Kind.FAILURE, None, node, None), value=False)
+
+
+def without_unexpired_lifetime(action: Action, typed_us: int | None, end_us: int | None) -> Action:
+    """Return a ban or a move as a lasting one if its lifetime, from `typed_us` on, goes beyond `end_us`."""
+    lifetime_ms = parse_duration_ms(action.value or "") if action.verb in (Verb.BAN, Verb.PREFER) else None
+    if lifetime_ms and typed_us and end_us and typed_us + lifetime_ms * MILLISECOND > end_us:
+        return action._replace(value=None)
+    return action
 
 
 def holder_of_constraint(name: str) -> Holder:

@@ -22,7 +22,8 @@ _OPTIONS = {
     " locate:W constraints:a stack:A why:Y validate digests force-check",
     "crm_attribute": _OF_ATTRIBUTES,
     "crm_standby": _OF_ATTRIBUTES,
-    "crm_failcount": f"{_COMMON} resource=:r node=:NU operation=:n interval=:I delete:D query:G update=:v quiet:qQ",
+    "crm_failcount": f"{_COMMON} resource=:r node=:NU operation=:n interval=:I delete:D query:G update=:v quiet:qQ"
+    " delete-attr get-value resource-id= uname= attr-value= lifetime=:l",
     "attrd_updater": f"{_COMMON} name=:n update=:Uv delete:D query:Q node=:N all:A lifetime=:l delay=:d set=:s private:p",
 }
 _SYNONYMS = {
@@ -38,6 +39,7 @@ _SYNONYMS = {
     "master": "promoted",
     "property-value": "parameter-value",
     "reprobe": "refresh",
+    "resource-id": "resource",
 }
 TOOLS = tuple(_OPTIONS)
 
@@ -53,6 +55,8 @@ def actions_of(tool: str, arguments: Sequence[str]) -> Actions | None:
     if "update" not in options and "delete" not in options:
         return [READ]
     if tool == "crm_failcount":
+        if options.get("update", "0") != "0":  # old versions set the count, and new ones ignore this
+            return None
         return requests.clearing(Verb.CLEAR_FAILURES, options.get("resource"), options.get("node"), options)
     return _attribute_actions(tool, options)
 

@@ -1,13 +1,21 @@
-"""Reads the commands of pcs 0.9 to 0.12 that change a setting.  Source: pcs/usage.py."""
+"""Reads the commands of pcs 0.9 to 0.12 that change a setting.  Sources: pcs/usage.py and pcs/constraint.py."""
 
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
-from ha_report.knowledge.actions import Action, Verb
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.knowledge.actions import READ, Action, Verb
 from ha_report.knowledge.cluster_tools import requests
 from ha_report.knowledge.cluster_tools.requests import Actions
 
-_OPTIONS_WITH_VALUE = ("--node", "--request-timeout")
+_OPTIONS_WITH_VALUE = ("--node", "--name", "--request-timeout", "--group", "--before", "--after")
+# Those that the readers below heed, or that change nothing in the result.
+_KNOWN_OPTIONS = frozenset(
+    "--node --name --request-timeout --all --promoted --master --expired --strict --no-strict --safe --brief --monitor --full"
+    " --wait --force --yes --debug --quiet --no-stop --autodelete --agent-validation --future --".split()
+)
+_NEGATIVE_SCORE = lazy_compile(r"(?i)-(?:infinity|\d+)")
+_META_SETTINGS = ("target-role", "is-managed", "maintenance")
 _SWITCHES = {  # the meta attribute and value that each subcommand sets
     "disable": ("target-role", "Stopped"),
     "safe-disable": ("target-role", "Stopped"),
@@ -21,11 +29,12 @@ def actions_of(arguments: Sequence[str]) -> Actions | None:
     """Return what pcs does with `arguments`; None if this reader does not know the command."""
     words, options = _words_and_options(arguments)
     match words:
-        case ["node" | "cluster", "standby" | "unstandby" | "maintenance" | "unmaintenance" as verb, *nodes]:
-            return requests.node_attribute(nodes, verb.removeprefix("un"), None if verb.startswith("un") else "on")
-        case ["node", "attribute", node, *pairs] if pairs:
-            settings = requests.pairs_in(pairs).items()
-            return [*requests.node_attribute([node], name, value) for name, value in settings]
+        case ["resource", "create", resource, _, *rest]:
+            return _create_actions(resource, rest, options)
+        case _ if not _KNOWN_OPTIONS.issuperset(options):
+            return None
+        case ["node" | "cluster", subcommand, *rest]:
+            return _node_actions(subcommand, rest)
         case ["resource" | "stonith", "update", resource, *rest]:
             return _update_actions(resource, rest) or None
         case ["resource" | "stonith", subcommand, *rest]:
@@ -45,12 +54,24 @@ def _words_and_options(arguments: Sequence[str]) -> tuple[list[str], dict[str, s
     for argument in remaining:
         if argument in _OPTIONS_WITH_VALUE:
             options[argument] = next(remaining, "")
-        elif argument.startswith("-") and argument != "-INFINITY":
+        elif argument.startswith("-") and not _NEGATIVE_SCORE.fullmatch(argument):
             name, _, value = argument.partition("=")
             options[name] = value
         else:
             words.append(argument)
     return words, options
+
+
+def _node_actions(subcommand: str, words: list[str]) -> Actions | None:
+    match subcommand, words:
+        case "standby" | "unstandby" | "maintenance" | "unmaintenance", nodes:
+            value = None if subcommand.startswith("un") else "on"
+            return requests.node_attribute(nodes, subcommand.removeprefix("un"), value)
+        case "attribute", [node, *pairs] if any(map(_is_pair, pairs)):
+            return [*requests.node_attribute([node], name, value) for name, value in requests.pairs_in(pairs).items()]
+        case "attribute", _:
+            return [READ]
+    return None
 
 
 def _resource_actions(subcommand: str, words: list[str], options: dict[str, str]) -> Actions | None:
@@ -81,6 +102,17 @@ def _resource_actions(subcommand: str, words: list[str], options: dict[str, str]
     return None
 
 
+def _create_actions(resource: str, words: list[str], options: dict[str, str]) -> Actions | None:
+    """Return the actions for a resource that is created with a setting; None if it has none, or is cloned."""
+    if {"clone", "promotable", "master", "--clone", "--master"} & {*words, *options}:
+        return None
+    pairs = [*takewhile(_is_pair, words[words.index("meta") + 1 :])] if "meta" in words else []
+    if "--disabled" in options:
+        pairs.append("target-role=Stopped")
+    settings = [action for action in _meta_actions(resource, pairs) if action.name in _META_SETTINGS]
+    return [Action(Verb.CHANGE_CLUSTER, resource), *settings] if settings else None
+
+
 def _update_actions(resource: str, words: list[str]) -> Actions:
     """Return the actions for the parameters at the beginning of `words`, and for the pairs after "meta"."""
     actions = requests.parameters(resource, requests.pairs_in(takewhile(_is_pair, words)))
@@ -102,13 +134,27 @@ def _constraint_actions(words: list[str]) -> Actions | None:
     match words:
         case ["remove" | "delete", *names] | ["location", "remove" | "delete", *names]:
             return [Action(Verb.REMOVE_CONSTRAINT, name=name) for name in names]
-        case ["location", resource, "avoids", *places]:
-            nodes = (place.removesuffix("=INFINITY") for place in places)
-            return [
-                Action(Verb.ADD_BAN_CONSTRAINT, resource, node, f"location-{resource}-{node}--INFINITY")
-                for node in nodes
-                if "=" not in node  # a finite score is a mere preference
-            ]
-        case ["location", "add", name, resource, node, "-INFINITY" | "score=-INFINITY"]:
-            return [Action(Verb.ADD_BAN_CONSTRAINT, resource, node, name)]
+        case ["location", resource, "prefers" | "avoids" as verb, *places]:
+            return [*_preference_actions(resource, verb, place) for place in places]
+        case ["location", "add", name, resource, node, score, *_]:
+            return _location_actions(name, resource, node, score.removeprefix("score="))
     return None
+
+
+def _preference_actions(resource: str, verb: str, place: str) -> Actions:
+    """Return the actions for a `place` of the form NODE[=SCORE].  "avoids" reverses the score's sign."""
+    node, _, score = place.partition("=")
+    score = score or "INFINITY"
+    if verb == "avoids":
+        score = score.removeprefix("-") if score.startswith("-") else f"-{score}"
+    return _location_actions(f"location-{resource.removeprefix('resource%')}-{node}-{score}", resource, node, score)
+
+
+def _location_actions(name: str, resource: str, node: str, score: str) -> Actions:
+    resource = resource.removeprefix("resource%")
+    if "%" in resource:  # a regex, for any number of resources
+        return [Action(Verb.UNKNOWN)]
+    replacement = Action(Verb.REPLACE_LOCATION, resource, node)
+    if requests.is_minus_infinity(score):
+        return [replacement, Action(Verb.ADD_BAN_CONSTRAINT, resource, node, name)]
+    return [replacement]

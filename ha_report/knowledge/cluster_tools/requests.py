@@ -2,10 +2,12 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.knowledge.actions import Action, Verb
 
 # The actions of a command.  A node of None is the tool's default: the local node, or all nodes for a clean-up.
 Actions = list[Action]
+_MINUS_INFINITY = lazy_compile(r"(?i)-(?:inf|infinity|0*[1-9]\d{6,})")  # from a million on, a score is infinite
 
 
 def node_attribute(nodes: Iterable[str], name: str, value: str | None, lifetime: str | None = None) -> Actions:
@@ -53,6 +55,11 @@ def pairs_in(words: Iterable[str]) -> dict[str, str | None]:
 def properties(words: Iterable[str]) -> Actions:
     """Return the actions that set the cluster properties in `words`."""
     return [Action(Verb.SET_PROPERTY, name=name, value=value) for name, value in pairs_in(words).items()]
+
+
+def is_minus_infinity(score: str) -> bool:
+    """Say whether a location constraint with `score` is a ban."""
+    return _MINUS_INFINITY.fullmatch(score) is not None
 
 
 def ban(resource: str, node: str | None, lifetime: str | None, *, is_for_promoted_role: bool) -> Actions:

@@ -34,6 +34,22 @@ def test_a_resource_is_as_the_last_accepted_command_leaves_it(text, parameters):
     assert (resources[0].parameters if resources else None) == parameters
 
 
+@pytest.mark.parametrize(
+    ("text", "operations"),
+    [
+        (CREATE, [("monitor", 5000, None)]),
+        (CREATE.replace("5s", "5s stop timeout=9 --group g meta a=b"), [("monitor", 5000, None), ("stop", 0, 9000)]),
+        ("# crm configure primitive web IPaddr2 op start timeout=9 params ip=192.0.2.9", [("start", 0, 9000)]),
+        (CREATE + "# pcs resource update web op monitor interval=7", [("monitor", 7000, None)]),
+        (CREATE + "# pcs resource op add web stop timeout=9", [("monitor", 5000, None), ("stop", 0, 9000)]),
+        (CREATE + "# pcs resource op remove web-monitor-interval-5s", []),
+    ],
+)
+def test_a_typed_resource_has_its_operations(text, operations):
+    [resource] = typed_commands.read(text.split("\n"), "paste").resources
+    assert [(each.name, each.interval_ms, each.timeout_ms) for each in resource.operations] == operations
+
+
 def test_a_configuration_that_is_shown_wins_over_typed_commands(tmp_path):
     (tmp_path / "paste").write_text(CREATE + STATUS)
     with data_of(tmp_path) as data:
