@@ -5,7 +5,7 @@ can fail for a reason that the cluster never meets.  Source: tools/crm_resource_
 """
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Source
+from ha_report.cluster.model.core import Event, Evidence, Source
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause
 from ha_report.evidence.troubles.model import Trouble
@@ -28,7 +28,7 @@ def with_doubt_if_by_hand(data: ClusterData, trouble: Trouble, cause: Cause) -> 
     by_hand = lines_of_manual_runs(data)
     if cause.message.source not in by_hand:
         return cause
-    lines = (*trouble.reports, *result_lines(data, trouble.failure))
+    lines: tuple[Event | Evidence, ...] = (*trouble.reports, *result_lines(data, trouble.failure))
     of_cluster = (line.text for line in lines if Source(line.file, line.line) not in by_hand)
     if is_mentioned(cause.message.words, *of_cluster):
         return cause

@@ -10,7 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.configuration import Constraint
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.checks.cluster import configuration_of, needs_configuration
-from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, check
+from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, Words, check
 
 _SCORE = lazy_compile(
     r"(?i)\s*(?:[+-]?(?:INF(?:INITY)?$|\d)|(?:red|yellow|green)$)"
@@ -22,7 +22,11 @@ _STICKINESS = "resource-stickiness"
 def _check_readable_scores(data: ClusterData) -> Verdicts:
     yield PASSED
     for constraint in filter(_has_unreadable_score, configuration_of(data).constraints):
-        words = {"kind": constraint.kind, "name": constraint.id or constraint.text, "score": constraint.score or ""}
+        words: Words = {
+            "kind": constraint.kind,
+            "name": constraint.id or constraint.text,
+            "score": constraint.score or "",
+        }
         yield Violation("constraint", [constraint.source], (), resource=constraint.resources[0], **words)
     yield from _unreadable_stickiness(data)
 
