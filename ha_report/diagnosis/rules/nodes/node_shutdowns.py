@@ -4,12 +4,11 @@ from collections.abc import Iterator
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.configured_tolerances import longest_shutdown_us
-from ha_report.cluster.event_lookups import END_OF_TIME, between, events_of, logged_during, quotes
+from ha_report.cluster.event_lookups import logged_during, quotes
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.model.state_causes import Onset
 from ha_report.cluster.nodes.remote_nodes import remote_nodes
-from ha_report.cluster.time_tolerances import LONG_TIMEOUT
-from ha_report.common.phrases import format_time, listed
+from ha_report.common.phrases import listed
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import start_cluster, status_check
@@ -28,6 +27,7 @@ from ha_report.facts.model import ids_of
 from ha_report.facts.of_daemons import death_facts
 from ha_report.history.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.history.nodes.departures import Departure
+from ha_report.history.nodes.takeovers import completed_takeovers
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.finding import Finding
@@ -99,26 +99,10 @@ def _shutdown_finding(data: ClusterData, episode: Episode) -> Finding:
 
 
 def _takeover_parts(data: ClusterData, departure: Departure) -> Iterator[Part]:
-    """Yield which groups of haresources the peer took over, if it logged the end of that and no failed script."""
-    kinds = ("group-takeover", "resource-script-failed", "takeover-done")
-    begin_us, peer = departure.proof[0].time_us, departure.reports[0].writer
-    end_us = min(departure.time_us + LONG_TIMEOUT, departure.back_us or END_OF_TIME)
-    takeovers = []
-    for event in between(events_of(data, *kinds), begin_us, end_us):
-        if event.writer != peer:
-            continue
-        if event.kind == "group-takeover":
-            takeovers.append(event)
-            continue
-        if event.kind == "takeover-done" and takeovers:
-            sentence = Phrase(
-                "{node|This node} had taken over {groups} by {time}.",
-                node=peer,
-                groups=listed(dict.fromkeys(each.value_text for each in takeovers)),
-                time=format_time(event.time_us),
-            )
-            yield Part(Aspect.CAUSE, sentence, quotes(data, [takeovers[0], event]))
-        return
+    if takeovers := completed_takeovers(data, departure):
+        groups = listed(dict.fromkeys(each.value_text for each in takeovers))
+        sentence = Phrase("{node|This node} took over {groups}.", node=takeovers[0].writer, groups=groups)
+        yield Part(Aspect.CAUSE, sentence, quotes(data, takeovers[:1]))
 
 
 def _was_removed(data: ClusterData, node: str) -> bool:
