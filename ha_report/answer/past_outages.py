@@ -29,9 +29,9 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
         yield from outage_lines_of(data, Phrase("Was down"), [headline_incident])
         return
     since_us = START_OF_TIME if is_healthy else (data.window_us[1] or 0) - RECENT_PAST
-    work = [each for each in planned_work_of(data) if each.span[1] >= since_us]
+    work = [each for each in planned_work_of(data) if _has_outage_since(each, since_us)]
     planned = list(outage_lines_of(data, Phrase("Interrupted on request"), work))
-    incidents = [incident for incident in incidents_of(data) if incident.outages and incident.span[1] >= since_us]
+    incidents = [incident for incident in incidents_of(data) if _has_outage_since(incident, since_us)]
     # If any outage is listed, so are those after failures, or the listed ones would seem to be all.
     if not planned and not ended_outages(data, [incident for incident in incidents if not incident.troubles]):
         return
@@ -39,6 +39,10 @@ def recovered_lines(data: ClusterData, headline_incident: Incident | None, *, is
     label = Phrase("Interrupted") if is_healthy and not has_failure else Phrase("Was down")
     yield from outage_lines_of(data, label, incidents)
     yield from planned
+
+
+def _has_outage_since(incident: Incident, since_us: int) -> bool:
+    return any(outage.span[1] >= since_us for outage in incident.outages)
 
 
 def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]) -> Iterator[StateLine]:

@@ -1,27 +1,27 @@
-"""Beside a present trouble, the state does not list the outages of earlier days."""
+"""The line on past outages gives a total, so it counts all of them or is left out."""
 
-import pytest
-
-from tests.plan.typed_outages import stopped, sudo
-from tests.support.outputs import printed
-from tests.support.timed_logs import CONTROLLER, line, write
-
-HOUR = 3600
+from ha_report.answer.past_outages import recovered_lines
+from tests.reports.postmortem.shop_cluster import bundle, operation, stranded
+from tests.support.cluster_data import data_of
 
 
-def started(second, node):
-    return line(second, f"{CONTROLLER} Result of start operation for shop on {node}: ok", node)
-
-
-@pytest.mark.parametrize(("day", "is_listed"), [("Mon Nov 23", True), ("Thu Nov 26", False)])
-def test_planned_work_is_listed_beside_a_node_that_is_down_only_for_a_day(tmp_path, day, is_listed):
-    move = sudo(HOUR, "pcs resource move shop node02"), *stopped(HOUR + 1), started(HOUR + 5, "node02")
-    status = [
-        "Current DC: node02 (version 2.1.5) - partition with quorum",
-        f"Last updated: {day} 09:00:00 2026",
-        "Online: [ node01 node02 ]",
-        "OFFLINE: [ node03 ]",
-        " shop\t(ocf:heartbeat:Dummy):\t Started node02",
+def failure_on(node):
+    return [
+        *operation(2000, "monitor", node, "not running"),
+        *operation(2002, "stop", node),
+        *operation(2004, "start", node),
     ]
-    screen = printed("show", write(tmp_path, {"messages": [started(60, "node01"), *move], "crm_mon.txt": status}))
-    assert ("Interrupted on request" in screen) is is_listed
+
+
+def texts(folder):
+    with data_of(folder) as data:
+        return [line.full_text for line in recovered_lines(data, None, is_healthy=False)]
+
+
+def test_a_total_of_downtime_includes_the_outages_after_failures(tmp_path):
+    [text] = texts(bundle(tmp_path, *stranded(500), *operation(560, "start", "node02"), *failure_on("node02")))
+    assert text.startswith("Was down: shop, twice")
+
+
+def test_outages_after_failures_alone_get_no_line(tmp_path):
+    assert not texts(bundle(tmp_path, *failure_on("node01")))
