@@ -53,6 +53,8 @@ class Verb(Enum):
     # What a typed command does on the side.
     END_STANDBY = "end standby"  # node, value: of the lifetime "reboot" or "forever"; by crmsh from 4.4 on
     REPLACE_LOCATION = "replace location"  # resource, node: pcs deletes the constraints that it had for these two
+    # resource: None for all; name: what is being set.  crmsh --force deletes the is-managed and maintenance that conflict with it
+    DROP_CONFLICTS = "drop conflicts"
 
     # resource, node, name: of an operation; None stands for all.  value: "alone", without the rest of its group.
     # interval: of that operation; None stands for 0, not for all
@@ -136,7 +138,7 @@ class Action(NamedTuple):
     @property
     def is_side_effect(self) -> bool:
         """Whether a tool does it beside what it was asked for."""
-        return self.verb in (Verb.END_STANDBY, Verb.REPLACE_LOCATION)
+        return self.verb in (Verb.END_STANDBY, Verb.REPLACE_LOCATION, Verb.DROP_CONFLICTS)
 
     @property
     def resumes(self) -> bool:

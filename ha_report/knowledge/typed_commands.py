@@ -62,8 +62,8 @@ class Meaning(NamedTuple):
     @property
     def all_actions(self) -> tuple[Action, ...]:
         """The actions and side effects, in an order in which they give the tool's result."""
-        before = (each for each in self.side_effects if each.verb is Verb.REPLACE_LOCATION)
-        after = (each for each in self.side_effects if each.verb is not Verb.REPLACE_LOCATION)
+        before = (each for each in self.side_effects if each.verb is not Verb.END_STANDBY)
+        after = (each for each in self.side_effects if each.verb is Verb.END_STANDBY)
         return (*before, *self.actions, *after)
 
 

@@ -45,3 +45,10 @@ def test_crm_failcount_clears_the_node_on_which_it_is_typed(tmp_path, prompt, va
     key = SettingKey(Kind.FAILURE, "web", "alpha", "start")
     text = f"{before}{prompt} crm_failcount -D -r web\n"
     assert value_after(tmp_path, key, text.replace("[root@alpha ~]#", "#") if prompt == "#" else text) is value
+
+
+@pytest.mark.parametrize(("option", "value"), [("", True), ("-F", None)])
+def test_a_forced_maintenance_may_delete_what_conflicts_with_it(tmp_path, option, value):
+    commands = typed("crm resource unmanage web"), typed(f"crm {option} configure property maintenance-mode=true")
+    assert value_after(tmp_path, SettingKey(Kind.UNMANAGED, "web"), look(0), *commands) is value
+    assert value_after(tmp_path, SettingKey(Kind.MAINTENANCE), look(0), *commands) is True

@@ -50,14 +50,8 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
     match action.verb:
         case Verb.SET_NODE_ATTRIBUTE | Verb.SET_TRANSIENT_ATTRIBUTE | Verb.DELETE_TRANSIENT_ATTRIBUTE:
             return list(_node_requests(action))
-        case Verb.END_STANDBY if action.node:
-            holder = Holder(action.node, UNTIL_REBOOT if action.value == "reboot" else Kind.STANDBY.value)
-            # It stays a suspect: if the standby outlasts this, crmsh is older, or the attribute manager has restored it.
-            request = _request(SettingKey(Kind.STANDBY, node=action.node), holder, value=False)
-            return [request._replace(is_for_known_holder=True)]
-        case Verb.REPLACE_LOCATION:
-            keys = (SettingKey(kind, action.resource, action.node, None) for kind in CONSTRAINT_KINDS)
-            return [_request(key, value=False) for key in keys]
+        case _ if action.is_side_effect:
+            return list(_side_effect_requests(action, lineage))
         case Verb.SET_PROPERTY:
             return list(_property_requests(action))
         case Verb.SET_META | Verb.SET_META_OF_MEMBERS if action.resource:
@@ -73,6 +67,24 @@ def records_of_action(action: Action, lineage: Lineage) -> list[SettingRecord]:
             kinds = (*NODE_MODES.values(), *of_resources, *CONSTRAINT_KINDS)
             return [_request(SettingKey(kind, None, None, None), value=None) for kind in kinds]
     return list(_constraint_requests(action))
+
+
+def _side_effect_requests(action: Action, lineage: Lineage) -> Iterator[SettingRecord]:
+    match action.verb:
+        case Verb.END_STANDBY if action.node:
+            holder = Holder(action.node, UNTIL_REBOOT if action.value == "reboot" else Kind.STANDBY.value)
+            # It stays a suspect: if the standby outlasts this, crmsh is older, or the attribute manager has restored it.
+            request = _request(SettingKey(Kind.STANDBY, node=action.node), holder, value=False)
+            yield request._replace(is_for_known_holder=True)
+        case Verb.REPLACE_LOCATION:
+            for kind in CONSTRAINT_KINDS:
+                yield _request(SettingKey(kind, action.resource, action.node, None), value=False)
+        case Verb.DROP_CONFLICTS:
+            names: list[str | None] = [*lineage.primitives(action.resource)] if action.resource else [None]
+            yield from (_request(SettingKey(Kind.UNMANAGED, name), value=None) for name in names)
+            if action.name == "maintenance-mode":
+                of_nodes = _request(SettingKey(Kind.MAINTENANCE, node=None), value=None)
+                yield of_nodes._replace(spared=frozenset([CLUSTER_MAINTENANCE]))
 
 
 def _ended_with_cluster(node: str) -> Iterator[SettingRecord]:

@@ -36,6 +36,7 @@ _LONG_OPTIONS = "file= cib= display= force no wait history= debug regression-tes
 _FORCE = "--force"
 # A duration of ISO 8601.  Pacemaker does not insist on the "T".
 _LIFETIME = lazy_compile(r"P(?=T?\d)(?:\d+[YMWDHS])*(?:T(?:\d+[HMS])+)?")
+_MAINTENANCE_SWITCHES = ("maintenance-mode", "maintenance", "is-managed")
 _ON_OR_OFF = ("on", "off")
 _OTHER_LIFETIME = {"forever": "reboot", "reboot": "forever"}
 
@@ -76,6 +77,14 @@ def actions_of(arguments: Sequence[str]) -> Actions | None:
     """Return what crmsh does with `arguments`, which are `spelt_out`; None if this reader does not know the command."""
     if any(word.startswith("--") and word not in (_FORCE, "--all") for word in arguments):
         return None
+    actions = _asked_actions(arguments)
+    if actions and _FORCE in arguments:  # it answers yes for the user
+        switches = dict.fromkeys((each.resource, each.name) for each in actions if each.name in _MAINTENANCE_SWITCHES)
+        actions += (Action(Verb.DROP_CONFLICTS, resource, name=name) for resource, name in switches)
+    return actions
+
+
+def _asked_actions(arguments: Sequence[str]) -> Actions | None:
     match [word for word in arguments if not word.startswith("--")]:
         case ["node", command, *rest]:
             return _node_actions(command, rest)

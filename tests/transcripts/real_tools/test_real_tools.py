@@ -29,6 +29,7 @@ KNOWN_TRAPS = (
     "crm -F resource move web P01APP2",
     "crm resource move web P01APP2",
     "crm resource ban web PT1H",
+    "crm -F configure property maintenance-mode=true",
     "crm node online elm",
     "crm node standby elm",
     "crm node standby elm reboot",
@@ -114,6 +115,10 @@ def difference(words, result):
     actions, expected = actions_in(words), settings_in(CIB)
     if any(action.verb is Verb.UNKNOWN for action in actions):
         return None if MAY_BE_UNKNOWN.search(" ".join(words)) else "it is not understood"
+    if any(action.verb is Verb.DROP_CONFLICTS for action in actions):  # we do not know which of these are left
+        for key in expected.keys() - settings_in(result.cib).keys():
+            if key[-1] in ("is-managed", "maintenance"):
+                del expected[key]
     for action in actions:
         apply(expected, action)
     ours, real = set(expected.items()), set(settings_in(result.cib).items())

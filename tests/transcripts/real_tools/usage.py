@@ -51,8 +51,8 @@ _VALUES = {
     r"<operation action>": ("monitor",),
     r"<operation options>": ("interval=7s",),
     r"<param>": ("fake",),
-    r"<(?:property|option)>": ("maintenance-mode",),
     r"(?:meta|defaults) .*<(?:attr|name|option)>": ("is-managed", "maintenance"),
+    r"<(?:property|option)>": ("maintenance-mode",),
     r"<(?:attr|name)>": ("standby", "maintenance"),
     r"<value>": ("true", "false"),
 }
