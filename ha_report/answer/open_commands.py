@@ -33,4 +33,6 @@ def open_command_lines(data: ClusterData) -> Iterator[StateLine]:
 def released_lines(data: ClusterData) -> Iterator[StateLine]:
     """Yield the line on the stopped resources that the cluster may have started after the paste's last commands."""
     if names := end_record(data).released:
-        yield StateLine("doubtful", Phrase("Stopped at the last status"), list_text(names))
+        yield StateLine(
+            "doubtful", Phrase("Stopped at the last status"), list_text(names), end_record(data).open_command_facts
+        )

@@ -46,18 +46,9 @@ def clears_other_operation(data: ClusterData, action: Action, ban: Fact) -> bool
 
 def node_put_in_standby(data: ClusterData, fact: Fact) -> str | None:
     """Return the node that the command in `fact` puts in standby."""
-    return _node_of_standby(data, fact, is_on=True)
-
-
-def node_taken_out_of_standby(data: ClusterData, fact: Fact) -> str | None:
-    """Return the node whose standby the command in `fact` ends."""
-    return _node_of_standby(data, fact, is_on=False)
-
-
-def _node_of_standby(data: ClusterData, fact: Fact, *, is_on: bool) -> str | None:
     for action in actions_of(data, fact):
         is_standby = action.verb in _NODE_VERBS and action.name == "standby"
-        if is_standby and ((action.value or "").lower() in TRUE) == is_on:
+        if is_standby and (action.value or "").lower() in TRUE:
             return action.node or fact.node
     return None
 

@@ -31,7 +31,7 @@ from ha_report.incidents.node_records import node_record, node_records
 from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.knowledge.recipes import recipe_for
 from ha_report.plan.before_starts import before_first_start, repairs_of_copy
-from ha_report.plan.holds import ban_removal, sparing_hold
+from ha_report.plan.held_replicas import ban_removal, sparing_hold
 from ha_report.results.finding import Finding
 from ha_report.results.step import LOCK_NOTICE, Purpose, Rejoin, Step, StepKind, Steps, commands_in, without_void
 

@@ -7,6 +7,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
 from ha_report.incidents.holds.all_holds import hold_of, holds_of, lasting_holds
+from ha_report.incidents.holds.changes_behind import change_that_ended
 from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.service_records import service_records
 from ha_report.knowledge.actions import Verb
@@ -124,7 +125,7 @@ def test_a_hold_that_is_over_has_both_its_commands(tmp_path):
     log = sudo(600, "pcs node standby node02"), sudo(900, "pcs node unstandby node02", user="olu")
     with data_of(files(tmp_path, *log)) as data:
         [hold] = [hold_of(data, fact) for fact in facts_of(data, FactKind.STANDBY)]
-        assert hold.ended_by.time_us - hold.set_by.time_us == 300_000_000
+        assert change_that_ended(data, hold.fact).time_us - hold.set_by.time_us == 300_000_000
 
 
 def test_the_lines_by_node_name_the_ban_that_the_plan_lifts(tmp_path):

@@ -11,7 +11,7 @@ from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.history.settings.lineage import lineage_of
 from ha_report.history.settings.model import Kind, SettingKey
-from ha_report.incidents.holds.changes_behind import change_that_began, change_that_ended, is_line_of_command
+from ha_report.incidents.holds.changes_behind import change_that_began, is_line_of_command
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.node_records import node_record
 from ha_report.incidents.present_state import present_state
@@ -28,7 +28,7 @@ def hold_of(data: ClusterData, fact: Fact) -> Hold:
         return Hold(kind, fact, set_by=fact_with_id(data, fact.follows))
     change = change_that_began(data, fact)
     user = change_of(data, change).user if change else None
-    return Hold(kind, fact, change, change_that_ended(data, fact), user, _may_be_lifted(data, fact))
+    return Hold(kind, fact, change, user, _may_be_lifted(data, fact))
 
 
 def _may_be_lifted(data: ClusterData, fact: Fact) -> bool:

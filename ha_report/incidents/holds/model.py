@@ -27,7 +27,6 @@ class Hold(NamedTuple):
     kind: HoldKind
     fact: Fact  # has its beginning, its end and its lines
     set_by: Fact | None = None  # the failure, the change of the configuration or the command
-    ended_by: Fact | None = None  # the change or the command
     user: str | None = None  # who set it
     may_be_lifted: bool = False  # only sudo's line tells of this ban, and a root shell would have lifted it unlogged
     finding: Finding | None = None  # on that failure or absence; see `with_findings`
