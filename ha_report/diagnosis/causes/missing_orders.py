@@ -4,12 +4,12 @@ The proof has two halves: a message says that a daemon is not up, and a resource
 within the same transition.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import agent_of, resource_of
-from ha_report.cluster.event_lookups import TimeIndex
+from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.service_names import matches_program_name, service_names
 from ha_report.cluster.time_tolerances import ONE_TRANSITION
 from ha_report.common.phrases import format_time
@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice import add_order
 from ha_report.diagnosis.cause import Cause, CauseKind, ProgramMessage
 from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.history.run_intervals import RunInterval, all_run_intervals, run_intervals_of
+from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.results.claim import Basis
 from ha_report.results.step import Step
@@ -46,29 +46,34 @@ _MAX_LENGTH = 600  # characters of a message that are searched
 
 def missing_order_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     """Return the cause of a failed start whose messages miss a resource that started just afterwards."""
-    later = list(_later_starts(data, trouble))
-    lines = messages_of(data, trouble) if later else ()
-    for line in lines:
-        words = _words_of_missing(line.words[:_MAX_LENGTH])
-        for run in later:
-            if _is_named(data, trouble, run.resource, words):
+    failed_us = trouble.time_us
+    if trouble.operation != "start" or failed_us is None:
+        return None
+    for line in messages_of(data, trouble):
+        if not (words := _words_of_missing(line.words[:_MAX_LENGTH])):
+            continue
+        for run in _starts(data).overlapping(failed_us + 1, failed_us + ONE_TRANSITION):
+            is_missed = run.node == trouble.node and _is_named(data, trouble, run.resource, words)
+            if is_missed and not (
+                _ran_before(data, run, failed_us) or _is_ordered(data, trouble.resource, run.resource)
+            ):
                 return _cause(data, trouble, run, line)
     return None
 
 
-def _later_starts(data: ClusterData, trouble: Trouble) -> Iterator[RunInterval]:
-    """Yield what began to run on the node soon after a failed start, did not run then, and is in no order with it."""
-    failed_us, name = trouble.time_us, trouble.resource
-    if trouble.operation != "start" or failed_us is None:
-        return
-    for run in _starts(data).overlapping(failed_us, failed_us + ONE_TRANSITION):
-        if run.node != trouble.node or run.resource == name or run.begin_us <= failed_us:
-            continue
-        others = (each for each in run_intervals_of(data, run.resource) if each.node == run.node)
-        was_running = any(each.begin_us <= failed_us < (each.end_us or failed_us + 1) for each in others)
-        is_ordered = is_linked(data, "order", name, run.resource) or is_linked(data, "order", run.resource, name)
-        if not (was_running or is_ordered):
-            yield run
+def _ran_before(data: ClusterData, start: RunInterval, failed_us: int) -> bool:
+    """Say whether the resource of a later `start` was already running on that node at a failure."""
+    runs = _runs(data).overlapping(failed_us, failed_us)
+    return any((run.resource, run.node) == (start.resource, start.node) for run in runs)
+
+
+def _is_ordered(data: ClusterData, one: str, other: str) -> bool:
+    return is_linked(data, "order", one, other) or is_linked(data, "order", other, one)
+
+
+@per_cluster
+def _runs(data: ClusterData) -> TimeIndex[RunInterval]:
+    return TimeIndex(all_run_intervals(data), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
 
 
 @per_cluster
