@@ -13,6 +13,7 @@ from ha_report.cluster.model.core import COMPLETE, FailedOperation, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import utc
 from ha_report.fleet.bundle_sources import BundleDigest
+from ha_report.fleet.cause_names import fault_in_words
 from ha_report.fleet.hashes import short_hash
 from ha_report.fleet.index_layout import folder_name
 from ha_report.fleet.tables import (
@@ -178,6 +179,7 @@ def _finding_row(data: ClusterData, finding: Finding, rank: int, cluster: str, b
         node=finding.node,
         time=finding.time,
         references=finding.references,
+        fault=fault_in_words(finding),
     )
 
 

@@ -1,11 +1,16 @@
-"""Names the causes of a fleet: each symptom or rule as a whole phrase that is true for all clusters."""
+"""Names the causes of a fleet: each fault, symptom or rule as a whole phrase that is true for all clusters."""
 
 import re
 from pathlib import Path
 
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase
+from ha_report.diagnosis.cause import OFFERED_BY_RULES, CauseKind
+from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
 from ha_report.knowledge.toml_files import parse_toml, rule_texts
+from ha_report.results.claim import Basis
+from ha_report.results.finding import Finding
 
 WRITTEN_NAMES = Path(__file__).with_suffix(".toml")
 # The message at the end of a title.  Its default, such as "see its log", is true of some cases only.
@@ -14,6 +19,7 @@ _WITH_DEFAULT = lazy_compile(r"\{(\w+)\|((?:[^{}]|\{\w+\})*)\}")
 # What a title says of one case: where it happened, and the details at its end or in brackets.
 _DETAILS = lazy_compile(r" on \{node\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$")
 _PLACEHOLDER = lazy_compile(r"(?:(?P<before>[\w']+) )?(?<![^\s(])\{(?P<name>\w+)\}(?![^\s:,)])")
+_NAMED_SUBJECT = lazy_compile(r"^the ([a-z]+(?: [a-z]+)?) \{\w+\}(?= )")  # "the directory {path}"
 _LEFT_OVER = lazy_compile(r"\{(\w+)\}")
 # After one of these, a placeholder is only the name of the thing.
 _NOUNS = frozenset(
@@ -27,6 +33,7 @@ _TERMS = {
     "domain": "a virtual machine",
     "fstype": "a file system",
     "ip": "an address",
+    "mount": "a file system",
     "nic": "an interface",
     "peer": "another node",
     "vg": "a volume group",
@@ -39,6 +46,38 @@ def cause_in_words(rule: str, symptom: str | None = None) -> str:
     if symptom and (name := _symptom_names().get(symptom)):
         return name
     return str(rule_texts()[rule]["summary"]) if rule in rule_texts() else rule
+
+
+def fault_in_words(finding: Finding) -> str | None:
+    """Return the name of the fault that the chain of an incident tells for `finding`; None if its symptom or rule has it.
+
+    A rule often knows only how an operation ended, such as with "not installed" or a timeout.  The fault is then the
+    class of the error that the program reported, or else what was found wrong on the node.
+    """
+    chosen = next((cause for cause in finding.claim.reasoning.tested if cause.is_chosen), None)
+    if finding.symptom or chosen is None or CauseKind(chosen.kind) in OFFERED_BY_RULES:
+        return None
+    if finding.basis is Basis.QUOTED:
+        symptom = error_class_symptom(chosen.clause)
+        return _symptom_names()[symptom.id] if symptom else None
+    if not (finding.basis.names_cause and isinstance(chosen.clause, Phrase)):
+        return None
+    return whole_phrase(_NAMED_SUBJECT.sub(_any_such_thing, _template_of(chosen.clause)))
+
+
+def _template_of(clause: Phrase) -> str:
+    """Return the template of `clause`, with those of the phrases within it.  It has no value of the case."""
+    if clause.template is None:
+        return clause.gap.join(_template_of(part) for part in clause.parts if isinstance(part, Phrase))
+    template = clause.template
+    for name, word in clause.words.items():
+        if isinstance(word, Phrase) and word.template:
+            template = template.replace(f"{{{name}}}", _template_of(word))
+    return template
+
+
+def _any_such_thing(match: re.Match[str]) -> str:
+    return f"an {match[1]}" if match[1][0] in "aeio" else f"a {match[1]}"
 
 
 @cached_by_site()

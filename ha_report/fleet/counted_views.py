@@ -33,7 +33,8 @@ def create_counted_errors(connection: Any, condition: str) -> None:
         connection.executemany("INSERT INTO cause_names VALUES (?, ?, ?)", names)
     rows = _ONCE_EACH.format(key="conclusion", table="findings", condition=f"severity = 'error' AND {condition}")
     connection.execute(
-        f"CREATE VIEW counted_errors AS SELECT errors.* REPLACE (names.cause AS cause) FROM ({rows}) AS errors"  # noqa: S608 - of constants
+        "CREATE VIEW counted_errors AS SELECT errors.* REPLACE (coalesce(errors.fault, names.cause) AS cause)"  # noqa: S608 - of constants
+        f" FROM ({rows}) AS errors"
         " JOIN cause_names AS names ON names.rule = errors.rule AND names.symptom IS NOT DISTINCT FROM errors.symptom"
     )
 

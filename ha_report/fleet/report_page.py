@@ -47,6 +47,15 @@ SELECT cause, list(cluster ORDER BY cluster) AS cluster_names, list(source ORDER
 FROM (SELECT cause, cluster, arg_min(source, (time, cluster, title)) AS source FROM counted_errors GROUP BY ALL)
 GROUP BY cause
 """
+# All bundles that have each cause, also those that only repeat what an earlier one has.
+BUNDLES_OF_CAUSES_SQL = """
+SELECT cause, list({'cluster': cluster, 'source': source} ORDER BY cluster, last_time, source) AS bundles
+FROM (SELECT DISTINCT errors.cause, errors.cluster, bundles.source, bundles.last_time
+      FROM counted_errors AS errors
+      JOIN findings ON findings.conclusion = errors.conclusion
+      JOIN bundles ON bundles.bundle = findings.bundle)
+GROUP BY cause
+"""
 LONGEST_NODES = 24  # characters of a list of nodes that needs no shortening
 LONGEST_NAME = 48  # likewise for a configured cluster name
 
@@ -107,11 +116,12 @@ def page_of(index: Path, filters: Filters) -> FleetPage:
 
         bundles = {name: (verdict, source) for name, source, verdict in run_query(connection, WORST_BUNDLES_SQL).rows}
         places = {row["cause"]: row for row in rows_as_dicts(run_query(connection, CLUSTERS_OF_CAUSES_SQL))}
+        having = dict(run_query(connection, BUNDLES_OF_CAUSES_SQL).rows)
         [totals] = rows_as_dicts(run_query(connection, TOTALS_SQL))
         return FleetPage(
             totals=totals,
             trend=rows("trend"),
-            causes=[row | places[row["cause"]] for row in rows("top-causes")],
+            causes=[row | places[row["cause"]] | {"bundles": having[row["cause"]]} for row in rows("top-causes")],
             agents=rows("by-agent"),
             versions=[{**row, "issues": known_bugs(row["package"], row["version"])} for row in rows("by-version")],
             updates=rows("after-update"),
@@ -146,6 +156,9 @@ def render(page: FleetPage, version: str) -> str:
         most=MAX_ROWS,
         most_clusters=MAX_CLUSTERS,
         short=short_names(names),
+        short_sources=short_sources(
+            [*page.reports, *(each["source"] for row in page.causes for each in row["bundles"])]
+        ),
         anchors={name: f"cluster-{number}" for number, name in enumerate(names[:MAX_CLUSTERS], 1)},
         version=version,
     )
@@ -184,7 +197,20 @@ def as_json(page: FleetPage, version: str) -> str:
 
 def short_names(labels: Iterable[str]) -> dict[str, str]:
     """Return the shortest unambiguous form of each cluster label."""
-    forms = {label: list(dict.fromkeys(_label_abbreviations(label))) for label in labels}
+    return _first_own_forms({label: list(dict.fromkeys(_label_abbreviations(label))) for label in labels})
+
+
+def short_sources(sources: Iterable[str]) -> dict[str, str]:
+    """Return the shortest end of each path or URL that no other one has."""
+    names = {source: source.rstrip("/").split("/") for source in sources}
+    ends = {
+        source: ["/".join(parts[start:]) for start in reversed(range(len(parts)))] for source, parts in names.items()
+    }
+    return _first_own_forms(ends)
+
+
+def _first_own_forms(forms: Mapping[str, list[str]]) -> dict[str, str]:
+    """Return for each label the first of its forms that no other label has, or else the label itself."""
     counts = Counter(form for candidates in forms.values() for form in candidates)
     return {
         label: next((form for form in candidates if counts[form] == 1), label) for label, candidates in forms.items()

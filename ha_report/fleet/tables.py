@@ -75,6 +75,7 @@ class FindingRow(NamedTuple):
     node: Annotated[Text, "that the finding is about"]
     time: Annotated[datetime | None, "when it happened"]
     references: Annotated[tuple[str, ...], "issues, documentation"]
+    fault: Annotated[Text, "what is wrong, in words that fit any cluster; null if `symptom` or `rule` says that"] = None
 
 
 class EventCountRow(NamedTuple):

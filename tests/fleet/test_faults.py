@@ -1,0 +1,67 @@
+"""A cause is named by its fault, not by how the operation ended, and leads to each bundle that has it."""
+
+import json
+from datetime import date
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from ha_report.common.translation import Phrase
+from ha_report.fleet.cause_names import fault_in_words
+from ha_report.fleet.report_page import short_sources
+from ha_report.results.claim import Basis, Claim, Reasoning
+from ha_report.results.claim import Tested as Considered
+from ha_report.results.finding import Finding
+from tests.fleet.indexing import ask, index
+from tests.fleet.small_bundles import bundle_in, result, small_bundle
+
+pytestmark = pytest.mark.bulk
+MISSING_FOLDER = Phrase("the directory {path} is missing", path="/run/shop")
+FULL = Phrase("the file system {mount} is full", mount="/srv")
+
+
+@pytest.mark.parametrize(
+    ("kind", "basis", "clause", "name"),
+    [
+        ("probe", Basis.CONFIRMED, MISSING_FOLDER, "a directory is missing"),
+        ("probe", Basis.CONFIRMED, Phrase("{title}, because {why}", title=FULL, why=MISSING_FOLDER),
+         "a file system is full, because the directory is missing"),
+        ("earlier", Basis.QUOTED, "journal /srv/j: No space left on device", "a resource ran out of disk space"),
+        ("message", Basis.QUOTED, "giving up on job 7", None),
+        ("job", Basis.NONE, Phrase("a job ran before each failure"), None),
+        ("rule", Basis.STATED, MISSING_FOLDER, None),
+    ],
+)  # fmt: skip
+def test_a_fault_is_named_without_the_values_of_its_case(kind, basis, clause, name):
+    rejected = Considered("probe", "possible", FULL, is_chosen=False)
+    reasoning = Reasoning(basis=basis, tested=(rejected, Considered(kind, "certain", clause, is_chosen=True)))
+    assert fault_in_words(Finding(rule="agent-missing", claim=Claim(reasoning=reasoning))) == name
+
+
+def test_a_stop_that_hangs_on_a_full_disk_is_counted_as_a_full_disk(tmp_path):
+    lines = (
+        result(time="02:00:00", result="ok", rc=0),
+        "2026-10-05T02:01:33+00:00 web1 r_db[7]: journal /srv/journal: No space left on device, will retry\n",
+        result(operation="monitor", call=7).replace("monitor_0", "monitor_5000"),
+        result(time="02:01:55", operation="stop", result="Timed Out", call=8),
+    )
+    index(tmp_path / "index", small_bundle(tmp_path / "shop", *lines))
+    assert [row["cause"] for row in ask(tmp_path / "index", "top-causes")] == ["a resource ran out of disk space"]
+
+
+def test_sources_are_shortened_only_as_far_as_they_can_be_told_apart():
+    sources = {"/a/x/in/b.tgz": "x/in/b.tgz", "/a/y/in/b.tgz": "y/in/b.tgz", "s3://cases/other/": "other"}
+    assert short_sources(sources) == sources
+
+
+def test_a_cause_leads_to_all_its_bundles(tmp_path):
+    bundles = [bundle_in(tmp_path, f"day{day}/bundle", day=date(2026, 10, day)) for day in (5, 6, 7)]
+    index(tmp_path / "index", *bundles)
+    done = CliRunner().invoke(main, ["fleet", "report", str(tmp_path / "index"), "-o", str(tmp_path / "page")])
+    assert done.exit_code == 0, done.output
+    [cause] = json.loads((tmp_path / "page/fleet.json").read_text())["causes"]
+    assert cause["bundles"] == [{"cluster": "shop", "source": str(bundle)} for bundle in bundles]
+    page = (tmp_path / "page/index.html").read_text()
+    for way in ("the report on day5/bundle<", f"ha-report analyze {bundles[1]}<", "the report on day7/bundle<"):
+        assert way in page
