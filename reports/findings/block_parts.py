@@ -249,6 +249,24 @@ def quote_of(headline: Headline, report: Summary) -> Quote | None:
     return Quote(words, None, line, marked if finding and finding.basis.names_cause else (), is_told)
 
 
+def with_cited_line(explanation: Explanation, headline: Headline, report: Summary) -> Explanation:
+    """Return `explanation` with a line of the proof of its cause, even if that only repeats the headline."""
+    finding, shown = headline.finding, explanation.quote
+    if finding is None or not finding.basis.names_cause or headline.is_healthy:
+        return explanation
+    said = [*group.parts for group in explanation.first if group.aspect is Aspect.SAID]
+    if (shown and shown.line and not shown.is_told) or any(part.proof for part in said):
+        return explanation
+    quote = quote_of(headline, report)
+    if quote and quote.part and quote.line:
+        return explanation._replace(quote=quote._replace(is_told=False))
+    proof = report.proof(headline.evidence)
+    if not proof.first:
+        return explanation
+    line = (proof.deciding or proof.first)[0]
+    return explanation._replace(quote=Quote(line.text.strip(), None, line, (), is_told=False))
+
+
 def full_headline(finding: Finding) -> str:
     """Return what failed and why, for a finding that has no block to say what it is about."""
     return finding.wording.gist.with_failure or finding.headline

@@ -15,7 +15,7 @@ from ha_report.results.finding_wording import DatedChange
 from ha_report.results.step import Purpose, Step
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, state_above_blocks
-from reports.findings.block_parts import explanation_of, shown_messages, without_changes
+from reports.findings.block_parts import explanation_of, shown_messages, with_cited_line, without_changes
 from reports.findings.further_troubles import worth_listing
 from reports.findings.labelled_parts import row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
@@ -56,7 +56,8 @@ def lines_for_ticket(report: Report, terminal: Terminal) -> list[str]:
     """Return the answer with all its commands and no hint on options; its times must be local."""
     answer = report.answer._replace(state_lines=state_above_blocks(report.answer))
     head = _head_lines(replace(report, answer=answer), terminal)
-    return [*head, *_body_lines(report, terminal, numbered(_plan_below_blocks(report))), *_note_lines(report, terminal)]
+    body = _body_lines(report, terminal, numbered(_plan_below_blocks(report)), must_cite=True)
+    return [*head, *body, *_note_lines(report, terminal)]
 
 
 def diagnosis_lines(report: Report, terminal: Terminal) -> list[str]:
@@ -97,15 +98,25 @@ def _head_lines(report: Report, terminal: Terminal) -> list[str]:
 
 
 def _body_lines(
-    report: Report, terminal: Terminal, plan: Sequence[RemedyStep], layout: StepLayout = step_items
+    report: Report,
+    terminal: Terminal,
+    plan: Sequence[RemedyStep],
+    layout: StepLayout = step_items,
+    *,
+    must_cite: bool = False,
 ) -> Iterator[str]:
-    """Yield the blocks, the events and the steps.  Each of several blocks has the steps that restore its services."""
+    """Yield the blocks, the events and the steps.  Each of several blocks has the steps that restore its services.
+
+    With `must_cite`, each cause has a line of its proof, for readers who cannot ask for more.
+    """
     answer, terminal = report.answer, terminal._replace(folder=_folder_of_bundle(report))
     steps = divided_plan(answer.blocks, plan)
     changes: list[DatedChange] = []
     for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
         explanation, own_changes = without_changes(explanation_of(block, report, MOST_CLUES))
         changes += own_changes
+        if must_cite:
+            explanation = with_cited_line(explanation, block.headline, report)
         if not answer.maintenance:
             yield from block_lines(block, explanation, report, terminal)
         yield from plan_lines(without_repeated_sentences(own_steps), terminal, layout, spaced=False)
