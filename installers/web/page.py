@@ -17,7 +17,7 @@ from reports.text.language import LANGUAGES, language_of
 HERE = Path(__file__).parent
 PYTHON = "3.15"  # Pyodide's
 LIMIT_GB = 1  # of the input, and of what an archive unpacks to: all files are held in memory
-SCRIPTS = ("words.js", "runner.js", "input.js", "frame.js", "page.js")
+SCRIPTS = ("words.js", "runner.js", "input.js", "frame.js", "paper.js", "page.js")
 SAMPLE = "outage"
 # MarkupSafe and PyYAML work without their compiled parts; pandas does not.
 NATIVE_CODE = ("numpy*", "pandas*", "**/*.so", "**/*.c")

@@ -33,7 +33,19 @@ def paper_text(browser, *options):
     if browser.name != "firefox":  # an emulated screen would be printed as one
         browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"media": ""})
     pdf = base64.b64decode(browser.print_page(paper))
-    return subprocess.run(["pdftotext", *options, "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
+    return read_pdf(pdf, "pdftotext", *options, "-", "-")
+
+
+def pdf_of(chromium, **options):
+    """Print on A4 with the `options` of Chromium's Page.printToPDF."""
+    chromium.execute_cdp_cmd("Emulation.setEmulatedMedia", {"media": ""})
+    printed = chromium.execute_cdp_cmd("Page.printToPDF", {"paperWidth": 8.27, "paperHeight": 11.69, **options})
+    return base64.b64decode(printed["data"])
+
+
+def read_pdf(pdf, *command):
+    """Return what a program of Poppler prints for a PDF on its standard input."""
+    return subprocess.run(command, input=pdf, capture_output=True, check=True).stdout.decode()
 
 
 def letters(text):

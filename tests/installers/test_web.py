@@ -11,7 +11,8 @@ import pytest
 
 from ha_report import demo
 from tests.browser import axe, driver
-from tests.browser.pages import found, go_to, media, resized, screen
+from tests.browser.pages import found, go_to, media, resized, screen, texts
+from tests.browser.takeaways import letters, pdf_of, read_pdf
 from tests.installers.drop_page import DropPage
 from tests.installers.morning_demo import morning_of_checkout, without_version
 
@@ -162,11 +163,47 @@ def test_the_only_toolbar_saves_the_postmortem_of_the_incident_that_is_shown(pag
     page.drop(demo.path("morning"))
     assert "was fenced" not in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
     with page.in_frame():
-        assert not any(control.is_displayed() for control in found(page.browser, "header [data-copy]"))
+        assert not any(control.is_displayed() for control in found(page.browser, "header [data-copy], #exports"))
         found(page.browser, "#rail [href='#incident-1']")[0].click()
     assert "node01 was fenced" in page.saved("#save-postmortem", "morning-postmortem.md").read_text()
+    assert "node01 went silent" in page.saved("#save-markdown", "morning-report.md").read_text()
+    assert page.saved("#save-picture", "morning-timeline.png").read_bytes().startswith(b"\x89PNG")
     page["ticket"].click()
     page.until(lambda: page["ticket"].text == "Copied")
+
+
+def paper_of(page):
+    return letters(read_pdf(pdf_of(page.browser), "pdftotext", "-", "-"))
+
+
+def test_the_audit_is_printed_whole_and_stays_as_it_was(page):
+    page.click("sample")
+    page.click("audit")
+    with page.in_frame():
+        parts = texts(page.browser, "h1, h2, h3, footer")
+    page.browser.execute_script("frames[0].scrollTo(0, 200)")
+    paper = paper_of(page)
+    assert [part for part in parts if letters(part) not in paper] == []
+    assert letters("Zone of the logs") not in paper
+    assert page["save"].is_displayed()
+    assert page.browser.execute_script("return [frames[0].scrollY, document.querySelectorAll('main').length]") == [
+        200,
+        1,
+    ]
+
+
+def test_a_printout_is_of_the_chosen_incident_and_has_what_the_menu_says(page):
+    page.drop(demo.path("morning"))
+    with page.in_frame():
+        found(page.browser, "#rail [href='#incident-1']")[0].click()
+    assert "node01 went silent" in read_pdf(pdf_of(page.browser), "pdfinfo", "-")
+    for choice, has_postmortem in (("postmortem", True), ("answer", False)):
+        page["save"].click()
+        found(page.browser, f"#on-paper [value={choice}]")[0].click()
+        page["save"].click()
+        paper = paper_of(page)
+        assert letters("node01 went silent") in paper
+        assert (letters("For the team to complete") in paper) is has_postmortem
 
 
 def test_a_redacted_copy_has_all_files_and_no_secret(page, tmp_path):

@@ -18,7 +18,9 @@ haReport.showInFrame = (container, html, files) => {
   report.write(html);
   report.close();
   report.documentElement.classList.add("framed");
-  frame.title = report.title;
+  const takeTitle = () => (document.title = frame.title = report.title);
+  takeTitle();
+  new MutationObserver(takeTitle).observe(report.querySelector("title"), { childList: true });
 
   report.addEventListener("click", (event) => {
     const link = event.target.closest("a[href]");

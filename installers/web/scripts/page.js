@@ -66,9 +66,11 @@
     Object.keys(VIEWS).forEach((name) => element(name).setAttribute("aria-pressed", name === view));
     element("incident-choice").hidden = view !== "report" || element("incident").length === 1;
     element("save-page").disabled = !shown || isRunning;
-    for (const id of ["ticket", "save-postmortem", "save-json", "save-csv"]) {
+    for (const id of ["ticket", "save-postmortem", "save-markdown", "save-json", "save-csv", "save-picture"]) {
       element(id).disabled = !shown?.has("report.json");
     }
+    element("print").disabled = !shown;
+    element("on-paper").hidden = !shown?.has("report.json");
     element("save-copy").disabled = isRunning;
   }
 
@@ -145,7 +147,8 @@
       const report = haReport.showInFrame(element("frame"), result.html, shown);
       acceptDrops(report);
       report.addEventListener("click", () => (element("save").parentElement.open = false));
-      document.title = report.title;
+      element("save-picture").hidden = !report.getElementById("timeline");
+      choosePaper();
       if (document.activeElement.tagName !== "SELECT") {
         report.defaultView.focus();
       }
@@ -188,6 +191,14 @@
 
   // The report knows which of its incidents is shown.
   const reportWindow = () => element("frame").firstElementChild.contentWindow;
+
+  function choosePaper() {
+    const { value } = element("on-paper").querySelector(":checked");
+    const choice = reportWindow().document.getElementById(`paper-${value}`);
+    if (choice) {
+      choice.checked = true;
+    }
+  }
 
   async function copyTicket() {
     const label = element("ticket").firstElementChild;
@@ -265,6 +276,10 @@
   });
   on("save-page", "click", savePage);
   on("save-postmortem", "click", () => save(new Blob([reportWindow().haReport.postmortem()]), "postmortem.md"));
+  on("save-markdown", "click", () => save(new Blob([reportWindow().haReport.exported("markdown")]), "report.md"));
+  on("save-picture", "click", async () => save(await reportWindow().haReport.picture(), "timeline.png"));
+  on("print", "click", () => print());
+  on("on-paper", "change", choosePaper);
   on("save-json", "click", () => save(shown.get("report.json"), "report.json"));
   on("save-csv", "click", () => save(shown.get("events.csv"), "events.csv"));
   on("ticket", "click", copyTicket);
