@@ -71,10 +71,10 @@ def tick_label(time: datetime, step_s: float, *, dated: bool) -> str:
     """Return "02:01:35", "02:01", "11-23 02:00" or "2026-11-23", depending on the step between ticks."""
     if step_s >= _DAY:
         return f"{time:%Y-%m-%d}"
-    clock = f"{time:%H:%M}" if step_s >= _MINUTE else f"{time:%H:%M:%S}"
-    if step_s < 1:
-        clock += f".{time.microsecond // 1000:03d}"
-    return f"{time:%m-%d} {clock}" if dated else clock
+    if step_s >= _MINUTE:
+        return f"{time:%m-%d %H:%M}" if dated else f"{time:%H:%M}"
+    # With seconds, there is no room for a date.
+    return f"{time:%H:%M:%S}.{time.microsecond // 1000:03d}" if step_s < 1 else f"{time:%H:%M:%S}"
 
 
 class Box(NamedTuple):

@@ -119,6 +119,12 @@
       drawers.push(drawer);
       drawer(state);
     },
+    // Tells the reader that the page lacks the incident or line `name` of the address; null takes that back.
+    noteMissing(part, name) {
+      const notice = document.getElementById(`no-such-${part}`);
+      notice.hidden = !name;
+      notice.textContent = name ? haReport.filled(notice.dataset.text, { name: haReport.visible(name) }) : "";
+    },
     ofView: (view) => urlOf({ ...state, view, at: null }).replace(/^(?!#).*/, `#${view}`),
     ofLine: (place) => `#line=${encoded(place)}`,
     partsOfTarget,

@@ -74,6 +74,13 @@ Promise.all([haReport.logView, haReport.fileView]).then(([view, files]) => {
     if ("line" in parts && !files?.has(...address.pathAndLine(parts.line))) {
       files?.close();
     }
+    if ("line" in parts) {
+      const isMissing = parts.line && !openerOf(parts.line);
+      address.noteMissing("line", isMissing ? parts.line : null);
+      if (isMissing) {
+        scrollTo(0, 0);
+      }
+    }
     if (row !== undefined) {
       view.show(row);
     } else if (parts.line) {

@@ -97,7 +97,7 @@
   // Of a file with several logs, only those without times are here.
   const has = (path, line) => {
     const file = files.get(path);
-    return file !== undefined && (!line || !file.numbers || file.numbers.includes(line));
+    return file !== undefined && (!line || (file.numbers?.includes(line) ?? line <= file.lines.length));
   };
 
   const find = (test) =>

@@ -135,6 +135,9 @@
       unfolded.add(selected);
       context.describe(selected);
       address.note({ line: place });
+      if (list.offsetOf(list.at(item)) + list.at(item).offsetHeight > frame.clientHeight) {
+        list.reveal(item); // its description has taken room from the list
+      }
     }
   };
 
@@ -272,9 +275,9 @@
   const drawSearch = ({ q }) => {
     if (q !== undefined && (q ?? "") !== filters.query()) {
       filters.set(q ?? "");
-      if (q) {
-        open();
-      }
+    }
+    if (q) {
+      open();
     }
   };
 
@@ -294,7 +297,12 @@
       }
     });
     document.addEventListener("ha-report:incident", showIncident);
-    document.addEventListener("ha-report:panel", () => scrollTo(anchor));
+    document.addEventListener("ha-report:panel", () => {
+      scrollTo(anchor);
+      if (panel.isOpen()) {
+        address.note({ q: filters.query() || null }); // the search was kept while the logs were closed
+      }
+    });
     document.addEventListener("ha-report:zone", () => {
       refresh();
       if (selected !== null && logs.isLine(selected)) {

@@ -3,16 +3,23 @@
 
 (() => {
   const openMenus = () => document.querySelectorAll(".menu[open]");
+  const closeAndFocus = (menu) => {
+    menu.open = false;
+    menu.querySelector("summary").focus();
+  };
 
   document.addEventListener("click", ({ target }) => {
     for (const menu of openMenus()) {
-      menu.open = menu.contains(target) && !target.closest("button");
+      if (!menu.contains(target)) {
+        menu.open = false;
+      } else if (target.closest("button")) {
+        closeAndFocus(menu);
+      }
     }
   });
   document.addEventListener("keydown", ({ key }) => {
     for (const menu of key === "Escape" ? openMenus() : []) {
-      menu.open = false;
-      menu.querySelector("summary").focus();
+      closeAndFocus(menu);
     }
   });
 })();

@@ -43,7 +43,9 @@
       dock(false);
       origin?.focus({ preventScroll: true });
       setOrigin(null);
-      haReport.address.note({ line: null });
+      const { address } = haReport;
+      // Each of these would open the logs for whoever gets the address.
+      address.note({ line: null, q: null, ...(address.get("at") === "events" && { at: null }) });
     }
   };
 

@@ -68,6 +68,15 @@
     return there.slice(11 - before, 11 + clock);
   };
 
+  // An axis has room only for a short date, at the first label of each day; reports/timeline/layout.py does the same.
+  const shownTick = ({ element, text, at }, zone) => {
+    const clock = text.split(" ").at(-1).length;
+    const there = isoIn(zone, at).replace("T", " ");
+    const before = element.previousElementSibling;
+    const beginsDay = daysIn(zone).size > 1 && !(before && there.startsWith(dateIn(zone, instantOf(before))));
+    return there.slice(beginsDay && clock === "00:00".length ? 5 : 11, 11 + clock);
+  };
+
   // For the texts of the timeline. A time without a date is of the day before it in the text, or of the first day.
   const converted = (text, zone) => {
     let date = firstDay;
@@ -90,7 +99,7 @@
     };
     const rewrite = (texts, inZone) =>
       texts.forEach((it) => (it.element.textContent = zone === cluster ? it.text : inZone(it)));
-    rewrite(written.times, (time) => shownTime(time, zone));
+    rewrite(written.times, (time) => (time.element.matches(".tick") ? shownTick : shownTime)(time, zone));
     rewrite(written.names, () => zone.name);
     rewrite(written.titles, ({ text }) => converted(text, zone));
     Object.assign(page, { offset: zone.offset, zone: zone.name });

@@ -7,6 +7,7 @@
     return;
   }
   const EDGE = 1.2; // percent free on both sides, as in reports/timeline/layout.py
+  const DATE_WIDTH = 40; // pixels that a date adds to a label
   const SECOND = 1000;
   const DAY = 86400 * SECOND;
   const STEPS = [
@@ -85,7 +86,8 @@
   const drawAxis = (width) => {
     const [from, to] = timeline.view;
     const hasDates = day(from) !== day(whole);
-    const most = Math.max(2, Math.floor(width / (hasDates || to - from < 10 * SECOND ? 105 : 90)));
+    const labelWidth = to - from < 10 * SECOND ? 105 : 90;
+    const most = Math.max(2, Math.floor(width / (hasDates ? labelWidth + DATE_WIDTH : labelWidth)));
     const step = STEPS.find((it) => (to - from) / it < most) ?? STEPS.at(-1);
     const found = [];
     let before = "";

@@ -16,7 +16,9 @@
   };
 
   const showIncident = (key) => {
-    const incident = incidents.find(({ id }) => id === `incident-${key}`) ?? incidents[0];
+    const named = incidents.find(({ id }) => id === `incident-${key}`);
+    const incident = named ?? incidents[0];
+    address.noteMissing("incident", named ? null : key);
     if (incident !== chosen) {
       chosen = incident;
       incidents.forEach((it) => it.classList.toggle("chosen", it === incident));
@@ -25,6 +27,12 @@
       document.dispatchEvent(new CustomEvent("ha-report:incident", { detail: incident }));
     }
   };
+
+  // The title also heads each printed page.
+  const showTitle = () => {
+    document.title = document.getElementById(`title-of-${chosen.id}`).content.textContent;
+  };
+  ["ha-report:incident", "ha-report:zone"].forEach((name) => document.addEventListener(name, showTitle));
 
   // There is one switch between crm and pcs, beside the commands that are in view.
   const placeShells = () => {
