@@ -60,9 +60,12 @@ def fault_in_words(finding: Finding) -> str | None:
     if finding.basis is Basis.QUOTED:
         symptom = error_class_symptom(chosen.clause)
         return _symptom_names()[symptom.id] if symptom else None
-    if not (finding.basis.names_cause and isinstance(chosen.clause, Phrase)):
+    clause = chosen.clause
+    if isinstance(clause, Phrase) and CauseKind(chosen.kind) is CauseKind.EARLIER:
+        clause = clause.words.get("why", "")  # the fault of the monitor that failed before this stop
+    if not (finding.basis.names_cause and isinstance(clause, Phrase)):
         return None
-    return whole_phrase(_NAMED_SUBJECT.sub(_any_such_thing, _template_of(chosen.clause)))
+    return whole_phrase(_NAMED_SUBJECT.sub(_any_such_thing, _template_of(clause)))
 
 
 def _template_of(clause: Phrase) -> str:

@@ -13,7 +13,7 @@ from ha_report.fleet.report_page import short_sources
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.claim import Tested as Considered
 from ha_report.results.finding import Finding
-from tests.fleet.indexing import ask, index
+from tests.fleet.indexing import ask, index, sql
 from tests.fleet.small_bundles import bundle_in, result, small_bundle
 
 pytestmark = pytest.mark.bulk
@@ -28,6 +28,7 @@ FULL = Phrase("the file system {mount} is full", mount="/srv")
         ("probe", Basis.CONFIRMED, Phrase("{title}, because {why}", title=FULL, why=MISSING_FOLDER),
          "a file system is full, because the directory is missing"),
         ("earlier", Basis.QUOTED, "journal /srv/j: No space left on device", "a resource ran out of disk space"),
+        ("earlier", Basis.STATED, Phrase("it had just failed its monitor, as {why}", why=FULL), "a file system is full"),
         ("message", Basis.QUOTED, "giving up on job 7", None),
         ("job", Basis.NONE, Phrase("a job ran before each failure"), None),
         ("rule", Basis.STATED, MISSING_FOLDER, None),
@@ -42,12 +43,14 @@ def test_a_fault_is_named_without_the_values_of_its_case(kind, basis, clause, na
 def test_a_stop_that_hangs_on_a_full_disk_is_counted_as_a_full_disk(tmp_path):
     lines = (
         result(time="02:00:00", result="ok", rc=0),
-        "2026-10-05T02:01:33+00:00 web1 r_db[7]: journal /srv/journal: No space left on device, will retry\n",
+        "2026-10-05T02:01:33+00:00 web1 ledger(r_db)[7]: ERROR: journal /srv/journal: No space left on device, will retry\n",
         result(operation="monitor", call=7).replace("monitor_0", "monitor_5000"),
         result(time="02:01:55", operation="stop", result="Timed Out", call=8),
     )
     index(tmp_path / "index", small_bundle(tmp_path / "shop", *lines))
     assert [row["cause"] for row in ask(tmp_path / "index", "top-causes")] == ["a resource ran out of disk space"]
+    rows = sql(tmp_path / "index", "SELECT rule, symptom, fault FROM findings WHERE severity = 'error'")
+    assert rows == [("operation-timeout", None, "a resource ran out of disk space")]
 
 
 def test_sources_are_shortened_only_as_far_as_they_can_be_told_apart():

@@ -125,6 +125,14 @@
 
   // The selected line
 
+  // Its description takes room from the list.
+  const keepSelectedWhole = () => {
+    const element = table.querySelector(".target");
+    if (element && list.offsetOf(element) + element.offsetHeight > frame.clientHeight) {
+      list.reveal(list.indexOf(element));
+    }
+  };
+
   const select = (item) => {
     selected = anchor = rows[starts[item]];
     all(".target", table).forEach((element) => element.classList.remove("target"));
@@ -133,11 +141,8 @@
     if (logs.isLine(selected) && sizeOf(item) < LEAST_FOLDED) {
       const [place] = logs.placesOf(selected);
       unfolded.add(selected);
-      context.describe(selected);
+      context.describe(selected).then(keepSelectedWhole);
       address.note({ line: place });
-      if (list.offsetOf(list.at(item)) + list.at(item).offsetHeight > frame.clientHeight) {
-        list.reveal(item); // its description has taken room from the list
-      }
     }
   };
 

@@ -7,7 +7,7 @@
     return;
   }
   const EDGE = 1.2; // percent free on both sides, as in reports/timeline/layout.py
-  const DATE_WIDTH = 40; // pixels that a date adds to a label
+  const DATED_SECONDS_WIDTH = 145; // pixels for a label such as "11-23 02:01:35"
   const SECOND = 1000;
   const DAY = 86400 * SECOND;
   const STEPS = [
@@ -86,9 +86,12 @@
   const drawAxis = (width) => {
     const [from, to] = timeline.view;
     const hasDates = day(from) !== day(whole);
-    const labelWidth = to - from < 10 * SECOND ? 105 : 90;
-    const most = Math.max(2, Math.floor(width / (hasDates ? labelWidth + DATE_WIDTH : labelWidth)));
-    const step = STEPS.find((it) => (to - from) / it < most) ?? STEPS.at(-1);
+    const mostAt = (step) => {
+      const room = hasDates && step < 60 * SECOND ? DATED_SECONDS_WIDTH : hasDates || to - from < 10 * SECOND ? 105 : 90;
+      return Math.max(2, Math.floor(width / room));
+    };
+    const step = STEPS.find((it) => (to - from) / it < mostAt(it)) ?? STEPS.at(-1);
+    const most = mostAt(step);
     const found = [];
     let before = "";
     for (const t of roundTimes(from, to, step).slice(0, most)) {
