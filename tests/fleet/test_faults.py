@@ -13,6 +13,8 @@ from ha_report.fleet.report_page import short_sources
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.claim import Tested as Considered
 from ha_report.results.finding import Finding
+from tests.diagnosis.causes.two_nodes import paths
+from tests.diagnosis.probes import two_units
 from tests.fleet.indexing import ask, index, sql
 from tests.fleet.small_bundles import bundle_in, result, small_bundle
 
@@ -42,15 +44,23 @@ def test_a_fault_is_named_without_the_values_of_its_case(kind, basis, clause, na
 
 def test_a_stop_that_hangs_on_a_full_disk_is_counted_as_a_full_disk(tmp_path):
     lines = (
-        result(time="02:00:00", result="ok", rc=0),
-        "2026-10-05T02:01:33+00:00 web1 ledger(r_db)[7]: ERROR: journal /srv/journal: No space left on device, will retry\n",
-        result(operation="monitor", call=7).replace("monitor_0", "monitor_5000"),
-        result(time="02:01:55", operation="stop", result="Timed Out", call=8),
+        result(resource="ledger", time="02:00:00", result="ok", rc=0),
+        "2026-10-05T02:01:33+00:00 web1 ledgerd[7]: journal /srv/journal: No space left on device, will retry\n",
+        result(resource="ledger", operation="monitor", call=7).replace("monitor_0", "monitor_5000"),
+        result(resource="ledger", time="02:01:52", operation="stop", result="Timed Out after 12s", call=8),
     )
     index(tmp_path / "index", small_bundle(tmp_path / "shop", *lines))
     assert [row["cause"] for row in ask(tmp_path / "index", "top-causes")] == ["a resource ran out of disk space"]
     rows = sql(tmp_path / "index", "SELECT rule, symptom, fault FROM findings WHERE severity = 'error'")
     assert rows == [("operation-timeout", None, "a resource ran out of disk space")]
+
+
+def test_a_missing_directory_is_counted_as_such_whatever_the_operation_returned(tmp_path):
+    log = two_units.result(40, "start", "ok", minute=3)
+    log += two_units.line(8, "ledgerd[7]: cannot read /opt/a/b: No such file or directory")
+    log += two_units.result(10, "monitor", "not running") + two_units.result(50, "stop", "Timed Out after 40s")
+    finding = two_units.first_of(two_units.opener(tmp_path)(log, paths_txt=paths("/opt/a")))
+    assert (finding.rule, fault_in_words(finding)) == ("operation-timeout", "a directory is missing")
 
 
 def test_sources_are_shortened_only_as_far_as_they_can_be_told_apart():
