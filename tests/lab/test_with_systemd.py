@@ -189,7 +189,7 @@ def test_the_recorder_names_what_a_unit_s_stop_waited_for_and_is_removed_again(l
     assert {"CapEff:\t0000000000080004", "NoNewPrivs:\t1", "Seccomp:\t2"} <= set(status.splitlines())
     lab("exec", "node02", "sh", "-c", HUNG_STOP)
     collect_from_outside(lab, tmp_path / "bundle")
-    assert lab.run_on("node01", "watch", "off").returncode == 0
+    assert lab.run_on("node01", "watch", "off", "--delete-saved").returncode == 0
     titles = [title for _, _, title in findings_of(report_in(tmp_path / "bundle"))]
     assert any("/run/spool.lock, which flock (backup.service) held" in title for title in titles), titles
     assert "Kx7.pQ2z" not in (tmp_path / "bundle/node02/recorder.txt").read_text()
