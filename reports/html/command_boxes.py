@@ -7,6 +7,7 @@ from typing import NamedTuple, get_args
 from ha_report.common.translation import Phrase
 from ha_report.knowledge.actions import Effect
 from reports.findings.remedy_steps import StepCommand
+from reports.findings.step_layout import shell_label
 
 _MILDEST_FIRST = get_args(Effect)
 _DRASTIC = ("destroys", "powers off")
@@ -16,6 +17,7 @@ class CommandBox(NamedTuple):
     """Commands that are pasted together."""
 
     commands: tuple[StepCommand, ...]
+    shell_label: str = ""  # "or with pcs", for where the forms of both shells are shown
 
     @property
     def whole(self) -> StepCommand:
@@ -32,7 +34,9 @@ class CommandBox(NamedTuple):
 
 def command_boxes(commands: Sequence[StepCommand]) -> list[CommandBox]:
     """Join the commands that follow each other on one machine.  A drastic one is never copied along with a milder one."""
-    return [CommandBox(tuple(run)) for _, run in groupby(commands, _box_key)]
+    first_shell = next((command.shell for command in commands if command.shell), None)
+    runs = (tuple(run) for _, run in groupby(commands, _box_key))
+    return [CommandBox(run, shell_label(run[0].shell, first_shell)) for run in runs]
 
 
 def _box_key(command: StepCommand) -> tuple[str | None, ...]:

@@ -7,6 +7,7 @@ import pytest
 from ha_report import demo
 from ha_report.audit.audit import audit_of
 from reports.audit import page, sentences
+from tests.audit.clusters import bundle, cib
 from tests.browser.axe import AXE, RUN
 from tests.browser.pages import found, screen, seen, texts
 from tests.browser.takeaways import letters, paper_text
@@ -46,6 +47,16 @@ def test_paper_has_every_check_and_all_that_is_folded(each_browser, audits):
     assert audit.not_made
     assert failures
     assert [text for text in expected + [problem.why for problem in audit.problems] if letters(text) not in paper] == []
+
+
+def test_paper_has_or_between_the_commands_for_crm_and_pcs_and_the_screen_has_one_of_them(browser, tmp_path):
+    with data_of(bundle(tmp_path / "in", cib())) as data:
+        (tmp_path / "audit.html").write_text(page.render(audit_of(data)), encoding="utf-8")
+    browser.get((tmp_path / "audit.html").as_uri())
+    assert (len(seen(browser, "#problem-1 .command")), seen(browser, ".shell-name")) == (1, [])
+    paper = letters(paper_text(browser))
+    parts = [letters(text) for text in ("with crm", "crm resource param st", "or with pcs", "pcs stonith update st")]
+    assert sorted(parts, key=paper.index) == parts
 
 
 def test_paper_has_margins(browser, audits):
