@@ -5,8 +5,11 @@ from datetime import datetime
 
 from ha_report import __version__
 from ha_report.audit.accepted_deviations import Deviation, apply_deviations
+from ha_report.audit.command_effects import with_one_effect
 from ha_report.audit.merged_problems import merged_by_check
+from ha_report.audit.objections import with_objections
 from ha_report.audit.planned_fixes import with_planned_fixes
+from ha_report.audit.present_outages import present_outages
 from ha_report.audit.problem_order import causes_first
 from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
@@ -73,6 +76,9 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
     today = datetime.now(local_zone()).date()
     problems, notes = apply_deviations(in_original_lines(all_problems, data.line_maps), deviations, data.cluster.name, today)  # fmt: skip
     open_problems = merged_by_check(problem for problem in problems if problem.accepted is None)
+    accepted = [problem for problem in problems if problem.accepted is not None]
+    ordered = causes_first(data, list(with_planned_fixes(data, open_problems)))
+    problems = with_one_effect(data, [*ordered, *accepted])
     untested = sorted({resource for resource, _ in untested_takeovers(data)})
     return Audit(
         version=__version__,
@@ -82,8 +88,8 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
         sources=tuple(data.sources),
         nodes=tuple(known_nodes(data)),
         services=rehearsal.services,
-        scenarios=rehearsal.scenarios,
-        problems=tuple(causes_first(data, list(with_planned_fixes(data, open_problems)))),
+        scenarios=with_objections(data, rehearsal.scenarios, problems, _OBSTACLES_BY_CHECK),
+        problems=tuple(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
@@ -94,6 +100,7 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
         untested=tuple(untested),
         cut_files=truncated_state_files(data),
         is_incomplete=has_recorded_needs(data) and bool(untested or truncated_state_files(data)),
+        outages=present_outages(data),
     )
 
 
@@ -108,6 +115,7 @@ def _problem_from_check(fault: CheckResult) -> Problem:
         proof=fault.proof,
         fix=fault.fix,
         references=fault.references,
+        items=(fault.item,) if fault.item else (),
         causes=((fault.id, fault.resource, fault.node),),
     )
 

@@ -31,6 +31,7 @@ def _merged(problems: Sequence[Problem]) -> Problem:
         alike=tuple(problem.sentence for problem in others),
         resources=tuple(dict.fromkeys(name for problem in problems for name in problem.resources)),
         nodes=tuple(dict.fromkeys(name for problem in problems for name in problem.nodes)),
+        items=tuple(dict.fromkeys(name for problem in problems for name in problem.items)),
         proof=tuple(dict.fromkeys(line for problem in problems for line in problem.proof)),
         fix=_merged_steps(step for problem in problems for step in problem.fix),
         causes=tuple(dict.fromkeys(cause for problem in problems for cause in problem.causes)),

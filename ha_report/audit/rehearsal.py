@@ -1,12 +1,13 @@
 """Simulates the loss of each node and the failure of each resource; the audit calls this the rehearsal."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.fencing import FencingSetup
 from ha_report.audit.last_success import with_last_run
+from ha_report.audit.present_outages import present_outages
 from ha_report.audit.problems import ProblemKind, ScenarioOutcome, ServiceProblem, scenarios_and_problems
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_components import ResourceComponents
@@ -21,6 +22,7 @@ from ha_report.audit.simulate_failure import (
 from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_node_obstacles
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.lookups import primitives_in
 from ha_report.cluster.model.core import OcfRc
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
@@ -31,6 +33,7 @@ from ha_report.placement.model import Node
 from ha_report.results.audit import (
     AuditedService,
     FenceTrial,
+    OutageState,
     PreconditionState,
     Rehearsal,
     Scenario,
@@ -52,14 +55,22 @@ def rehearsal_of(data: ClusterData, trials: Sequence[FenceTrial] = (), *, with_r
         baseline = Baseline.from_cib(state.root, time_of(data, state))
     else:
         return Rehearsal(notes=(NO_CIB,))
+    baseline = baseline.with_later_holds(data)
     simulator = _Simulator(data, baseline, state.file, trials)
     outcomes = []
     if any(baseline.running.values()):
         outcomes = [simulator.node_loss_outcome(node) for node in baseline.cluster.nodes if _can_be_lost(node)]
         if with_resources:
             outcomes += simulator.resource_failure_outcomes()
-    services = tuple(_audited_service(name, instances) for name, instances in baseline.running.items())
-    notes = tuple(_notes(baseline, state, simulator.skipped_count))
+    outages = {name: outage.state for outage in reversed(present_outages(data)) for name in outage.resources}
+    services = tuple(_audited_service(data, name, instances, outages) for name, instances in baseline.running.items())
+    in_doubt = {
+        *baseline.unsettled_services,
+        *simulator.skipped,
+        *(service.name for service in services if service.outage or baseline.is_status_assumed),
+    }
+    outcomes = [_with_doubts(outcome, in_doubt) for outcome in outcomes]
+    notes = tuple(_notes(baseline, state, sum(simulator.skipped.values())))
     return Rehearsal(services, *scenarios_and_problems(data, outcomes), notes)
 
 
@@ -68,10 +79,27 @@ def _can_be_lost(node: Node) -> bool:
     return node.online and not node.unclean and not node.is_guest
 
 
-def _audited_service(name: str, instances: list[Instance]) -> AuditedService:
+def _with_doubts(outcome: ScenarioOutcome, services: set[str]) -> ScenarioOutcome:
+    """Mark the results for `services` as not certain; all of them, if quorum or fencing may be lacking."""
+    scenario = outcome.scenario
+    states = {precondition.holds for precondition in (scenario.quorum, scenario.fencing) if precondition}
+    is_sound = states <= {PreconditionState.YES, PreconditionState.NOT_USED}
+    impacts = tuple(row._replace(is_certain=is_sound and row.service not in services) for row in scenario.impacts)
+    return outcome._replace(scenario=scenario._replace(impacts=impacts))
+
+
+def _audited_service(
+    data: ClusterData, name: str, instances: list[Instance], outages: Mapping[str, OutageState]
+) -> AuditedService:
+    """Return where a service runs, and which of its members are out; `outages` is by primitive."""
     served = [instance for instance in instances if not instance.resource.is_connection]
     promoted = {instance.host.name for instance in served if instance.promoted}
-    return AuditedService(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
+    service = AuditedService(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
+    members = primitives_in(data, name)
+    for state in OutageState:
+        if out := [member for member in members if outages.get(member) is state]:
+            return service._replace(outage=state, members_out=() if out == members else tuple(out))
+    return service
 
 
 def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, skipped_count: int) -> Iterator[str]:
@@ -113,7 +141,8 @@ class _Simulator:
     def __init__(self, data: ClusterData, baseline: Baseline, file: str, trials: Sequence[FenceTrial]) -> None:
         self._data, self._baseline, self._file = data, baseline, file
         self._fencing = FencingSetup(data, baseline, file, trials)
-        self._components, self.skipped_count = ResourceComponents(baseline), 0
+        self._components = ResourceComponents(baseline)
+        self.skipped: dict[str, int] = {}  # by service, the number of failures that were not rehearsed
 
     def node_loss_outcome(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
@@ -125,7 +154,7 @@ class _Simulator:
             impacts = [
                 ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
             ]
-            causes = tuple(absent_node_obstacles(self._data, self._file, baseline.cluster))
+            causes = tuple(absent_node_obstacles(self._data, self._file, baseline))
             return _outcome(
                 scenario, impacts, [ServiceProblem(ProblemKind.NO_NODE, impact, causes) for impact in impacts]
             )
@@ -190,13 +219,13 @@ class _Simulator:
 
     def _evaluate(self, scenario: Scenario, result: SimulationResult) -> ScenarioOutcome:
         baseline, data = self._baseline, self._data
-        explanation = ScenarioExplainer(self._data, self._file, result, scenario.node)
+        explanation = ScenarioExplainer(self._data, self._file, baseline, result, scenario.node)
         impacts = [*filter(None, (impact_on_service(baseline, data, result, service) for service in result.running))]
         impacts, troubles = [with_last_run(data, impact) for impact in impacts], []
         for impact in impacts:
             if impact.ending in _DOWN_OUTCOMES:
                 stopped = stopped_members(baseline.running[impact.service], result.running[impact.service])
-                first_stopped = stopped[0] if stopped else None
+                first_stopped = next(iter(stopped or impact.stopped), None)
                 causes = explanation.causes(impact, first_stopped)
                 if baseline.is_status_assumed and all(cause.kind == "promoted-max" for cause in causes):
                     impacts[impacts.index(impact)] = ServiceImpact(
@@ -230,7 +259,7 @@ class _Simulator:
             for (failing, _), outcome in zip(batch, self._simulate_batch(batch, names), strict=True):
                 outcomes[failing.service].append(_with_equivalent_failures(outcome, waiting[failing.service]))
             waiting = {service: queue for service, queue in waiting.items() if queue}
-        self.skipped_count = sum(map(len, waiting.values()))
+        self.skipped = {service: len(queue) for service, queue in waiting.items()}
         return [*service_outcomes for service_outcomes in outcomes.values()]
 
     def _next_batch(self, candidates: list[_PlannedFailure]) -> list[tuple[_PlannedFailure, set[str]]]:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.audit.agent_decisions import AgentDecision, decision_of_agent, doubt_about_promotion
 from ha_report.audit.failover_obstacle import FailoverObstacle
+from ha_report.audit.present_outages import members_down
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
 from ha_report.cluster.cluster_data import ClusterData
@@ -23,6 +24,7 @@ from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind
 from ha_report.placement.reasons.reason import SchedulerResult
+from ha_report.placement.settings import resource_named
 from ha_report.results.audit import ServiceImpact, ServiceOutcome, StartPrediction
 
 _MAX_ROUNDS = 8
@@ -135,6 +137,7 @@ def impact_on_service(
     stopped = stopped_members(before, after)
     if not after:
         return ServiceImpact(service, ServiceOutcome.DOWN, start=start)
+    stopped += tuple(name for name in _members_still_down(data, result, service, before) if name not in stopped)
     if stopped:
         return ServiceImpact(service, ServiceOutcome.PARTLY_DOWN, _hosts(after), stopped, start)
     promoted, was_promoted = (
@@ -150,6 +153,22 @@ def impact_on_service(
     return ServiceImpact(
         service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.placement, after[0])
     )
+
+
+def _members_still_down(
+    data: ClusterData, result: SimulationResult, service: str, before: list[Instance]
+) -> Iterator[str]:
+    """Yield the members of a service that are down now, and that the failure does not bring back.
+
+    A clone serves by itself on each node, so it does not answer for the resources that are tied to it.
+    """
+    own = before[0].resource.outermost
+    for name in members_down(data, service):
+        resource = resource_named(result.placement.cluster, name)
+        if resource is None or (own.kind >= ResourceKind.CLONE and resource.outermost.id != own.id):
+            continue
+        if not any(instance.name == name for instance in instances_of(result.placement, resource.outermost)):
+            yield name
 
 
 def _placement_counts(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:

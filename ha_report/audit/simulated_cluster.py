@@ -1,11 +1,14 @@
 """The cluster's state before any simulated failure: its CIB, and what runs where."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
+from ha_report.audit.later_holds import holds_missing_from, with_holds
+from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
+from ha_report.incidents.holds.model import Hold
 from ha_report.placement import what_if
 from ha_report.placement.cib.elements import IndexedCib, child, children
 from ha_report.placement.cib.values import is_true
@@ -67,6 +70,7 @@ class Baseline:
     placement: SchedulerResult
     running: dict[str, list[Instance]]  # by service; empty for one that is stopped
     is_status_assumed: bool  # the CIB has no status, so all nodes are taken as online
+    later_holds: tuple[Hold, ...] = ()  # those that the CIB in the files lacks, and that were added to it
 
     @classmethod
     def from_cib(cls, root: Element, now: datetime | None) -> Baseline:
@@ -88,6 +92,14 @@ class Baseline:
             running,
             is_assumed,
         )
+
+    def with_later_holds(self, data: ClusterData) -> Baseline:
+        """Return the baseline with the absences, standbys and bans that the files show beyond its CIB."""
+        holds = holds_missing_from(data, self.cluster)
+        if not holds:
+            return self
+        placement = scheduler_result(*evaluate(with_holds(self.cluster, holds), self.cluster.now))
+        return replace(self.from_placement(placement, is_assumed=self.is_status_assumed), later_holds=holds)
 
     @property
     def cluster(self) -> ClusterModel:

@@ -1,9 +1,11 @@
 """Explains why a service is down after a simulated failure, by tracing the scheduler's reasons to their roots."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
+from ha_report.audit.later_holds import as_hold
 from ha_report.audit.simulate_failure import SimulationResult
+from ha_report.audit.simulated_cluster import Baseline
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, primitives_in
 from ha_report.common.translation import Phrase
@@ -11,7 +13,7 @@ from ha_report.diagnosis.reason_chain.attribute_agents import CONNECTIVITY_AGENT
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure, remedies
-from ha_report.placement.cluster_model import ClusterModel
+from ha_report.incidents.holds.model import Hold
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
@@ -30,7 +32,8 @@ _NODE_LOSS_KINDS = ("node-lost", "node-lost-for-good", "node-offline", "remote-o
 class ScenarioExplainer:
     """Explains the outcome of one simulated failure on `node`."""
 
-    def __init__(self, data: ClusterData, file: str, result: SimulationResult, node: str) -> None:
+    def __init__(self, data: ClusterData, file: str, baseline: Baseline, result: SimulationResult, node: str) -> None:
+        self._later_holds = baseline.later_holds
         self._data, self._file, self._result, self._node = data, file, result, node
         self._explainer = Explainer(result.placement)
 
@@ -85,7 +88,7 @@ class ScenarioExplainer:
         if reason.kind == "no-promotion-score" and (refusal := self._refusal_by_agent(reason.resource)):
             yield refusal
             return
-        cause = _as_obstacle(self._data, self._file, reason)
+        cause = _as_obstacle(self._data, self._file, reason, self._later_holds)
         if reason.kind == "location":
             yield self._reclassify_attribute_ban(cause, reason)
         else:
@@ -114,16 +117,18 @@ class ScenarioExplainer:
         )
 
 
-def absent_node_obstacles(data: ClusterData, file: str, cluster: ClusterModel) -> list[FailoverObstacle]:
+def absent_node_obstacles(data: ClusterData, file: str, baseline: Baseline) -> list[FailoverObstacle]:
     """Return why a cluster has only one node online."""
+    cluster = baseline.cluster
     absent = (node for node in cluster.nodes if not node.is_remote and (node.unclean or not node.online))
-    causes = [_as_obstacle(data, file, next(node_reasons(cluster, node))) for node in absent]
+    causes = [_as_obstacle(data, file, next(node_reasons(cluster, node)), baseline.later_holds) for node in absent]
     return causes or [_ONLY_NODE]
 
 
-def _as_obstacle(data: ClusterData, file: str, reason: Reason) -> FailoverObstacle:
+def _as_obstacle(data: ClusterData, file: str, reason: Reason, later_holds: Sequence[Hold]) -> FailoverObstacle:
     sentence, is_certain = Phrase("{sentence}.", sentence=reason.text), reason.kind not in _UNCERTAIN_KINDS
     lines, fix = cib_sources(file, reason.line), remedies(data, reason)
-    return FailoverObstacle(
+    obstacle = FailoverObstacle(
         reason.kind, sentence, sources=lines, fix=fix, is_certain=is_certain, resource=reason.resource, node=reason.node
     )
+    return as_hold(data, obstacle, reason, later_holds)

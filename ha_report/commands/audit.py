@@ -48,14 +48,14 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.command(cls=GroupedCommand, context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("sources", type=options.SOURCE_PATH, nargs=-1, metavar="[SOURCE]...")
 @options.form
-@click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="PAGE",
-              help="Also write an HTML page; in a directory, it is audit.html.")  # fmt: skip
+@click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
+              help="Also write an HTML page: audit.html in this directory, or this file if it ends in .html.")  # fmt: skip
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
 @click.option("-a", "--all", "everything", is_flag=True,
               help="Print all evidence, steps, simulated failures and checks.")  # fmt: skip
 @click.option("--accept", type=click.Path(path_type=Path), metavar="FILE", envvar="HA_REPORT_ACCEPT", show_envvar=True,
               help="Accept the deviations listed in this TOML file.")  # fmt: skip
-@click.option("--check", is_flag=True, help="Exit with status 4 if a failover will fail.")
+@click.option("--check", is_flag=True, help="Exit with status 4 if a service is down or a failover will fail.")
 @click.option("--try-fencing", is_flag=True,
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
 @options.try_addresses
@@ -136,7 +136,7 @@ def audit(
         problems.append(_NOT_REHEARSED)
     if check and result.is_incomplete:
         problems.append(sentences.not_checked_sentence(result))
-    if check and result.of_level(CheckLevel.WILL_FAIL):
+    if check and sentences.worst_level(result) is CheckLevel.WILL_FAIL:
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
 
@@ -182,8 +182,14 @@ def _query_fence_devices(data: ClusterData, login: Login) -> list[FenceTrial]:
 
 
 def _writable_page_path(dest: Path, sources: Sequence[str | Path], *, force: bool) -> Path:
-    page = dest / "audit.html" if dest.is_dir() else dest
+    is_page = dest.suffix.lower() in (".html", ".htm") and not dest.is_dir()
+    page = dest if is_page else dest / "audit.html"
     refuse_links(dest, page)
+    if not is_page and dest.exists() and not dest.is_dir():
+        refuse_sources([dest], sources)
+        raise DestinationExists(
+            f"{dest} exists and is not a directory.\nGive -o a directory, or a name that ends in .html."
+        )
     click.get_current_context().with_resource(reserved(page))
     refuse_sources([page], sources)
     if page.exists() and not force:

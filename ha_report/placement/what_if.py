@@ -79,6 +79,20 @@ def without_node(root: Element, node: Node, *, keeps_quorum: bool = True) -> Ele
     return copy_with(after, None, **{"have-quorum": "0", "no-quorum-panic": "1"})
 
 
+def with_node_offline(root: Element, node: Node) -> Element:
+    """Return the CIB after a cluster node has left, and is known to run nothing."""
+    return map_node_state(root, node, lambda state: copy_with(state, (), **_LOST, expected="down"))
+
+
+def with_ban(root: Element, constraint: str, resource: str, node: str) -> Element:
+    """Return the CIB with a location constraint that bans a resource from a node."""
+    values = {"id": constraint, "rsc": resource, "node": node, "score": "-INFINITY"}
+    added = ImplicitElement("rsc_location", values, NO_LINE)
+    return copy_with_change_at(
+        root, ("configuration", "constraints"), lambda old: copy_with(old, [*old.children, added])
+    )
+
+
 def with_failure(root: Element, failure: SimulatedFailure) -> Element:
     """Return the CIB after an operation has failed; after a start, the cluster has stopped the resource again."""
     name = failure.resource.history_id or failure.resource.id

@@ -44,6 +44,14 @@ class PreconditionState(Enum):
     NOT_USED = "not used"  # the cluster goes on without it
 
 
+class Objection(NamedTuple):
+    """The problem of a check that stands against a good result of the rehearsal."""
+
+    number: int  # among the problems and then the accepted ones, from 1
+    rule: str
+    is_accepted: bool
+
+
 class Precondition(NamedTuple):
     """Quorum or fencing after the loss of a node."""
 
@@ -51,6 +59,7 @@ class Precondition(NamedTuple):
     sentence: str
     is_tried: bool = False  # the fence device was asked for the power state of the node, and answered
     proof: str = ""  # when the fence device last worked
+    objection: Objection | None = None
 
 
 class FenceTrialResult(Enum):
@@ -84,6 +93,8 @@ class ServiceImpact(NamedTuple):
     is_tie: bool = False  # other nodes have the same score, so the cluster may take one of these instead
     last_ran: datetime | None = None  # on the node to which it moves; None: never, as far as the files show
     proof: str = ""  # `last_ran` as a sentence
+    is_certain: bool = True  # False: it rests on an assumed or unsettled state, or on quorum or fencing in doubt
+    objection: Objection | None = None
 
 
 class Scenario(NamedTuple):
@@ -113,9 +124,26 @@ class Problem(NamedTuple):
     scenarios: tuple[int, ...] = ()  # indexes of the scenarios in which it occurs
     causes: tuple[tuple[str, str | None, str | None], ...] = ()  # the kind or check, resource and node of each
     accepted: str | None = None  # the site's reason for accepting it
-    items: tuple[str, ...] = ()  # of the rehearsal: the paths, accounts and packages that are at fault
+    items: tuple[str, ...] = ()  # the paths, accounts, packages and devices that are at fault
     alike: tuple[str, ...] = ()  # the sentences of the further faults that it stands for
     findings: tuple[Finding, ...] = ()  # the troubles that have led to it; masking needs the lines that they quote
+
+
+class OutageState(Enum):
+    """In what way a service is out."""
+
+    DOWN = "down"
+    NOT_PROMOTED = "not promoted"
+    UNSURE = "may be down"
+
+
+class PresentOutage(NamedTuple):
+    """A service, or a part of one, that does not serve when the files end."""
+
+    name: str  # as the report has it: "part of g_web (web)"
+    state: OutageState
+    resources: tuple[str, ...]  # the primitives
+    holds: tuple[str, ...]  # sentences on what keeps it off the nodes
 
 
 class AuditedService(NamedTuple):
@@ -124,6 +152,8 @@ class AuditedService(NamedTuple):
     name: str
     nodes: tuple[str, ...]  # none: it is stopped
     promoted: tuple[str, ...] = ()
+    outage: OutageState | None = None  # the worst of its members
+    members_out: tuple[str, ...] = ()  # those that have this outage, unless all do
 
 
 class Rehearsal(NamedTuple):
@@ -169,6 +199,12 @@ class Audit(NamedTuple):
     cut_files: tuple[str, ...] = ()  # files whose collection timed out
     is_incomplete: bool = False  # the collector tried to test the requirements, but some results are missing
     zone: tzinfo = UTC  # of the cluster's logs
+    outages: tuple[PresentOutage, ...] = ()
+
+    @property
+    def has_outage(self) -> bool:
+        """Whether a service is known not to serve."""
+        return any(outage.state is not OutageState.UNSURE for outage in self.outages)
 
     def of_level(self, level: CheckLevel) -> list[Problem]:
         """Return the problems of a level that are not accepted."""

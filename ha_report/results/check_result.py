@@ -45,7 +45,7 @@ class CheckResult(NamedTuple):
     proof: tuple[Evidence, ...] = ()
     fix: Steps = ()
     verify: Steps = ()  # they show whether the fix worked
-    item: str | None = None  # the path, account or package that is at fault
+    item: str | None = None  # the path, account, package or device that is at fault
 
     @property
     def subject(self) -> str | None:

@@ -22,6 +22,7 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
     """Return the verdict, the problems, and as much of the rest as fits."""
     problems = [problem for problem in audit.problems if problem.level is not CheckLevel.ADVICE]
     lines = terminal.wrapped(words.headline(audit), style=words.headline_style(audit))
+    lines += terminal.wrapped(Phrase.joined(words.outage_sentences(audit)), "  ")
     for problem in problems:
         lines += ["", *_problem_lines(problem, terminal)]
     if problems:
@@ -34,7 +35,7 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
     hint = Phrase("{option} shows the details.", option=terminal.full_view_option)
     footer_text = Phrase.joined((words.problem_counts_text(audit), words.check_counts_text(audit), hint))
     footer = terminal.wrapped(footer_text, "", "  ", "soft")
-    room = _MAX_SUMMARY_LINES if problems else MAX_HEALTHY_LINES - len(lines) - len(footer)
+    room = _MAX_SUMMARY_LINES if problems or audit.outages else MAX_HEALTHY_LINES - len(lines) - len(footer)
     for text in _informational_sentences(audit):
         paragraph = terminal.wrapped(text, "", "  ")
         if len(paragraph) <= min(room, MAX_PROBLEM_LINES):

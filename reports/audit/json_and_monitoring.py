@@ -7,7 +7,7 @@ from enum import Enum
 from typing import Any
 
 from ha_report.common.times import guess_mark
-from ha_report.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
+from ha_report.results.audit import Audit, Objection, Precondition, Problem, Scenario, ServiceImpact
 from ha_report.results.check_result import CheckLevel
 from ha_report.results.step import lines_of
 from reports.audit import sentences
@@ -37,9 +37,10 @@ def as_json(audit: Audit) -> str:
         "headline": sentences.headline(audit),
         "not_tried": sentences.not_tried_sentence(audit) or None,
         "fencing_trials": [{**trial._asdict(), "answer": trial.answer.value} for trial in audit.trials],
+        "outages": [{**outage._asdict(), "state": outage.state.value} for outage in audit.outages],
         "problems": [*map(_problem_entry, audit.problems)],
         "accepted": [{**_problem_entry(problem), "reason": problem.accepted} for problem in audit.accepted],
-        "services": [service._asdict() for service in audit.services],
+        "services": [{**service._asdict(), "outage": _enum_value(service.outage)} for service in audit.services],
         "scenarios": [*map(_scenario_entry, audit.scenarios)],
         "passed": [{"check": result.id, "title": result.title} for result in audit.passed],
         "not_checked": [
@@ -86,10 +87,18 @@ def _scenario_entry(scenario: Scenario) -> dict[str, Any]:
     }
 
 
-def _precondition_entry(precondition: Precondition | None) -> dict[str, str] | None:
+def _precondition_entry(precondition: Precondition | None) -> dict[str, Any] | None:
     if precondition is None:
         return None
-    return {"holds": precondition.holds.value, "why": precondition.sentence}
+    return {
+        "holds": precondition.holds.value,
+        "why": precondition.sentence,
+        "objection": _check_of(precondition.objection),
+    }
+
+
+def _check_of(objection: Objection | None) -> str | None:
+    return objection.rule if objection else None
 
 
 def _fencing_entry(fencing: Precondition | None) -> dict[str, Any] | None:
@@ -108,6 +117,8 @@ def _impact_entry(impact: ServiceImpact) -> dict[str, Any]:
         "stopped": impact.stopped,
         "start": _enum_value(impact.start),
         "level": _enum_value(impact.level),
+        "certain": impact.is_certain,
+        "objection": _check_of(impact.objection),
         "last_ran": impact.last_ran.isoformat() if impact.last_ran else None,
     }
 

@@ -10,6 +10,8 @@ from ha_report.common.translation import Phrase
 from ha_report.results.audit import (
     Audit,
     AuditedService,
+    Objection,
+    OutageState,
     Precondition,
     PreconditionState,
     Problem,
@@ -60,8 +62,11 @@ class Cell(NamedTuple):
     proof: str = ""  # when the service last ran there
 
 
+_NOT_REHEARSED = Cell(Sign.NOT_TRIED, Phrase("not rehearsed"))
+
+
 class ServiceRow(NamedTuple):
-    """A service with a cell for each lost node; None where that does not affect it."""
+    """A service with a cell for each lost node, and one for its own failure; None where that does not affect it."""
 
     service: AuditedService
     losses: list[Cell | None]
@@ -69,7 +74,7 @@ class ServiceRow(NamedTuple):
 
 
 def service_rows(audit: Audit) -> list[ServiceRow]:
-    """Return the services that run, those with problems first."""
+    """Return the services that run or should, those with problems first."""
     numbered = list(enumerate(audit.scenarios))
     problems: dict[tuple[int, str], int] = {}
     for number, problem in enumerate((*audit.problems, *audit.accepted), 1):
@@ -90,22 +95,29 @@ def service_rows(audit: Audit) -> list[ServiceRow]:
             failure_cells.setdefault(simulated.service, []).extend(
                 cell(index, impact) for impact in simulated.impacts if impact.service == simulated.service
             )
-    rows = [
-        ServiceRow(
-            service,
-            [loss.get(service.name) for loss in losses],
-            min(failure_cells.get(service.name, ()), key=_cell_rank, default=None),
-        )
-        for service in audit.services
-        if service.nodes
-    ]
+    rows = []
+    for service in audit.services:
+        if service.nodes or service.outage:
+            unaffected = _cell_of_outage(service)
+            own_failure = unaffected if service.name in failure_cells else _NOT_REHEARSED
+            own_failure = min(failure_cells.get(service.name, ()), key=_cell_rank, default=own_failure)
+            rows.append(ServiceRow(service, [loss.get(service.name, unaffected) for loss in losses], own_failure))
     return sorted(rows, key=_row_rank)
 
 
-def _row_rank(row: ServiceRow) -> int:
-    """Return the rank of the worst cell of `row`; all rows without a problem have the same."""
+def _cell_of_outage(service: AuditedService) -> Cell | None:
+    """Return the cell for a failure that changes nothing for `service`; None if that is good news."""
+    if service.outage is None:
+        return None
+    if service.outage is OutageState.UNSURE:
+        return Cell(Sign.NOT_KNOWN, Phrase("may be down already"))
+    return Cell(Sign.WILL_FAIL, Phrase("is out of service already"))
+
+
+def _row_rank(row: ServiceRow) -> tuple[bool, int]:
+    """Put what is out first, and then go by the worst cell; all rows without a problem have the same rank."""
     cells = filter(None, (*row.losses, row.resource_failure))
-    return min([list(Sign).index(Sign.NOT_KNOWN), *map(_cell_rank, cells)])
+    return row.service.outage is None, min([list(Sign).index(Sign.NOT_KNOWN), *map(_cell_rank, cells)])
 
 
 def _cell_rank(cell: Cell) -> int:
@@ -113,9 +125,16 @@ def _cell_rank(cell: Cell) -> int:
 
 
 def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> Cell:
+    if impact.objection:
+        return _cell_of_objection(impact.objection, sentences.outcome_text(impact))._replace(proof=impact.proof)
     if is_accepted:
         return Cell(Sign.INTENDED, sentences.outcome_text(impact), Phrase("accepted"), problem)
     return Cell(_sign_of(impact), sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
+
+
+def _cell_of_objection(objection: Objection, text: str) -> Cell:
+    sign = Sign.INTENDED if objection.is_accepted else Sign.AT_RISK
+    return Cell(sign, text, sentences.objection_text(objection), objection.number)
 
 
 def _sign_of(impact: ServiceImpact) -> Sign:
@@ -128,13 +147,15 @@ def _sign_of(impact: ServiceImpact) -> Sign:
     if impact.ending is ServiceOutcome.NOT_KNOWN:
         return Sign.NOT_KNOWN
     runs_already = impact.ending is ServiceOutcome.CONTINUES and impact.start is None
-    return Sign.CHECKED if runs_already else Sign.NOT_TRIED
+    return Sign.CHECKED if runs_already and impact.is_certain else Sign.NOT_TRIED
 
 
 def precondition_cell(precondition: Precondition | None, *, needs_trial: bool) -> Cell | None:
     """Return the cell for `precondition`; with `needs_trial`, only a device that has answered gets a tick."""
     if precondition is None:
         return None
+    if precondition.objection:
+        return _cell_of_objection(precondition.objection, precondition.sentence)
     if needs_trial and precondition.holds is PreconditionState.YES and not precondition.is_tried:
         return Cell(Sign.NOT_TRIED, precondition.sentence, Phrase("Not tried."))
     return Cell(_SIGNS_OF_PRECONDITIONS[precondition.holds], precondition.sentence)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.results.audit import (
@@ -9,6 +10,8 @@ from ha_report.results.audit import (
     AuditedService,
     FenceTrial,
     FenceTrialResult,
+    Objection,
+    OutageState,
     PreconditionState,
     Problem,
     Scenario,
@@ -26,6 +29,12 @@ LEVELS = {
 }
 STYLES = {CheckLevel.WILL_FAIL: "error", CheckLevel.AT_RISK: "warning", CheckLevel.ADVICE: "notice"}
 _MAX_NAMED_NODES = 3
+_MAX_HOLDS = 4
+_OUTAGE_LABELS = {
+    OutageState.DOWN: Phrase("Down now"),
+    OutageState.NOT_PROMOTED: Phrase("Not promoted anywhere"),
+    OutageState.UNSURE: Phrase("May be down"),
+}
 _OUTCOME_TEXTS = {
     ServiceOutcome.DOWN: Phrase("stays down"),
     ServiceOutcome.UNPROMOTED: Phrase("is promoted nowhere"),
@@ -46,15 +55,52 @@ START_NOT_CHECKED = Phrase(
 
 
 def worst_level(audit: Audit) -> CheckLevel | None:
+    """Return the verdict: the level of the worst problem, unless a service is down already, or may be."""
+    if audit.has_outage:
+        return CheckLevel.WILL_FAIL
+    return CheckLevel.AT_RISK if audit.outages and not _has_alarm(audit) else worst_of_problems(audit)
+
+
+def worst_of_problems(audit: Audit) -> CheckLevel | None:
     """Return the level of the worst problem that is not accepted."""
     return most_severe(problem.level for problem in audit.problems)
 
 
+def _has_alarm(audit: Audit) -> bool:
+    return worst_of_problems(audit) in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK)
+
+
 def headline(audit: Audit) -> str:
-    """Return the answer to: will the next failover work?"""
+    """Return what is down now, and the answer to: will the next failover work?"""
+    if not audit.outages:
+        return _answer(audit)
+    parts: list[str] = [
+        Phrase("{label}: {text}", label=_OUTAGE_LABELS[state], text=abbreviated_list([row.name for row in alike]))
+        for state, alike in grouped(audit.outages, lambda outage: outage.state).items()
+    ]
+    if audit.scenarios and _has_alarm(audit):
+        parts.append(_answer(audit))
+    *earlier, last = parts
+    return Phrase.joined([*(Phrase("{sentence}.", sentence=part) for part in earlier), last])
+
+
+def outage_sentences(audit: Audit) -> list[str]:
+    """Return what keeps the services that are down off the nodes, and where to find the cause."""
+    if not audit.outages:
+        return []
+    holds = list(dict.fromkeys(sentence for outage in audit.outages for sentence in outage.holds))
+    if more := max(len(holds) - _MAX_HOLDS, 0):
+        holds[_MAX_HOLDS:] = [Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more)]
+    return [
+        *holds,
+        Phrase("For the cause and the way back, run `ha-report status` on a node, or `ha-report show` on the files."),
+    ]
+
+
+def _answer(audit: Audit) -> str:
     if not audit.scenarios or not (audit.untested or audit.cut_files):
         return _failover_verdict(audit)
-    if worst_level(audit) in (None, CheckLevel.ADVICE) and not any(scenario.level for scenario in audit.scenarios):
+    if not _has_alarm(audit) and not any(scenario.level for scenario in audit.scenarios):
         return Phrase("No obstacle to a failover was found, but not everything was checked")
     return Phrase("{answer}; not everything was checked", answer=_failover_verdict(audit))
 
@@ -95,7 +141,7 @@ def skipped_trial_sentences(audit: Audit) -> list[str]:
 
 
 def _failover_verdict(audit: Audit) -> str:
-    level = worst_level(audit)
+    level = worst_of_problems(audit)
     if level is CheckLevel.WILL_FAIL:
         return Phrase("A failover will fail")
     if level is CheckLevel.AT_RISK:
@@ -207,7 +253,18 @@ def start_remark(impact: ServiceImpact) -> str | None:
     """Return a short note on the service's start on the new node, if there is one."""
     if impact.level is CheckLevel.ADVICE:
         return Phrase("as configured")
+    if impact.objection:
+        return objection_text(impact.objection)
+    if impact.start is StartPrediction.NO_OBSTACLE and (impact.level or not impact.is_certain):
+        return None
     return _START_REMARKS.get(impact.start) if impact.start else None
+
+
+def objection_text(objection: Objection) -> str:
+    """Return the note on a good result against which a problem stands."""
+    if objection.is_accepted:
+        return Phrase("accepted")
+    return Phrase("at risk: see [{rule}]", rule=objection.rule)
 
 
 def outcome_sentence(impact: ServiceImpact) -> str:
@@ -263,7 +320,19 @@ def check_counts_text(audit: Audit) -> str:
 
 
 def location_text(service: AuditedService) -> str:
-    """Return where a service runs before any failure."""
+    """Return where a service runs before any failure, and what of it is out."""
+    if service.outage is None:
+        return _place_text(service)
+    label = _OUTAGE_LABELS[service.outage]
+    if not service.members_out:
+        return label
+    outage = Phrase("{label}: {text}", label=label, text=abbreviated_list(service.members_out))
+    if not service.nodes:
+        return outage
+    return Phrase("{outage}; the rest is on {nodes}", outage=outage, nodes=_names_or_count(service.nodes))
+
+
+def _place_text(service: AuditedService) -> str:
     if service.promoted:
         return Phrase("promoted on {nodes}", nodes=abbreviated_list(service.promoted))
     return Phrase("now on {nodes}", nodes=_names_or_count(service.nodes))

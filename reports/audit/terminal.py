@@ -18,6 +18,7 @@ def lines(audit: Audit, terminal: Terminal, *, everything: bool = False) -> list
         return brief_lines(audit, terminal)
     return [
         *terminal.wrapped(sentences.headline(audit), style=sentences.headline_style(audit)),
+        *terminal.wrapped(Phrase.joined(sentences.outage_sentences(audit)), "  "),
         *terminal.wrapped(sentences.totals_text(audit), style="soft"),
         *terminal.wrapped(sentences.not_checked_sentence(audit)),
         *terminal.wrapped(sentences.not_tried_sentence(audit)),

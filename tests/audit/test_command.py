@@ -147,6 +147,28 @@ def test_the_page_links_each_bad_cell_to_its_problem_and_plots_the_times(tmp_pat
     assert "already exists" in audit(DEMO, "-o", tmp_path, status=1).output
 
 
+@pytest.mark.parametrize(
+    ("dest", "page"), [("audit", "audit/audit.html"), ("v1.2", "v1.2/audit.html"), ("new/Page.HTML", "new/Page.HTML")]
+)
+def test_the_output_is_a_directory_unless_its_name_is_that_of_a_page(dest, page, tmp_path):
+    audit(bundle(tmp_path / "bundle", cib()), "-o", tmp_path / dest)
+    assert (tmp_path / page).read_text().startswith("<!doctype html>")
+
+
+def test_a_file_that_is_no_page_is_not_replaced(tmp_path):
+    (tmp_path / "notes").write_text("mine")
+    done = audit(bundle(tmp_path / "bundle", cib()), "-Z", "-o", tmp_path / "notes", status=1)
+    assert "is not a directory" in done.output
+    assert (tmp_path / "notes").read_text() == "mine"
+
+
+def test_an_outage_alarms_though_the_other_services_can_fail_over(tmp_path):
+    source = bundle(tmp_path, cib(APP + service("db"), ban("node01", "db") + ban("node02", "db")))
+    found = document(source, "--check", status=4)
+    assert [(outage["name"], outage["state"]) for outage in found["outages"]] == [("db", "down")]
+    assert "CRITICAL" in audit(source, "--format", "nagios", status=2).stdout
+
+
 @pytest.mark.translations
 def test_terminal_and_page_support_japanese(tmp_path):
     text = audit(bundle(tmp_path, BANNED), "--lang", "ja", "--all", "-o", tmp_path).stdout

@@ -8,6 +8,8 @@ import subprocess
 import pytest
 
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, results_of
+from ha_report.results.step import lines_of
+from tests.audit import clusters
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_services as services
 from tests.diagnosis.checks.healthy import cib, data_with, edit
@@ -80,3 +82,15 @@ def test_each_form_of_command_works_and_the_fault_is_gone(shell, tmp_path):
         wrong |= {command: wrong.get(command, "it is still advised") for command in commands if command in left}
     assert len(tried) > 5
     assert wrong == {}, "\n".join(f"{command}\n{said}" for command, said in wrong.items())
+
+
+def test_a_node_without_systemd_is_told_the_name_of_the_init_script(tmp_path):
+    nginx = '<primitive id="app" class="lsb" type="nginx"/>'
+    files = {
+        "node01/unit_files.txt": "# ha-report: unit-files\nnginx.service enabled enabled\n",
+        "node01/versions.txt": "pacemaker\t1.1.7-1+deb7u1\n",
+    }
+    [problem] = [
+        row for row in clusters.audited(tmp_path, clusters.cib(nginx), files).problems if row.rule == "started-at-boot"
+    ]
+    assert "$ update-rc.d nginx disable" in lines_of(problem.fix)

@@ -74,7 +74,7 @@ def violation_result(data: ClusterData, subject: str, check: str, violation: Vio
         level=max(CheckLevel(text.level), violation.at_most, key=list(CheckLevel).index),
         resource=violation.resource,
         node=violation.node,
-        item=next((str(words[name]) for name in ("path", "account", "package") if words.get(name)), None),
+        item=next((str(words[name]) for name in ("path", "account", "package", "device") if words.get(name)), None),
         sentence=sentence,
         why=Phrase(text.why, **words),
         proof=quotes(data, violation.sources)[:_MAX_LINES],

@@ -32,12 +32,13 @@ from ha_report.placement.what_if import (
     copy_with_change_at,
     map_node_state,
     with_attribute,
+    with_ban,
+    with_node_offline,
     with_results,
 )
 
 _Edit = Callable[[Element, ClusterModel, Action], Element | None]
 _Test = Callable[[Element], bool]
-_OFFLINE = {"in_ccm": "false", "crmd": "offline", "join": "down", "expected": "down"}
 _GOOD_PROBE_RESULTS = (0, 7, 8)
 
 
@@ -173,11 +174,7 @@ def _with_fresh_histories(root: Element, cluster: ClusterModel, node: Node, name
 
 def _ban(root: Element, _cluster: ClusterModel, action: Action) -> Element:
     resource, node = str(action.resource), str(action.node)
-    values = {"id": f"cli-ban-{resource}-on-{node}", "rsc": resource, "node": node, "score": "-INFINITY"}
-    added = ImplicitElement("rsc_location", values, NO_LINE)
-    return copy_with_change_at(
-        root, ("configuration", "constraints"), lambda old: copy_with(old, [*old.children, added])
-    )
+    return with_ban(root, f"cli-ban-{resource}-on-{node}", resource, node)
 
 
 def _clear_bans(root: Element, cluster: ClusterModel, action: Action) -> Element:
@@ -314,7 +311,7 @@ def _declare_off(root: Element, cluster: ClusterModel, action: Action) -> Elemen
     node = cluster.node(action.node)
     if node is None or node.is_remote or not node.unclean:
         return None
-    return map_node_state(root, node, lambda state: copy_with(state, (), **_OFFLINE))
+    return with_node_offline(root, node)
 
 
 # A changed parameter restarts its resource where it is, and the command warns of that itself.
