@@ -306,10 +306,13 @@ def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[Che
     by_files: dict[tuple[str, ...], list[CheckResult]] = {}
     for result in results:
         by_files.setdefault(result.lacks, []).append(result)
-    return [
-        (Phrase("Not checked for lack of {files}:", files=listed(files)), skipped)
-        for files, skipped in by_files.items()
-    ]
+    return [(_reason_for_skipping(files), skipped) for files, skipped in by_files.items()]
+
+
+def _reason_for_skipping(files: tuple[str, ...]) -> str:
+    if files == ("pandas",):  # no file that the user could add: the browser version and the .pyz are built without it
+        return Phrase("Not checked, as only a full installation of ha-report evaluates measured times:")
+    return Phrase("Not checked for lack of {files}:", files=listed(files))
 
 
 def check_counts_text(audit: Audit) -> str:

@@ -11,6 +11,7 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, resul
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.checks import check_texts
 from ha_report.results.check_result import CheckLevel, CheckOutcome
+from reports.audit.sentences import by_missing_files
 from tests.diagnosis.checks import cases_of_client_paths as client_paths
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_sap as sap
@@ -111,7 +112,10 @@ def test_the_table_of_durations_has_each_run_once_with_its_share_of_the_timeout(
 
 def test_without_pandas_the_measurements_are_not_made(tmp_path, monkeypatch):
     monkeypatch.setitem(sys.modules, "pandas", None)
-    assert outcomes(tmp_path)["durations"].lacks == ("pandas",)
+    skipped = outcomes(tmp_path)["durations"]
+    assert skipped.lacks == ("pandas",)
+    [(reason, _)] = by_missing_files([skipped])
+    assert reason == "Not checked, as only a full installation of ha-report evaluates measured times:"
 
 
 def test_a_report_does_not_advise_against_the_threshold_that_the_guides_for_hana_prescribe(tmp_path):
