@@ -64,7 +64,9 @@ def with_objections(
 
 def _services_of(data: ClusterData, problem: Problem) -> set[str]:
     """Return the outermost resources that `problem` is about, with those that clients use as one with them."""
-    names = _drbd_resources(data, problem.items) if problem.rule == "drbd-state" else problem.resources
+    names = problem.resources
+    if not names and problem.items and problem.rule in checks_in("storage"):  # it names only devices
+        names = _drbd_resources(data, problem.items)
     primitives = tuple(member for name in names for member in primitives_in(data, name))
     partners = (name for record in records_of(data, primitives) for name in record.service.resources)
     return {top_of(data, name) for name in (*names, *partners)}

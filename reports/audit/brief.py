@@ -46,8 +46,10 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
 
 def _informational_sentences(audit: Audit) -> Iterator[str]:
     """Yield the informational sentences (differences, node losses, advice), the most useful first."""
+    alarms = (problem for problem in (*audit.problems, *audit.accepted) if problem.level is not CheckLevel.ADVICE)
+    told = {*problem.scenarios for problem in alarms}
     losses = [
-        row for row in audit.scenarios if not row.resources and row.impacts and row.level in (None, CheckLevel.ADVICE)
+        row for number, row in enumerate(audit.scenarios) if not row.resources and row.impacts and number not in told
     ]
     if audit.differences:
         yield words.differences_sentence(abbreviated_list(audit.differences))
@@ -68,9 +70,14 @@ def _node_loss_text(scenario: Scenario) -> str:
     sentences = [
         row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is PreconditionState.NOT_KNOWN
     ]
-    for ending, fates in grouped(scenario.impacts, words.outcome_text).items():
+    alike = grouped(scenario.impacts, lambda impact: (words.outcome_text(impact), impact.objection))
+    for (ending, objection), fates in alike.items():
         subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
-        sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))
+        if objection:
+            remark = words.objection_text(objection)
+            sentences.append(Phrase("{service} {ending} ({remark}).", service=subject, ending=ending, remark=remark))
+        else:
+            sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))
     return Phrase("{label}: {text}", label=words.condition_text(scenario), text=Phrase.joined(sentences))
 
 

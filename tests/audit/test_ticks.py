@@ -4,7 +4,8 @@ import pytest
 
 from ha_report.audit.accepted_deviations import Deviation
 from ha_report.audit.audit import audit_of
-from reports.audit import page, sentences
+from ha_report.commands import options
+from reports.audit import page, terminal
 from reports.audit.page import Sign
 from tests.audit.clusters import APP, audited, cib, corosync_conf, device, running, service
 from tests.placement.elements import element
@@ -16,9 +17,9 @@ TWO_NODES = {"node01/corosync.conf": corosync_conf()}
 ON_BOTH = [running("app", "fs"), running("app", "fs", node="node02")]
 
 
-def clones(fstype="nfs", states=ON_BOTH, **options):
+def clones(fstype="nfs", states=ON_BOTH, **more):
     mount = service("fs", "Filesystem", device="/dev/sdb", directory="/srv", fstype=fstype)
-    return cib(element("clone", APP, id="c") + element("clone", mount, id="mounts"), states=states, **options)
+    return cib(element("clone", APP, id="c") + element("clone", mount, id="mounts"), states=states, **more)
 
 
 def loss_signs(audit):
@@ -34,9 +35,9 @@ def test_a_problem_takes_the_ticks_of_its_own_service_only_and_is_linked(tmp_pat
     assert loss_signs(audit) == {"c": {Sign.CHECKED}, "mounts": {Sign.AT_RISK}}
     cell = page.service_rows(audit)[0].losses[0]
     assert audit.problems[cell.problem - 1].rule == "cloned-file-system"
-    assert "mounts continues on node02 (at risk: see [cloned-file-system])." in [
-        *sentences.scenario_sentences(audit.scenarios[0])
-    ]
+    for everything in (False, True):
+        screen = " ".join(" ".join(terminal.lines(audit, options.terminal("en"), everything=everything)).split())
+        assert "mounts continues on node02 (at risk: see [cloned-file-system])." in screen
 
 
 def test_an_accepted_problem_gives_no_tick_back(tmp_path):
