@@ -63,7 +63,10 @@ def trouble_links(data: ClusterData, incident: Incident, findings: Sequence[Find
         peers = fact.others if fact.kind is FactKind.LINK_DOWN else ()
         return fact.kind, fact.resource or fact.node, peers, fact.initial_specifics, owner and cause_key(owner)
 
-    groups = grouped(_without_lesser_signs(list(_later_troubles(incident, onset))), repeat_key)
+    # A fence device may have failed before the fault.  Its cause is told with the fencing that it then prevents.
+    earlier = incident.troubles[: incident.troubles.index(onset[0])] if onset else ()
+    later = [fact for fact in _later_troubles(incident, onset) if fact not in earlier]
+    groups = grouped(_without_lesser_signs(later), repeat_key)
     if onset:
         repeats = groups.pop(repeat_key(onset[0]), [])
         yield explained_by(_with_unnoticed_time(data, incident, _fault_link(data, onset, repeats, fault)), fault)

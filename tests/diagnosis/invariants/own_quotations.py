@@ -75,6 +75,8 @@ def foreign_quotations(case):
         for line in quoted_lines(data, finding, trouble.resource):
             if any((line.file, line.line) in failure.sources for failure in told):
                 continue  # the DC repeats the agent's exit reason
+            if trouble.failure.operation == "monitor" and "IP status = no" in line.text:
+                continue  # IPaddr2's monitor says nothing; the stop that follows tells what that monitor had found
             writer = writer_of(data, line)
             on_node = [failure for failure in told if writer in (failure.node, None)]
             if not on_node:
