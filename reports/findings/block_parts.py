@@ -124,7 +124,7 @@ def _without_parts_shown_elsewhere(groups: list[LabelledParts], block: Block, re
         groups = without_parts(groups, lambda part: part.lacks_spare)
     if finding and finding.claim.topic is Topic.HELD_BACK and block.node_lines and block.node_lines.is_complete:
         groups = [group for group in groups if group.aspect is not Aspect.CAUSE]  # the same reasons, in one paragraph
-    if block.node_lines and block.node_lines.is_complete:
+    if len(answer.blocks) > 1 or (block.node_lines and block.node_lines.is_complete):
         groups = without_parts(groups, lambda part: part.states_hold)
     if len(answer.blocks) > 1:
         groups = [group for group in groups if group.aspect is not Aspect.IMPACT]
