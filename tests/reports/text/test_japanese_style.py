@@ -51,3 +51,11 @@ def test_punctuation_is_translated_between_texts_but_not_within_values(code, exp
     say, cause = language_of(code), Phrase("Cause")
     remark = say.joined(["a", "b"], "; ")
     assert [say.text(cause + "."), say.joined([cause, "", "a, b."]), say.aside(remark), say.aside("")] == expected
+
+
+def test_an_incident_has_one_word():
+    with (LOCALE / "ja/LC_MESSAGES" / f"{DOMAIN}.mo").open("rb") as file:
+        messages = [("".join(message.id), "".join(message.string)) for message in read_mo(file)]
+    on_incidents = {text for english, text in messages if re.search(r"(?i)(?<![-{(])\bincidents?\b", english)}
+    other_words = {text for text in on_incidents if "障害" in text and "インシデント" not in text}
+    assert other_words == {"障害報告書"}  # the usual name of that document
