@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.cib_tree import Element
 from ha_report.diagnosis.advice import clean_up_step, cleanup
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
+from ha_report.incidents.holds.all_holds import holds_on_node
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.service_records import service_records
 from ha_report.placement import what_if
@@ -18,13 +19,20 @@ from ha_report.placement.reasons.reason import Reason, without_dependencies
 from ha_report.placement.settings import resource_named
 from ha_report.wording.statements import describe_facts
 
-_REASONS_OF_NODES = {HoldKind.AWAY: "node-offline", HoldKind.STANDBY: "node-standby"}
+_REASONS_OF_NODES = {HoldKind.AWAY: ("node-offline", "node-standby"), HoldKind.STANDBY: ("node-standby",)}
 
 
 def holds_missing_from(data: ClusterData, cluster: ClusterModel) -> tuple[Hold, ...]:
     """Return the holds of the services that the CIB of `cluster` does not have."""
     holds = {hold.fact.id: hold for record in service_records(data) for hold in record.holds}
-    return tuple(hold for hold in holds.values() if _is_missing(data, cluster, hold))
+    return (*(hold for hold in holds.values() if _is_missing(data, cluster, hold)), *_absent_remotes(data, cluster))
+
+
+def _absent_remotes(data: ClusterData, cluster: ClusterModel) -> Iterator[Hold]:
+    """Yield the absences of the remote nodes that the scheduler counts on, as it expects their connections to start."""
+    for node in cluster.nodes:
+        if node.is_remote and not node.is_guest and node.is_available:
+            yield from (hold for hold in holds_on_node(data, node.name) if hold.kind is HoldKind.AWAY)
 
 
 def _is_missing(data: ClusterData, cluster: ClusterModel, hold: Hold) -> bool:
@@ -64,9 +72,9 @@ def with_holds(cluster: ClusterModel, holds: Sequence[Hold]) -> Element:
     for hold in holds:
         if (node := cluster.node(hold.node)) is None:
             continue
-        if hold.kind is HoldKind.AWAY:
+        if hold.kind is HoldKind.AWAY and not node.is_remote:
             root = what_if.with_node_offline(root, node)
-        elif hold.kind is HoldKind.STANDBY:
+        elif hold.resource is None:  # also an absent remote node, which the scheduler would only connect again
             root = what_if.with_attribute(root, node, "standby", "on")
         elif resource := resource_named(cluster, hold.resource):
             is_cloned = resource.outermost.kind >= ResourceKind.CLONE  # a constraint cannot name what is inside
@@ -81,9 +89,11 @@ def as_hold(data: ClusterData, obstacle: FailoverObstacle, reason: Reason, holds
     if hold is None:
         return obstacle
     obstacle = obstacle._replace(sources=hold.proof, is_certain=hold.is_certain and not hold.may_be_lifted)
+    [statement] = describe_facts([hold.fact], None)
+    if hold.kind is HoldKind.AWAY and reason.kind == "node-standby":
+        return obstacle._replace(kind="node-offline", sentence=statement.sentence, fix=())
     if hold.kind is not HoldKind.FAILURES:
         return obstacle
-    [statement] = describe_facts([hold.fact], None)
     fix = clean_up_step(cleanup(data, str(hold.resource), hold.node))
     return obstacle._replace(kind="fail-count", sentence=statement.sentence, fix=(fix,))
 
@@ -92,5 +102,5 @@ def _is_reason_for(hold: Hold, reason: Reason) -> bool:
     if reason.node != hold.node:
         return False
     if hold.kind in _REASONS_OF_NODES:
-        return reason.kind == _REASONS_OF_NODES[hold.kind]
+        return reason.kind in _REASONS_OF_NODES[hold.kind]
     return reason.element == _constraint_of(hold)

@@ -10,6 +10,7 @@ ALWAYS = (
     "services/nginx-module-removed.tar.xz",
     "field/services/two-at-once",
     "lab/captures-eras/1.1.24/clone-fail",
+    "recorded/remote-lost-39",
 )
 
 
