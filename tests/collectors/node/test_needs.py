@@ -165,7 +165,9 @@ def test_packages_come_within_the_window_and_without_command_lines(shell, node):
     node.write("var/log/dpkg.log.1", f"{ago(9000)} install old:all <none> 1\n{ago(90)} remove of-dpkg:all 1 <none>\n")
     node.write(
         "var/log/apt/history.log",
-        f"\nStart-Date: {ago(9000, apt)}\nInstall: old:all (1)\n\nStart-Date: {ago(80, apt)}\nCommandline: apt -o hunter2\n"
+        f"\nStart-Date: {ago(9900, apt)}\nInstall: old:all (1)\n\n"
+        # Its second line has no time, so it may have been written within the window.
+        f"Start-Date: {ago(9000, apt)}\nInstall: last-before:all (1)\n\nStart-Date: {ago(80, apt)}\nCommandline: apt -o hunter2\n"
         "Requested-By: alice (1000)\nUpgrade: of-apt:all (1, 2)\n",
     )
     node.write("var/log/dnf.rpm.log", f"{ago(70, '%Y-%m-%dT%H:%M:%S+0000')} SUBDEBUG Erase: of-dnf-1-1.noarch\n")
@@ -173,7 +175,7 @@ def test_packages_come_within_the_window_and_without_command_lines(shell, node):
     node.write("var/log/zypp/history", f"{ago(55)}|command|root@n|'hunter2'|\n{ago(50)}|remove |of-zypp|1-1|noarch||\n")
     text = node.run("package_changes | titled package-log", shell)
     assert [(row.package, row.user) for row in facts(text).package_changes] == [
-        ("of-dpkg", None), ("of-apt", "alice"), ("of-dnf", None), ("of-yum", None), ("of-zypp", None),
+        ("of-dpkg", None), ("last-before", None), ("of-apt", "alice"), ("of-dnf", None), ("of-yum", None), ("of-zypp", None),
     ]  # fmt: skip
     assert "hunter2" not in text
 

@@ -39,7 +39,12 @@ def meta(kind, **values):
 
 
 WEB, FENCE = 'type="apache" provider="heartbeat">', 'type="fence_apc">'
+READABLE = edit("cib.xml", '"INFINITE"', '"INFINITY"')
 FAILOVER = [
+    Case("readable-scores.constraint", "at risk", "cannot read its score INFINITE",
+         [cib("constraints", '<rsc_location id="l" rsc="vip" node="node01" score="INFINITE"/>')], READABLE),
+    Case("readable-scores.stickiness", "at risk", "web has no stickiness", [meta(WEB, **{"resource-stickiness": "INFINITE"})], READABLE),
+    Case("readable-scores.default", "at risk", "default stickiness has no effect", [cib("defaults", resource_stickiness="INFINITE")], READABLE),
     Case("leftover-constraints.last-node", "will fail", "vip has no node to fail over to: cli-ban-vip-on-node02 keeps it off node02",
          [cib("constraints", BAN)], edit("cib.xml", "cli-ban", "ban")),
     Case("leftover-constraints.last-node", "at risk", "off node02", [cib("constraints", EXPIRING)], edit("cib.xml", "2999", "2001")),
