@@ -413,11 +413,14 @@ def _halt_bounds(data: ClusterData, absence: Absence, begin: Bounds) -> Bounds:
 def _was_silent_until_fenced(data: ClusterData, absence: Absence, begin: Bounds) -> bool:
     """Say whether the node of `absence` was lost and fenced, and nothing shows it alive after `begin`.
 
-    A node whose daemons logged their exit has lost only the cluster, and kept its services.
+    A node whose daemons logged their exit has lost only the cluster, and kept its services.  So may one whose corosync
+    woke up again; whether its whole machine was frozen is for `frozen_nodes.py` to say.
     """
     if absence.onset is not Onset.LOST or absence.fenced is None or begin.latest_us is None:
         return False
-    exits = logged_by(data, absence.node, begin.earliest_us or START_OF_TIME, absence.fenced.end_us, *_EXIT_KINDS)
+    exits = logged_by(
+        data, absence.node, begin.earliest_us or START_OF_TIME, absence.fenced.end_us, *_EXIT_KINDS, "process-paused"
+    )
     was_reset = any(end.how is ShutdownKind.FENCING for end in absence.boots[:1])
     return not (exits or was_reset or is_later(_last_alive_us(absence), begin.latest_us))
 
