@@ -126,7 +126,7 @@ def _merged_table(path: Path, table: Any, replaced: Iterable[str]) -> Any:
     for field in table.schema:
         if field.name not in kept.column_names:  # an older version wrote the file
             kept = kept.append_column(field, pa.nulls(len(kept), field.type))
-    table = pa.concat_tables([kept.cast(table.schema), table])
+    table = pa.concat_tables([kept.select(table.column_names).cast(table.schema), table])
     # Sorted, so that the same bundles make the same file in whatever order they were analysed.
     return table.sort_by("bundle").combine_chunks()
 
