@@ -38,7 +38,9 @@ def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     mail_text = joined(raw).replace("\r\n", "\n")
     begin = 0
-    for part in _text_parts(Parser().parsestr(mail_text)):
+    mail = Parser().parsestr(mail_text)
+    _repair_headers(mail)
+    for part in _text_parts(mail):
         payload = part.get_payload()
         if not isinstance(payload, str):
             continue
@@ -50,6 +52,16 @@ def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
             continue
         numbers = (raw[min(first + index, len(raw) - 1)][0] for index in range(len(raw) + 1))
         yield from _decode_part(part, list(zip(numbers, payload.removesuffix("\n").split("\n"), strict=False)))
+
+
+def _repair_headers(mail: Message) -> None:
+    """Replace the bytes in headers that are no UTF-8.  `email` fails on a header that has both these and other letters."""
+    for part in mail.walk():
+        for name, value in list(part.raw_items()):
+            repaired = value.encode("utf-8", "replace").decode()
+            if repaired != value:
+                del part[name]
+                part[name] = repaired
 
 
 def _text_parts(mail: Message) -> list[Message]:
