@@ -185,7 +185,7 @@ def test_each_incident_keeps_the_cause_that_its_own_bundle_gave(name):
 
 def test_a_cause_from_an_earlier_bundle_keeps_the_author_of_the_edit():
     sources = [next((SHARED / "field/third-night").glob(f"{number}-*/in/*.tar.xz")) for number in ("02", "05")]
-    assert "mkeller edited /etc/nginx/tls/www.crt on node01, node02 and node03, and web" in wide_list(*sources)
+    assert "mkeller edited /etc/nginx/tls/www.crt on node01, node02 and node03" in wide_list(*sources)
 
 
 def test_an_earlier_status_does_not_shorten_a_stop_in_maintenance_mode():

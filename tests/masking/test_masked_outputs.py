@@ -98,8 +98,9 @@ def test_diff_names_a_changed_secret_but_not_one_that_only_one_side_masks(bundle
     assert ("community" in page, "statusurl" in page, "Qv7" in page) == (True, False, False)
 
 
-def test_load_gives_what_the_files_say(bundle):
-    assert any(IN_LOG in text for text in ha_report.load(bundle).events["text"])
+def test_load_gives_what_the_files_say_only_on_request(bundle):
+    assert not any(IN_LOG in text for text in ha_report.load(bundle).events["text"])
+    assert any(IN_LOG in text for text in ha_report.load(bundle, redact=False).events["text"])
 
 
 def test_a_report_without_secrets_is_the_same_with_and_without_masking(tmp_path):

@@ -89,9 +89,7 @@ def test_a_named_pipe_is_taken_from_the_arguments(start, tmp_path):
 
 
 def test_a_process_that_polls_for_a_lock_has_its_holder(start, tmp_path):
-    code = (
-        "import sqlite3, time; db = sqlite3.connect('db', 99); db.execute('begin exclusive'); print(); time.sleep(99)"
-    )
+    code = "import sqlite3, time; db = sqlite3.connect('db', timeout=99); db.execute('begin exclusive'); print(); time.sleep(99)"
     holder = start(sys.executable, "-Suc", code)
     holder.stdout.readline()
     line = waiting(start(sys.executable, "-Suc", code), "sleep")
