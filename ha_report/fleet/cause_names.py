@@ -1,6 +1,7 @@
 """Names the causes of a fleet: each fault, symptom or rule as a whole phrase that is true for all clusters."""
 
 import re
+from functools import cache
 from pathlib import Path
 
 from ha_report.common.safe_regex import lazy_compile
@@ -13,13 +14,13 @@ from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 
 WRITTEN_NAMES = Path(__file__).with_suffix(".toml")
+FAULT_NAMES = Path(__file__).with_name("fault_names.toml")
 # The message at the end of a title.  Its default, such as "see its log", is true of some cases only.
 _LAST_WORDS = lazy_compile(r"(?:, line \{line\|\w+\})?: \{\w+\|[^{}]*\}$| \(\{\w+\|see [^{}]*\}\)$")
 _WITH_DEFAULT = lazy_compile(r"\{(\w+)\|((?:[^{}]|\{\w+\})*)\}")
 # What a title says of one case: where it happened, and the details at its end or in brackets.
 _DETAILS = lazy_compile(r" on \{node\}| \([^()]*\{\w+\}[^()]*\)|, line \{line\}|(?:: |, such as )\{\w+\}$| '\{\w+\}'$")
 _PLACEHOLDER = lazy_compile(r"(?:(?P<before>[\w']+) )?(?<![^\s(])\{(?P<name>\w+)\}(?![^\s:,)])")
-_NAMED_SUBJECT = lazy_compile(r"^the ([a-z]+(?: [a-z]+)?) \{\w+\}(?= )")  # "the directory {path}"
 _LEFT_OVER = lazy_compile(r"\{(\w+)\}")
 # After one of these, a placeholder is only the name of the thing.
 _NOUNS = frozenset(
@@ -33,7 +34,6 @@ _TERMS = {
     "domain": "a virtual machine",
     "fstype": "a file system",
     "ip": "an address",
-    "mount": "a file system",
     "nic": "an interface",
     "peer": "another node",
     "vg": "a volume group",
@@ -60,27 +60,23 @@ def fault_in_words(finding: Finding) -> str | None:
     if finding.basis is Basis.QUOTED:
         symptom = error_class_symptom(chosen.clause)
         return _symptom_names()[symptom.id] if symptom else None
-    clause = chosen.clause
-    if isinstance(clause, Phrase) and CauseKind(chosen.kind) is CauseKind.EARLIER:
-        clause = clause.words.get("why", "")  # the fault of the monitor that failed before this stop
-    if not (finding.basis.names_cause and isinstance(clause, Phrase)):
+    return _name_of_clause(chosen.clause) if finding.basis.names_cause else None
+
+
+def _name_of_clause(clause: object) -> str | None:
+    """Return the name of the fault that `clause` states, or else that the first of the phrases within it does."""
+    if not isinstance(clause, Phrase):
         return None
-    return whole_phrase(_NAMED_SUBJECT.sub(_any_such_thing, _template_of(clause)))
+    if clause.template in fault_names():
+        return fault_names()[clause.template]
+    return next(filter(None, map(_name_of_clause, (*clause.parts, *clause.words.values()))), None)
 
 
-def _template_of(clause: Phrase) -> str:
-    """Return the template of `clause`, with those of the phrases within it.  It has no value of the case."""
-    if clause.template is None:
-        return clause.gap.join(_template_of(part) for part in clause.parts if isinstance(part, Phrase))
-    template = clause.template
-    for name, word in clause.words.items():
-        if isinstance(word, Phrase) and word.template:
-            template = template.replace(f"{{{name}}}", _template_of(word))
-    return template
-
-
-def _any_such_thing(match: re.Match[str]) -> str:
-    return f"an {match[1]}" if match[1][0] in "aeio" else f"a {match[1]}"
+@cache
+def fault_names() -> dict[str, str]:
+    """Return the name of each fault, by the template of a clause that states it."""
+    written = parse_toml(FAULT_NAMES.read_text("utf-8"))
+    return {template: name for name, templates in written.items() for template in templates}
 
 
 @cached_by_site()

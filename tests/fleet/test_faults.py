@@ -1,14 +1,17 @@
 """A cause is named by its fault, not by how the operation ended, and leads to each bundle that has it."""
 
+import ast
 import json
 from datetime import date
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
+import ha_report
 from ha_report.commands.main import main
 from ha_report.common.translation import Phrase
-from ha_report.fleet.cause_names import fault_in_words
+from ha_report.fleet.cause_names import fault_in_words, fault_names
 from ha_report.fleet.report_page import short_sources
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.claim import Tested as Considered
@@ -27,8 +30,12 @@ FULL = Phrase("the file system {mount} is full", mount="/srv")
     ("kind", "basis", "clause", "name"),
     [
         ("probe", Basis.CONFIRMED, MISSING_FOLDER, "a directory is missing"),
-        ("probe", Basis.CONFIRMED, Phrase("{title}, because {why}", title=FULL, why=MISSING_FOLDER),
-         "a file system is full, because the directory is missing"),
+        ("probe", Basis.CONFIRMED, Phrase("{title}, because {why}", title=FULL, why=MISSING_FOLDER), "a file system is full"),
+        ("probe", Basis.CONFIRMED, Phrase("{path} has mode {own} instead of {good}", path="/a", own="600", good="644"),
+         "the permissions of a path are wrong"),
+        ("probe", Basis.CONFIRMED, Phrase("{path} is {odd}", path="/a", odd="new to us"), None),
+        ("machine", Basis.CONFIRMED, Phrase.joined([Phrase("it was starved of memory"), "java used the most"], "; "),
+         "a node was short of memory"),
         ("earlier", Basis.QUOTED, "journal /srv/j: No space left on device", "a resource ran out of disk space"),
         ("earlier", Basis.STATED, Phrase("it had just failed its monitor, as {why}", why=FULL), "a file system is full"),
         ("message", Basis.QUOTED, "giving up on job 7", None),
@@ -40,6 +47,23 @@ def test_a_fault_is_named_without_the_values_of_its_case(kind, basis, clause, na
     rejected = Considered("probe", "possible", FULL, is_chosen=False)
     reasoning = Reasoning(basis=basis, tested=(rejected, Considered(kind, "certain", clause, is_chosen=True)))
     assert fault_in_words(Finding(rule="agent-missing", claim=Claim(reasoning=reasoning))) == name
+
+
+def syntax_of(folder):
+    return [*ast.walk(ast.parse(file.read_text("utf-8"))) for file in folder.rglob("*.py")]
+
+
+def templates_in(nodes):
+    calls = (node for node in nodes if isinstance(node, ast.Call) and getattr(node.func, "id", None) == "Phrase")
+    return {call.args[0].value for call in calls if isinstance(call.args[0], ast.Constant)}
+
+
+def test_each_fault_that_a_probe_finds_has_a_name_and_each_name_a_fault():
+    package = Path(ha_report.__file__).parent
+    assignments = (node for node in syntax_of(package / "diagnosis/probes") if isinstance(node, ast.Assign))
+    titles = templates_in(*ast.walk(node.value) for node in assignments if ast.unparse(node.targets[0]) == "title")
+    assert titles - fault_names().keys() == {"{title}, because {why}", "the file system {state}"}  # named by a part
+    assert fault_names().keys() - templates_in(syntax_of(package)) == set()
 
 
 def test_a_stop_that_hangs_on_a_full_disk_is_counted_as_a_full_disk(tmp_path):
