@@ -148,7 +148,7 @@ def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
 def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
     """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
     for failure, fact in failed_facts(data).items():
-        if failure.node and failure.has_result and _on_fail(data, failure) == on_fail:
+        if failure.node and failure.has_result and on_fail_of_failure(data, failure) == on_fail:
             cleaned_us = None  # the repeats up to then add nothing, as the failure is still on record
             for run in failure.operations:
                 time_us = microseconds(run.time) if run.time else None
@@ -158,7 +158,7 @@ def failures_with_on_fail(data: ClusterData, on_fail: str) -> Iterator[tuple[Fac
                     yield fact._replace(begin=at(time_us)), end
 
 
-def _on_fail(data: ClusterData, failure: Failure) -> str | None:
+def on_fail_of_failure(data: ClusterData, failure: Failure) -> str | None:
     """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
     resource = resource_at(data, failure.resource, failure.time_us)
     interval_ms = failure.first.interval_ms
@@ -333,7 +333,7 @@ def _signs_of_lifted_ban(
 
 def _ignores_failures(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether only operations with on-fail=ignore have failed: the scheduler then applies no migration-threshold."""
-    return {_on_fail(data, failure) for failure in failures_at(data, resource, node)} == {"ignore"}
+    return {on_fail_of_failure(data, failure) for failure in failures_at(data, resource, node)} == {"ignore"}
 
 
 def _has_expired(data: ClusterData, resource: str, node: str, signs: list[SettingRecord]) -> bool:
@@ -345,7 +345,7 @@ def _has_expired(data: ClusterData, resource: str, node: str, signs: list[Settin
     """
     timeout_ms = parse_duration_ms(failure_timeout_of(data, resource) or "0")
     actions = (failure for failure in failures_at(data, resource, node) if failure.operation != "monitor")
-    if not timeout_ms or any(_on_fail(data, failure) == "block" for failure in actions):
+    if not timeout_ms or any(on_fail_of_failure(data, failure) == "block" for failure in actions):
         return False
     cibs = _collected_cibs(data)
     counts = (row for cib in cibs for row in cib.snapshot.fail_counts if row.node == node)

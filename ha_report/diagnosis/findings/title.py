@@ -14,6 +14,7 @@ from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.evidence.stated_waits import says_it_waits
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind
+from ha_report.facts.of_failures import on_fail_of_failure
 from ha_report.history.operations.failure_wording import failure_title
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.operations.model import Failure
@@ -116,15 +117,18 @@ def with_fencing(data: ClusterData, failures: list[Failure], title: str) -> str:
     """Name the nodes to be fenced because of the failures.
 
     Fencing is expected after a failed stop or demote, so it is mentioned only if no fact reports a fencing request.
+    Only a stop leads to it by default, so for another operation the setting is named, if it is known.
     """
     requested = {fact.node for fact in facts_of(data, FactKind.FENCING_REQUESTED)}
     unusual = (
         failure for failure in failures if not (failure.node in requested and failure.operation in ("stop", "demote"))
     )
-    nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(data, failure)]
-    if not nodes:
+    blamed = [failure for failure in unusual if decision_to_fence(data, failure)]
+    if not blamed:
         return title
-    return title + Phrase("; {nodes} had to be fenced", nodes=listed(nodes))
+    fencing = Phrase("; {nodes} had to be fenced", nodes=listed([failure.node for failure in blamed if failure.node]))
+    is_asked_for = all(each.operation != "stop" and on_fail_of_failure(data, each) == "fence" for each in blamed)
+    return title + with_reason(fencing, "on-fail=fence" if is_asked_for else None)
 
 
 def _is_essential(cause: Cause, quotation: ProgramMessage) -> bool:

@@ -162,6 +162,12 @@ def test_a_node_that_was_fenced_for_a_failed_monitor_is_part_of_that_finding(fir
     assert "was fenced" not in finding.cause  # the log has only the decision
 
 
+@pytest.mark.parametrize(("on_fail", "ending"), [("fence", "fenced: on-fail=fence"), ("restart", "had to be fenced")])
+def test_the_setting_that_got_a_node_fenced_is_named(first, tmp_path, on_fail, ending):
+    (tmp_path / "crm.txt").write_text(f"primitive web apache \\\n\top monitor interval=10s on-fail={on_fail}\n")
+    assert first("\n".join([PROCESSED.format("monitor"), DECIDED])).title.endswith(ending)
+
+
 @pytest.mark.parametrize("reason", ["peer is no longer part of the cluster", "db failed there"])
 def test_a_node_that_was_fenced_for_something_else_is_not(first, reason):
     finding = first("\n".join([PROCESSED.format("monitor"), DECIDED.replace("web:1 failed there", reason)]))
