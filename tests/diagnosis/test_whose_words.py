@@ -49,6 +49,12 @@ def test_a_file_of_notes_is_not_quoted(tmp_path, name, is_quoted):
     assert ("quince" in first) is is_quoted
 
 
+@pytest.mark.parametrize("name", ["last_10_minutes.txt", "notes.log"])
+def test_a_log_is_not_taken_for_notes_by_a_word_in_its_name(tmp_path, name):
+    first, _ = screens(tmp_path, {"messages": [START, RESULT], name: ["cannot open /srv/quince: Permission denied"]})
+    assert "quince" in first
+
+
 def test_the_output_of_a_program_is_quoted_amid_prose(tmp_path):
     mail = ["I ran it myself, and got this:", "ledgerd: /srv/quince: Permission denied", "", START, RESULT]
     assert "/srv/quince" in screens(tmp_path, {"mail.txt": mail})[0]

@@ -25,7 +25,8 @@ _BEGINNING_OF_NOTE = lazy_compile(
 _PLAIN_SENTENCE = lazy_compile(r"[A-Z][A-Za-z']*(?:[,.]? [A-Za-z][A-Za-z'-]*){6,}[.?!]\s*")
 _SMALL_WORD = lazy_compile(r"(?i)\b(?:the|this|that|it|is|was|were|did|and|but|so|since|after|then|what|why|how|in)\b")
 _FEWEST_SMALL_WORDS = 4
-_FILE_OF_NOTES = lazy_compile(r"(?i)(?:^|[/_. -])(?:notes?|readme|todo|handover|minutes)(?:[_. -][^/]*)?$")
+_FILE_OF_NOTES = lazy_compile(r"(?i)(?:^|[/_. -])(?:notes?|readme|todo|handover|meeting[_. -]minutes)(?:[_. -][^/]*)?$")
+_FILE_OF_LOG = lazy_compile(r"(?i)\.log(?:[.-]\d{1,10})?(?:\.(?:gz|bz2|xz|zst))?$")  # a service may be named "notes"
 
 
 def is_divider(text: str) -> bool:
@@ -47,4 +48,4 @@ def is_plain_sentence(text: str) -> bool:
 
 def is_file_of_notes(path: str) -> bool:
     """Say whether the name of a file says that a person wrote it."""
-    return _FILE_OF_NOTES.search(path) is not None
+    return bool(_FILE_OF_NOTES.search(path)) and not _FILE_OF_LOG.search(path)
