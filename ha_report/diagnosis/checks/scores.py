@@ -15,6 +15,7 @@ from ha_report.diagnosis.checks.verdicts import PASSED, Verdicts, Violation, Wor
 _SCORE = lazy_compile(
     r"(?i)\s*(?:[+-]?(?:INF(?:INITY)?$|\d)|(?:red|yellow|green)$)"
 )  # what follows a number is ignored
+_SHORT_INFINITY = ("inf", "+inf", "-inf")  # crmsh spells it out in a constraint, but not in an attribute
 _STICKINESS = "resource-stickiness"
 
 
@@ -40,12 +41,16 @@ def _has_unreadable_score(constraint: Constraint) -> bool:
     return not may_be_attribute or bool(get_close_matches(score.lstrip("+-").upper(), ["INFINITY"], cutoff=0.8))
 
 
+def _is_stickiness(value: str) -> bool:
+    return bool(_SCORE.match(value)) and value.lower() not in _SHORT_INFINITY
+
+
 def _unreadable_stickiness(data: ClusterData) -> Iterator[Violation]:
     configuration = configuration_of(data)
     default, source = configuration.rsc_defaults.get(_STICKINESS), configuration.rsc_default_sources.get(_STICKINESS)
-    if default and source and not _SCORE.match(default):
+    if default and source and not _is_stickiness(default):
         yield Violation("default", [source], (), score=default)
     for resource in configuration.resources:
         value = resource.meta.get(_STICKINESS)
-        if value and not _SCORE.match(value):
+        if value and not _is_stickiness(value):
             yield Violation("stickiness", [resource.source], (), resource=resource.id, score=value)
