@@ -7,7 +7,7 @@ from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.model import LinkRole, Tie
+from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
 from ha_report.incidents.chain.model import ChainLink, ChainRole
 from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.service_downtime import with_planned_stop
@@ -126,7 +126,7 @@ def _repair(review: Review) -> FormRow:
     done = {
         link.statement.facts: (link.time, link.statement.text, link.states_time)
         for link in links
-        if not link.was_in_vain
+        if not (link.was_in_vain or _only_tidied_up(review, link))
     }
     change = review.circumstances.change
     if change and (correction := change.correction):
@@ -135,6 +135,16 @@ def _repair(review: Review) -> FormRow:
     for time, text, states_time in sorted(done.values(), key=lambda each: each[0].time_us or END_OF_TIME):
         texts.append(Phrase("{what} {when|}", what=text, when="" if states_time else when_phrase(time, review.clock)))
     return FormRow(Phrase("Repair"), paragraph(texts))
+
+
+def _only_tidied_up(review: Review, link: AccountLink) -> bool:
+    """Say whether `link` cleared failures that had closed no node, when the services were already back."""
+    if link.kind is not FactKind.CLEANED_UP or link.is_decisive or not review.downtimes:
+        return False
+    if any(each.kind is FactKind.BANNED for each in review.account):
+        return False
+    ends = (downtime.end and downtime.end.latest_us for downtime in review.downtimes)
+    return all(end_us and end_us < (link.time.earliest_us or 0) for end_us in ends)
 
 
 def _still_open(review: Review) -> FormRow:
