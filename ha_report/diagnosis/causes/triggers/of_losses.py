@@ -22,6 +22,9 @@ _DISRUPTIVE_PROGRAM = lazy_compile(
     r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
     r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
 )
+_START_OF_CLUSTER = lazy_compile(
+    r"(?:\S*/)?(?:systemctl start(?: (?:pacemaker|corosync)(?:\.service)?)+|service (?:pacemaker|corosync) start)"
+)
 
 
 def by_criterion(data: ClusterData, loss: Loss) -> Iterator[list[Trigger]]:
@@ -38,6 +41,8 @@ def by_criterion(data: ClusterData, loss: Loss) -> Iterator[list[Trigger]]:
 
 
 def _is_disruptive(change: Change) -> bool:
+    if _START_OF_CLUSTER.fullmatch(change.command_text):
+        return False
     return change.kind == PACKAGE or (change.kind == COMMAND and bool(_DISRUPTIVE_PROGRAM.fullmatch(change.subject)))
 
 
