@@ -2,6 +2,7 @@
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import primitives_in
+from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.outage_names import named_outages
@@ -10,7 +11,12 @@ from ha_report.incidents.service_records import ServiceRecord, service_record
 from ha_report.results.audit import OutageState, PresentOutage
 from ha_report.wording.statements import describe_facts
 
-_STATES = {"down": OutageState.DOWN, "not promoted": OutageState.NOT_PROMOTED, "unsure": OutageState.UNSURE}
+_STATES = {
+    "down": OutageState.DOWN,
+    "runs twice": OutageState.RUNS_TWICE,
+    "not promoted": OutageState.NOT_PROMOTED,
+    "unsure": OutageState.UNSURE,
+}
 
 
 @per_cluster
@@ -22,7 +28,10 @@ def present_outages(data: ClusterData) -> tuple[PresentOutage, ...]:
             resources = tuple(member for outage in own for member in primitives_in(data, outage.name))
             if records := records_of(data, resources):
                 outages.append(PresentOutage(name, state, resources, _hold_sentences(records)))
-    return tuple(outages)
+    told = {name for outage in outages for name in outage.resources}
+    failing = {ailing.resource for ailing in ailing_instances(data) if ailing.stops_clients}
+    outages += (PresentOutage(name, OutageState.FAILS_CLIENTS, (name,), ()) for name in sorted(failing - told))
+    return tuple(sorted(outages, key=lambda outage: list(OutageState).index(outage.state)))
 
 
 def records_of(data: ClusterData, primitives: tuple[str, ...]) -> list[ServiceRecord]:

@@ -133,7 +133,9 @@ class OutageState(Enum):
     """In what way a service is out."""
 
     DOWN = "down"
+    RUNS_TWICE = "runs twice"
     NOT_PROMOTED = "not promoted"
+    FAILS_CLIENTS = "fails its clients"
     UNSURE = "may be down"
 
 

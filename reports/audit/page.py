@@ -111,6 +111,8 @@ def _cell_of_outage(service: AuditedService) -> Cell | None:
         return None
     if service.outage is OutageState.UNSURE:
         return Cell(Sign.NOT_KNOWN, Phrase("may be down already"))
+    if service.outage is OutageState.RUNS_TWICE:
+        return Cell(Sign.WILL_FAIL, Phrase("Running on two nodes at once"))
     return Cell(Sign.WILL_FAIL, Phrase("is out of service already"))
 
 

@@ -32,7 +32,9 @@ _MAX_NAMED_NODES = 3
 _MAX_HOLDS = 4
 _OUTAGE_LABELS = {
     OutageState.DOWN: Phrase("Down now"),
+    OutageState.RUNS_TWICE: Phrase("Running on two nodes at once"),
     OutageState.NOT_PROMOTED: Phrase("Not promoted anywhere"),
+    OutageState.FAILS_CLIENTS: Phrase("Running, but failing its clients"),
     OutageState.UNSURE: Phrase("May be down"),
 }
 _OUTCOME_TEXTS = {

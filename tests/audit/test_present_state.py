@@ -11,6 +11,7 @@ from tests.audit.laws import breaches
 from tests.placement.cibs import LOST, started, state
 from tests.placement.elements import colocate, element, group, later
 from tests.support.all_cases import each_case
+from tests.support.cluster_data import DATA, data_of
 
 pytestmark = pytest.mark.bulk
 
@@ -81,6 +82,22 @@ def test_a_disabled_member_is_no_outage(tmp_path):
 def test_an_outage_leads_though_nothing_can_be_rehearsed(tmp_path):
     audit = audited(tmp_path, cib(constraints=ban("node01") + ban("node02"), states=[]))
     assert (sentences.headline(audit), audit.scenarios) == ("Down now: app", ())
+
+
+def test_a_service_on_two_nodes_is_no_all_clear(tmp_path):
+    audit = audited(tmp_path, cib(states=[running("app"), running("app", node="node02")]))
+    assert sentences.headline(audit).startswith("Running on two nodes at once: app")
+    assert sentences.worst_level(audit) is CheckLevel.WILL_FAIL
+    assert "-" not in signs(audit)["app"]
+
+
+@pytest.mark.parametrize(
+    ("folder", "headline"),
+    [("positive", "Running, but failing its clients: orders"), ("near-miss", "No failover could be rehearsed")],
+)
+def test_a_service_that_fails_its_clients_leads(folder, headline):
+    with data_of(DATA / "service-not-serving" / folder) as data:
+        assert sentences.headline(audit_of(data)) == headline
 
 
 def test_a_service_on_a_lost_node_may_be_down(tmp_path):
