@@ -199,7 +199,8 @@ def _hold_line(data: ClusterData, alike: Sequence[Hold], headline: Finding | Non
     if first.kind is HoldKind.AWAY and is_loss_of_one_node:
         text = finding.headline  # the state says that the node is down
     elif finding.claim.chosen_clauses and first.kind is not HoldKind.MANUAL_BAN:
-        text = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
+        with_cause = Phrase("{label}: {text}", label=text, text=finding.claim.chosen_clauses[0])
+        return NodeLine(tuple(nodes), with_cause, ids_of(*facts), finding, tells_cause=True, without_cause=text)
     return NodeLine(tuple(nodes), text, ids_of(*facts), finding, tells_cause=True)
 
 
@@ -217,7 +218,7 @@ def _reason_line(
                     "{resource} is banned from {nodes} after failing there", resource=first.resource, nodes=nodes[0]
                 )
                 text = Phrase("{label}: {text}", label=ban, text=finding.claim.chosen_clauses[0])
-                return NodeLine(nodes, text, (), finding, tells_cause=True)
+                return NodeLine(nodes, text, (), finding, tells_cause=True, without_cause=ban)
     return NodeLine(nodes, Phrase.joined([reason.text for reason in merge_across_nodes(same)], "; "))
 
 

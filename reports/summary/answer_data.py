@@ -103,6 +103,7 @@ class NodeLine(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     finding: Finding | None = None  # on the failure or the loss behind it
     tells_cause: bool = False  # that of the finding, which is then not the headline
+    without_cause: str | None = None  # `text` without the cause at its end, if it has one
 
 
 class NodeLines(NamedTuple):

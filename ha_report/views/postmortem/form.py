@@ -23,7 +23,7 @@ from ha_report.wording.times import enclosing_bounds, when_phrase
 from reports.content.report_data import FormRow
 from reports.findings.block_parts import text_with_certainty
 from reports.findings.chain_texts import doubt_about
-from reports.summary.answer_data import StateLine
+from reports.summary.answer_data import NodeLine, StateLine
 
 _HOLDS = (FactKind.BANNED, FactKind.HELD, FactKind.MAINTENANCE, FactKind.NO_QUORUM)
 
@@ -167,7 +167,7 @@ def _hold_texts(review: Review, told: set[str]) -> Iterator[str]:
     """Yield what keeps the service off its nodes, as the screen has it, unless its facts are `told`."""
     node_lines = review.report.answer.blocks[0].node_lines
     if node_lines:
-        yield from (text_with_certainty(line) for line in node_lines.lines if not told.issuperset(line.facts))
+        yield from (_node_text(review, line) for line in node_lines.lines if not told.issuperset(line.facts))
         return
     if review.is_about_present and (standby := review.report.state.members.standby):
         yield labelled(Phrase("In standby"), abbreviated_list(standby))
@@ -175,6 +175,12 @@ def _hold_texts(review: Review, told: set[str]) -> Iterator[str]:
         is_lasting_hold = link.holds and link.kind in _HOLDS and link.role is not LinkRole.FAULT
         if is_lasting_hold and told.isdisjoint(link.statement.facts):
             yield link.statement.text
+
+
+def _node_text(review: Review, line: NodeLine) -> str:
+    """Return the line on a node, without a cause that the chain has told."""
+    is_cause_told = line.finding is not None and line.finding.number in review.chain.claims
+    return line.without_cause if is_cause_told and line.without_cause else text_with_certainty(line)
 
 
 def _current_troubles(review: Review) -> Iterator[Finding]:
