@@ -67,8 +67,8 @@ def spare_node_lines(data: ClusterData, state: ServiceState, of_answer: Sequence
     names, nodes = list_text(list(last_nodes)), list_text(sorted(set(last_nodes.values())))
     text = Phrase("{names}, running on {nodes}", names=names, nodes=nodes)
     clause = Phrase.counted(
-        "{names} has no node left to fail over to from {nodes}",
-        "{names} have no node left to fail over to from {nodes}",
+        "{names} on {nodes} has no node left to fail over to",
+        "{names} on {nodes} have no node left to fail over to",
         len(last_nodes),
         names=names,
         nodes=nodes,

@@ -2,12 +2,12 @@
 
 from collections.abc import Callable
 
-from ha_report.common.translation import SUBJECT_FORMS, Phrase, with_template
+from ha_report.common.translation import SUBJECT_FORMS, Phrase, with_default, with_template
 
 # A clause may also begin with the name of a program or a parameter, which keeps its case.
 _ORDINARY_WORDS = frozenset(
-    "a all an another both each every neither no none not nothing one only several some somebody something the there this"
-    " too two as from day fencing live replication".split()
+    "a all an another both each every neither no none not nothing one only several some somebody someone something the"
+    " there this too two as from day fencing live replication".split()
 )
 _PRONOUNS = ("it", "its")
 
@@ -29,7 +29,9 @@ def _with_initial(text: str, change: Callable[[str], str]) -> str:
     if text.template is None:
         return Phrase.joined([_with_initial(text.parts[0], change), *text.parts[1:]], text.gap)
     if text.template.startswith("{"):
-        name = text.template[1:].partition("}")[0]
+        name, _, default = text.template[1:].partition("}")[0].partition("|")
+        if default and not text.words.get(name):
+            return with_default(text, name, change(default[0]) + default[1:])
         words = {key: _with_initial(word, change) if key == name else word for key, word in text.words.items()}
         return with_template(text, str, words)
     return with_template(text, lambda template: change(template[0]) + template[1:], text.words)

@@ -103,6 +103,15 @@ def with_template(text: Phrase, change: Callable[[str], str], words: Mapping[str
     return Phrase.counted(template, change(text.plural), text.number, **words)
 
 
+def with_default(text: Phrase, name: str, default: str) -> Phrase:
+    """Give the placeholder `name` another default.  A translation keeps its own."""
+
+    def changed(template: str) -> str:
+        return _PLACEHOLDER.sub(lambda found: f"{{{name}|{default}}}" if found[1] == name else found[0], template)
+
+    return with_template(text, changed, {_WHOLE_TEMPLATE: text.template, **text.words})
+
+
 def without_lead_in(text: str) -> str:
     """Return a text without the colon, or the last sentence, that introduces what follows it, in any language."""
     if not isinstance(text, Phrase):

@@ -4,6 +4,7 @@ from datetime import tzinfo
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from ha_report.cluster.model.core import Evidence
+from ha_report.common.sentence_case import as_clause
 from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.circumstances import Circumstances
@@ -73,7 +74,7 @@ class IncidentEntry(NamedTuple):
         others = list(self.other_failures[:_MAX_OTHER_FAILURES])
         if omitted := len(self.other_failures) - len(others):
             others.append(Phrase.counted("{count} more failure", "{count} more failures", omitted))
-        return [*lines, _labelled(Phrase("Also"), Phrase.joined(others, "; "))] if others else lines
+        return [*lines, _labelled(Phrase("Also"), Phrase.joined(map(as_clause, others), "; "))] if others else lines
 
     @property
     def title(self) -> str:

@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from collectors.node.login_errors import explain_failure
 from collectors.node.ssh import IDLE_TIMEOUT_FACTOR, Access
 from ha_report import demo
-from ha_report.commands import status_collection
+from ha_report.commands import live_cluster
 from ha_report.commands.login_options import LOGIN_FIELDS, Login
 from ha_report.commands.main import main
 from ha_report.files.bundle_format import Manifest, NodeRecord
@@ -35,7 +35,7 @@ def logs_of_the_morning(monkeypatch):
         now = datetime.now(UTC)
         return Manifest(version="1", cluster=None, begin=now, end=now, created=now)
 
-    monkeypatch.setattr(status_collection, "collect", collect)
+    monkeypatch.setattr(live_cluster, "collect", collect)
 
 
 @pytest.mark.parametrize("arguments", [["web"], ["web", "red"]])
@@ -149,7 +149,7 @@ def test_status_says_how_to_include_an_online_node_that_ssh_cannot_reach(run, mo
         now = datetime.now(UTC)
         return Manifest("1", None, now, now, now, nodes=[NodeRecord("red", problem=explain_failure(error, 255, "red"))])
 
-    monkeypatch.setattr(status_collection, "collect", collect)
+    monkeypatch.setattr(live_cluster, "collect", collect)
     assert f"to include red, {advice} `ha-report collect -S`" in run("status", rc=1).stderr
 
 

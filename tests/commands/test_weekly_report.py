@@ -96,7 +96,8 @@ def test_markdown_has_the_cells_of_the_terminal():
     cells = [cell for words in ("By hand", "%") for cell in only_line(markdown, words).strip("| ").split(" | ")]
     assert "SIGSEGV" in cells[4]
     assert cells[5].startswith("By hand: oncall")
-    assert [cell for cell in cells if cell not in text] == []
+    sentences = [sentence for cell in cells for sentence in cell.split(". ")]  # the terminal gives each a line
+    assert [sentence for sentence in sentences if sentence not in text] == []
 
 
 def test_csv_has_the_figures_of_the_json():

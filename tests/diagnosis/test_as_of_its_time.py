@@ -207,7 +207,8 @@ def test_a_constraint_that_left_no_node_for_a_while_is_an_incident(tmp_path):
     CliRunner().invoke(main, ["analyze", str(tmp_path), "--incident", "1", "--logs", "none", "-o", str(report)])
     postmortem = (report / "postmortem.md").read_text()
     assert "r_0 had nowhere to run" in postmortem
-    assert "r_0 was back" in postmortem
+    assert "r_0 started again" in postmortem
+    assert " after someone added " in postmortem.splitlines()[0]
 
 
 @pytest.mark.parametrize("is_back", [False, True])

@@ -145,7 +145,7 @@ def test_all_services_without_a_spare_are_named(tmp_path):
     with data_of(folder) as data:
         last_nodes = {record.service.name: record.last_node for record in service_records(data)}
     assert last_nodes == {"shop": "node01", "wiki": "node01", "mail": None}
-    assert "shop and wiki have no node left" in printed("show", folder)
+    assert "shop and wiki on node01 have no node left" in printed("show", folder)
 
 
 @pytest.mark.bulk

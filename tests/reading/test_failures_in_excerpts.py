@@ -109,8 +109,6 @@ def test_a_row_of_the_list_names_the_failures_of_other_resources(tmp_path):
     members = [key.partition("_")[0] for key in keys]
     primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
     (tmp_path / "crm_configure.txt").write_text(f"{primitives}group shop {' '.join(members)}\n")
-    [row] = [line for line in wide_list(log_in(tmp_path, *lines)).splitlines() if line.startswith("1 ")]
-    title = row.partition("vip could not start")[2]
-    named = [name for name in ("web", "db", "nfs", "mail", "dns") if name in title]
-    assert len(named) >= 3
-    assert f"{5 - len(named)} more failure" in title
+    row = wide_list(log_in(tmp_path, *lines)).partition("vip could not start")[2].partition("\nTotals")[0]
+    assert [name for name in members[1:] if name not in row] == []
+    assert "; the demotion of mail" in row

@@ -6,7 +6,7 @@ from tests.diagnosis.causes.failed_restarts import failed, sudo
 from tests.reports.postmortem import shop_cluster
 from tests.reports.postmortem.shop_cluster import BACK, FAILED_ON_SPARE, failed_restart
 from tests.support.excerpts import line, result, start, stop
-from tests.support.outputs import form_row, printed, unwrapped
+from tests.support.outputs import printed, unwrapped
 
 EDIT = "vim /etc/tally/main.ini"
 SAID = "cannot start: invalid literal for int() with base 10: '8x'"
@@ -57,6 +57,6 @@ def test_looking_back_names_all_nodes_and_those_left_unrepaired(tmp_path, repair
     edits = [shop_cluster.sudo(990, "vi /etc/shop.conf", node) for node in ("node01", "node02")]
     edits += [shop_cluster.sudo(1190, "vi /etc/shop.conf", node) for node in repaired]
     folder = shop_cluster.bundle(tmp_path, *edits, *failed_restart(1000), *FAILED_ON_SPARE, *BACK)
-    assert "/etc/shop.conf on node01 and node02" in form_row(shop_cluster.postmortem(folder), "Cause")
+    assert "/etc/shop.conf on node01 and node02" in shop_cluster.postmortem(folder).splitlines()[0]
     [row] = shop_cluster.review(folder)
     assert state in row

@@ -6,13 +6,13 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-from ha_report.commands import status, status_collection
+from ha_report.commands import live_cluster, status
 from ha_report.commands.main import main
 from ha_report.commands.status_scope import Scope
 
 
 def ask(copy: str, *options: str) -> None:
-    real_collect = status_collection.collect
+    real_collect = live_cluster.collect
 
     def collect(dest: Path, *arguments: Any, **named: Any) -> Any:
         manifest = real_collect(dest, *arguments, **named)
@@ -23,7 +23,7 @@ def ask(copy: str, *options: str) -> None:
         """The plan must be the one that people read, but only the text format asks the databases."""
         return Scope(*arguments, **named)._replace(ask_databases=True)
 
-    with mock.patch.object(status_collection, "collect", collect), mock.patch.object(status, "Scope", asking_scope):
+    with mock.patch.object(live_cluster, "collect", collect), mock.patch.object(status, "Scope", asking_scope):
         main(["status", *options])
 
 

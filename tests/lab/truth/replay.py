@@ -14,7 +14,7 @@ from unittest import mock
 from click.testing import CliRunner, Result
 
 from collectors import live_status, look
-from ha_report.commands import status_collection
+from ha_report.commands import live_cluster
 from ha_report.commands.main import main
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
@@ -31,7 +31,7 @@ def status(node: str, *options: str) -> Result:
 def record(folder: Path, occasion: str, node: str, ssh_config: str) -> None:
     """Run the command against the lab.  `begin` and `end` enclose all that it learnt of the cluster's state."""
     notes: dict[str, Any] = {"occasion": occasion, "node": node, "begin": time.time(), "outputs": {}}
-    real_output, real_collect = live_status.remote_output, status_collection.collect
+    real_output, real_collect = live_status.remote_output, live_cluster.collect
 
     def remote_output(command: tuple[str, ...], asked: str, access: Any) -> bytes | None:
         output = real_output(command, asked, access)
@@ -48,7 +48,7 @@ def record(folder: Path, occasion: str, node: str, ssh_config: str) -> None:
 
     with (
         mock.patch.object(live_status, "remote_output", remote_output),
-        mock.patch.object(status_collection, "collect", collect),
+        mock.patch.object(live_cluster, "collect", collect),
     ):
         try:
             status(node, "--ssh-config", ssh_config, *AS_JSON)
@@ -73,7 +73,7 @@ def replay(question: Path, *options: str) -> Result:
 
     with (
         mock.patch.object(live_status, "remote_output", remote_output),
-        mock.patch.object(status_collection, "collect", collect),
+        mock.patch.object(live_cluster, "collect", collect),
         mock.patch.object(look, "outputs_by_node", return_value={}),  # no second sample was recorded
         mock.patch("time.time", return_value=notes["begin"]),
     ):

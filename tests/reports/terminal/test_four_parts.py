@@ -27,7 +27,7 @@ def typo():
 
 
 def test_a_lost_spare_is_in_the_first_line_and_nowhere_else(nic):
-    assert nic.splitlines()[0] == "Nothing is down, but r_ip has no node left to fail over to"
+    assert nic.splitlines()[0] == "Nothing is down, but r_ip on node01 has no node left to fail over to"
     assert nic.count("fail over") == 1
     assert "Client access was not tested" in unwrapped(nic)
 
