@@ -9,6 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import OFFERED_BY_RULES, CauseKind
 from ha_report.diagnosis.symptom_match import error_class_symptom
 from ha_report.knowledge.base import cached_by_site, daemon_symptoms, symptoms
+from ha_report.knowledge.confidence import CERTAIN
 from ha_report.knowledge.toml_files import parse_toml, rule_texts
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
@@ -52,15 +53,34 @@ def fault_in_words(finding: Finding) -> str | None:
     """Return the name of the fault that the chain of an incident tells for `finding`; None if its symptom or rule has it.
 
     A rule often knows only how an operation ended, such as with "not installed" or a timeout.  The fault is then the
-    class of the error that the program reported, or else what was found wrong on the node.
+    class of the error that the program reported, or else what was found wrong on the node.  An error of no known class
+    is named after its writer.
     """
-    chosen = next((cause for cause in finding.claim.reasoning.tested if cause.is_chosen), None)
-    if finding.symptom or chosen is None or CauseKind(chosen.kind) in OFFERED_BY_RULES:
+    reasoning = finding.claim.reasoning
+    chosen = next((cause for cause in reasoning.tested if cause.is_chosen), None)
+    has_failed = bool(finding.claim.failures)
+    has_only_ending = finding.symptom is None or (has_failed and finding.symptom in _restating_symptoms())
+    if chosen is None or not has_only_ending:
         return None
-    if finding.basis is Basis.QUOTED:
-        symptom = error_class_symptom(chosen.clause)
-        return _symptom_names()[symptom.id] if symptom else None
-    return _name_of_clause(chosen.clause) if finding.basis.names_cause else None
+    is_of_rule = CauseKind(chosen.kind) in OFFERED_BY_RULES
+    if is_of_rule and not has_failed:
+        return None
+    # A rule is certain only if the agent's reason says the same as its exit code.
+    is_exit_reason = is_of_rule and chosen.status != CERTAIN and chosen.clause in reasoning.quoted_messages
+    if finding.basis is Basis.QUOTED or is_exit_reason:
+        if symptom := error_class_symptom(chosen.clause):
+            return _symptom_names()[symptom.id]
+        return _name_of_quotation(finding, chosen.clause) if has_failed else None
+    return _name_of_clause(chosen.clause) if finding.basis.names_cause and not is_of_rule else None
+
+
+def _name_of_quotation(finding: Finding, words: str) -> str:
+    """Return a name for an error of which only the `words` are known.  These differ from case to case."""
+    quotation = finding.wording.gist.quotation or next(
+        (part for part in finding.wording.parts if part.words == words), None
+    )
+    speaker = quotation.speaker if quotation else None
+    return f"an error that {speaker or 'a resource'} reported"
 
 
 def _name_of_clause(clause: object) -> str | None:
@@ -69,6 +89,8 @@ def _name_of_clause(clause: object) -> str | None:
         return None
     if clause.template in fault_names():
         return fault_names()[clause.template]
+    if clause.template in _symptoms_by_title():  # as of the failed monitor before a failed stop
+        return _symptom_names()[_symptoms_by_title()[clause.template]]
     return next(filter(None, map(_name_of_clause, (*clause.parts, *clause.words.values()))), None)
 
 
@@ -77,6 +99,17 @@ def fault_names() -> dict[str, str]:
     """Return the name of each fault, by the template of a clause that states it."""
     written = parse_toml(FAULT_NAMES.read_text("utf-8"))
     return {template: name for name, templates in written.items() for template in templates}
+
+
+@cached_by_site()
+def _restating_symptoms() -> set[str]:
+    """Return the ids of the symptoms that say only that something failed or ended."""
+    return {symptom.id for symptom in symptoms() if symptom.restates}
+
+
+@cached_by_site()
+def _symptoms_by_title() -> dict[str, str]:
+    return {symptom.title: symptom.id for symptom in symptoms()}
 
 
 @cached_by_site()

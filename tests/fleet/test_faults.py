@@ -13,6 +13,7 @@ from ha_report.commands.main import main
 from ha_report.common.translation import Phrase
 from ha_report.fleet.cause_names import fault_in_words, fault_names
 from ha_report.fleet.report_page import short_sources
+from ha_report.knowledge.base import symptoms
 from ha_report.results.claim import Basis, Claim, Reasoning
 from ha_report.results.claim import Tested as Considered
 from ha_report.results.finding import Finding
@@ -20,6 +21,7 @@ from tests.diagnosis.causes.two_nodes import paths
 from tests.diagnosis.probes import two_units
 from tests.fleet.indexing import ask, index, sql
 from tests.fleet.small_bundles import bundle_in, result, small_bundle
+from tests.support.all_cases import each_case
 
 pytestmark = pytest.mark.bulk
 MISSING_FOLDER = Phrase("the directory {path} is missing", path="/run/shop")
@@ -85,6 +87,60 @@ def test_a_missing_directory_is_counted_as_such_whatever_the_operation_returned(
     log += two_units.result(10, "monitor", "not running") + two_units.result(50, "stop", "Timed Out after 40s")
     finding = two_units.first_of(two_units.opener(tmp_path)(log, paths_txt=paths("/opt/a")))
     assert (finding.rule, fault_in_words(finding)) == ("operation-timeout", "a directory is missing")
+
+
+def causes_of(folder, *lines):
+    index(folder / "index", small_bundle(folder / "shop", *lines))
+    return [row["cause"] for row in ask(folder / "index", "top-causes")]
+
+
+NOT_INSTALLED = "a program, or the agent itself, is not installed on the node"
+TIMED_OUT = "an operation did not finish within its timeout"
+
+
+@pytest.mark.parametrize(
+    ("ending", "rc", "name"),
+    [
+        ("not installed (The licence of the ledger was revoked)", 5, "an error that a resource reported"),
+        ("error (The licence of the ledger was revoked)", 1, "an error that a resource reported"),
+        ("not installed (ledger package not found)", 5, NOT_INSTALLED),
+        ("not installed", 5, NOT_INSTALLED),
+        ("Timed Out after 12s (Resource agent did not complete within 12s)", 1, TIMED_OUT),
+    ],
+)
+def test_an_exit_reason_outranks_the_exit_code(ending, rc, name, tmp_path):
+    assert causes_of(tmp_path, result(result=ending, rc=rc)) == [name]
+
+
+@pytest.mark.parametrize(
+    ("words", "name"),
+    [("FATAL: keystore password was incorrect", "an error that ledgerd reported"), ("opening the keystore", TIMED_OUT)],
+)
+def test_a_quoted_error_outranks_the_timeout(words, name, tmp_path):
+    line = f"2026-10-05T02:01:30+00:00 web1 ledgerd[7]: {words}\n"
+    assert causes_of(tmp_path, line, result(resource="ledger", result="Timed Out after 12s")) == [name]
+
+
+def test_a_known_message_names_the_stop_that_hangs_after_it():
+    row = next(symptom for symptom in symptoms() if symptom.id == "postfix-no-folder")
+    clause = Phrase("it had just failed its monitor, as {why}", why=Phrase(row.title, part="data", path="/a"))
+    reasoning = Reasoning(basis=Basis.STATED, tested=(Considered("earlier", "likely", clause, is_chosen=True),))
+    finding = Finding(rule="operation-timeout", claim=Claim(reasoning=reasoning))
+    assert fault_in_words(finding) == "one of Postfix's directories does not exist"
+
+
+@pytest.mark.parametrize(("restates", "name"), [(True, "a file system is full"), (False, None)])
+def test_a_symptom_names_the_fault_unless_it_only_restates_the_failure(restates, name):
+    row = next(symptom for symptom in symptoms() if symptom.restates == restates)
+    reasoning = Reasoning(basis=Basis.CONFIRMED, tested=(Considered("probe", "certain", FULL, is_chosen=True),))
+    finding = Finding(rule="start-failed", symptom=row.id, claim=Claim(failures=("1",), reasoning=reasoning))
+    assert fault_in_words(finding) == name
+
+
+@each_case(["field/services/postfix-vip-renumbered", "field/services/tomcat-keystore-password"])
+def test_no_error_of_a_program_is_counted_under_the_exit_code(case):
+    writer = "postfix" if "postfix" in case.name else "catalina.out"
+    assert fault_in_words(case.findings[0]) == f"an error that {writer} reported"
 
 
 def test_sources_are_shortened_only_as_far_as_they_can_be_told_apart():
