@@ -9,7 +9,7 @@ from ha_report.audit.command_effects import with_one_effect
 from ha_report.audit.merged_problems import merged_by_check
 from ha_report.audit.objections import with_objections
 from ha_report.audit.planned_fixes import with_planned_fixes
-from ha_report.audit.present_outages import present_outages
+from ha_report.audit.present_outages import present_outages, scenarios_with_outages
 from ha_report.audit.problem_order import causes_first
 from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
@@ -88,7 +88,7 @@ def audit_of(data: ClusterData, deviations: Iterable[Deviation] = (), trials: Se
         sources=tuple(data.sources),
         nodes=tuple(known_nodes(data)),
         services=rehearsal.services,
-        scenarios=with_objections(data, rehearsal.scenarios, problems, _OBSTACLES_BY_CHECK),
+        scenarios=with_objections(data, scenarios_with_outages(rehearsal), problems, _OBSTACLES_BY_CHECK),
         problems=tuple(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),

@@ -35,6 +35,7 @@ class _Candidate(NamedTuple):
     """A problem of a check, which may stand against a result."""
 
     objection: Objection
+    level: CheckLevel
     nodes: tuple[str, ...]
     is_rehearsed: bool  # the rehearsal looks for the same fault, on the very nodes that matter
 
@@ -52,7 +53,7 @@ def with_objections(
         if problem.scenarios or problem.level is CheckLevel.ADVICE or problem.rule in _CHECKS_OF_OTHER_FENCING:
             continue
         objection = Objection(number, problem.rule, is_accepted=problem.accepted is not None)
-        candidate = _Candidate(objection, problem.nodes, problem.rule in rehearsed_checks)
+        candidate = _Candidate(objection, problem.level, problem.nodes, problem.rule in rehearsed_checks)
         if problem.rule in _CHECKS_OF_QUORUM:
             of_quorum.append(candidate)
         if problem.rule in checks_in("fencing") or problem.rule in checks_in("sbd"):
@@ -106,8 +107,17 @@ def _objected(precondition: Precondition | None, candidates: Sequence[_Candidate
     return precondition._replace(objection=candidates[0].objection)
 
 
-def _impact_objected(impact: ServiceImpact, candidates: Iterable[_Candidate]) -> ServiceImpact:
-    """Return `impact` with its objection.  It is then at risk: a check does not say in which failure its fault shows."""
+def _impact_objected(impact: ServiceImpact, candidates: Sequence[_Candidate]) -> ServiceImpact:
+    """Return `impact` with its objection.
+
+    Unless that rules it out, it is then at risk: a check does not say in which failure its fault shows.
+    """
+    if fatal := next((candidate for candidate in candidates if _rules_out(candidate, impact)), None):
+        return impact._replace(
+            ending=ServiceOutcome.UNRELIABLE,
+            objection=fatal.objection._replace(rules_out=True),
+            level=impact.level if fatal.objection.is_accepted else CheckLevel.WILL_FAIL,
+        )
     if impact.ending not in _SUCCESSES or impact.level is not None:
         return impact
     for candidate in candidates:
@@ -115,3 +125,9 @@ def _impact_objected(impact: ServiceImpact, candidates: Iterable[_Candidate]) ->
             level = None if candidate.objection.is_accepted else CheckLevel.AT_RISK
             return impact._replace(objection=candidate.objection, level=level)
     return impact
+
+
+def _rules_out(candidate: _Candidate, impact: ServiceImpact) -> bool:
+    """Return whether a problem says that a service will fail on the nodes where it is to continue."""
+    is_there = not candidate.nodes or not set(candidate.nodes).isdisjoint(impact.nodes)
+    return impact.ending is ServiceOutcome.CONTINUES and candidate.level is CheckLevel.WILL_FAIL and is_there

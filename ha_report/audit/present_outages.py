@@ -1,5 +1,7 @@
 """What is down when the files end, from the services' records: the audit begins with it, and rehearses it too."""
 
+from collections.abc import Iterator
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
@@ -8,7 +10,8 @@ from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.outage_names import named_outages
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import ServiceRecord, service_record
-from ha_report.results.audit import OutageState, PresentOutage
+from ha_report.results.audit import OutageState, PresentOutage, Rehearsal, Scenario, ServiceImpact, ServiceOutcome
+from ha_report.results.check_result import CheckLevel
 from ha_report.wording.statements import describe_facts
 
 _STATES = {
@@ -32,6 +35,19 @@ def present_outages(data: ClusterData) -> tuple[PresentOutage, ...]:
     failing = {ailing.resource for ailing in ailing_instances(data) if ailing.stops_clients}
     outages += (PresentOutage(name, OutageState.FAILS_CLIENTS, (name,), ()) for name in sorted(failing - told))
     return tuple(sorted(outages, key=lambda outage: list(OutageState).index(outage.state)))
+
+
+def scenarios_with_outages(rehearsal: Rehearsal) -> Iterator[Scenario]:
+    """Yield the scenarios, in which no service that is down now continues, even if the scheduler has it running."""
+    down = {row.name for row in rehearsal.services if row.outage in (OutageState.DOWN, OutageState.NOT_PROMOTED)}
+
+    def corrected(impact: ServiceImpact) -> ServiceImpact:
+        if impact.ending is ServiceOutcome.CONTINUES and impact.service in down:
+            return impact._replace(ending=ServiceOutcome.OUT_ALREADY, nodes=(), start=None, level=CheckLevel.WILL_FAIL)
+        return impact
+
+    for scenario in rehearsal.scenarios:
+        yield scenario._replace(impacts=tuple(map(corrected, scenario.impacts)))
 
 
 def records_of(data: ClusterData, primitives: tuple[str, ...]) -> list[ServiceRecord]:

@@ -14,12 +14,14 @@ from ha_report.results.step import Steps
 class ServiceOutcome(Enum):
     """What becomes of a service after a failure."""
 
+    OUT_ALREADY = "is out of service already"  # a clone that the scheduler leaves in place, but that does not serve
     DOWN = "runs nowhere"
     PARTLY_DOWN = "runs in part"
     UNPROMOTED = "is promoted nowhere"
     WAITS = "waits for fencing"
     NOT_RECOVERED = "is not recovered"
     NOT_NOTICED = "fails unnoticed"
+    UNRELIABLE = "cannot be counted on"  # a clone that the scheduler leaves in place, but that a check says will fail
     NOT_KNOWN = "not known"  # it depends on promotion scores, which a CIB without a status lacks
     MOVES = "moves"
     PROMOTED = "is promoted elsewhere"
@@ -50,6 +52,7 @@ class Objection(NamedTuple):
     number: int  # among the problems and then the accepted ones, from 1
     rule: str
     is_accepted: bool
+    rules_out: bool = False  # it does not just put the result at risk
 
 
 class Precondition(NamedTuple):

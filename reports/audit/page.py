@@ -135,7 +135,8 @@ def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> C
 
 
 def _cell_of_objection(objection: Objection, text: str) -> Cell:
-    sign = Sign.INTENDED if objection.is_accepted else Sign.AT_RISK
+    alarm = Sign.WILL_FAIL if objection.rules_out else Sign.AT_RISK
+    sign = Sign.INTENDED if objection.is_accepted else alarm
     return Cell(sign, text, sentences.objection_text(objection), objection.number)
 
 

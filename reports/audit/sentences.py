@@ -38,7 +38,9 @@ _OUTAGE_LABELS = {
     OutageState.UNSURE: Phrase("May be down"),
 }
 _OUTCOME_TEXTS = {
+    ServiceOutcome.OUT_ALREADY: Phrase("is out of service already"),
     ServiceOutcome.DOWN: Phrase("stays down"),
+    ServiceOutcome.UNRELIABLE: Phrase("cannot be counted on"),
     ServiceOutcome.UNPROMOTED: Phrase("is promoted nowhere"),
     ServiceOutcome.WAITS: Phrase("waits for fencing"),
     ServiceOutcome.NOT_RECOVERED: Phrase("is not moved"),
@@ -266,6 +268,8 @@ def objection_text(objection: Objection) -> str:
     """Return the note on a good result against which a problem stands."""
     if objection.is_accepted:
         return Phrase("accepted")
+    if objection.rules_out:
+        return Phrase("will fail: see [{rule}]", rule=objection.rule)
     return Phrase("at risk: see [{rule}]", rule=objection.rule)
 
 

@@ -7,7 +7,7 @@ from ha_report.incidents.holds.model import HoldKind
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import service_records
 from ha_report.placement.cib.values import is_true
-from ha_report.results.audit import PreconditionState, ServiceOutcome
+from ha_report.results.audit import OutageState, PreconditionState, ServiceOutcome
 from ha_report.results.check_result import CheckLevel
 from ha_report.results.step import commands_in
 from reports.audit import page, sentences
@@ -58,6 +58,21 @@ def promises_against_holds(data, audit):
                     yield f"{sentences.condition_text(scenario)}: {outcome} But {hold.kind.value} holds {hold.node}"
 
 
+def false_continuations(data, audit):
+    """No service is said to continue if it is down now, or if a check says that it will fail where it remains."""
+    down = {*row.resources for row in audit.outages if row.state in (OutageState.DOWN, OutageState.NOT_PROMOTED)}
+    fatal = [problem for problem in audit.of_level(CheckLevel.WILL_FAIL) if not problem.scenarios]
+    impacts = [*scenario.impacts for scenario in audit.scenarios]
+    for impact in (each for each in impacts if each.ending is ServiceOutcome.CONTINUES):
+        members = set(primitives_in(data, impact.service))
+        if members & down:
+            yield f"{impact.service} is down, and is said to continue"
+        for problem in fatal:
+            is_about_it = any(not members.isdisjoint(primitives_in(data, each)) for each in problem.resources)
+            if is_about_it and (not problem.nodes or set(problem.nodes) & set(impact.nodes)):
+                yield f"{impact.service} is said to continue despite: {problem.sentence}"
+
+
 def is_for_one_instance(data, hold):
     """Each instance of a globally unique clone has its own fail count, so the others may still go to that node."""
     clones = (parent for parent in parents_of(data, hold.resource or "") if parent.kind == "clone")
@@ -81,7 +96,7 @@ def commands_with_two_effects(_data, audit):
             yield f"{command.text}: {effects[command.text]} and {effect}"
 
 
-LAWS = (false_greens, promises_against_holds, untold_outages, commands_with_two_effects)
+LAWS = (false_greens, false_continuations, promises_against_holds, untold_outages, commands_with_two_effects)
 
 
 def breaches(data, audit):
