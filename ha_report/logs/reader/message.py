@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.quotes import MAX_QUOTE_LENGTH
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.common.times import SECOND
+from ha_report.common.times import SECOND, ZONE_OFFSETS_S
 from ha_report.logs.lines.message_form import with_numbers_zeroed
 
 _LEVEL_WORDS = {
@@ -31,10 +31,12 @@ _ERROR_KEYS = ("error", "err", "exception", "reason")
 _HEADER_KEYS = frozenset("t ts time timestamp @timestamp caller pid hostname stacktrace stack".split())
 _LOGFMT_START = lazy_compile(r"(?:t|ts|time|timestamp|level|lvl|msg)=")
 _LOGFMT_PAIR = lazy_compile(r'([\w.@-]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))\s*')
-# A program's own time, which the header of the system log or the column of times repeats.
+_ZONE_NAME = "|".join((*ZONE_OFFSETS_S, r"[A-Z]{1,2}[SD]T(?= \[\d+\] )"))  # "IST" is told from "POST" by what follows
+# A program's own time, which the header of the system log or the column of times repeats.  PostgreSQL adds its PID.
 _OWN_TIME = lazy_compile(
     r"(?:[\d\[/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d)T){0,30}?(?<![\d:])\d?\d:\d\d:\d\d(?:[.,]\d+)?"
-    r"(?:Z| ?[+-]\d\d:?\d\d| UTC| GMT)?(?: \d{4}\b)?\]?[:,|]?\s+(?=\S)"
+    rf"(?:Z| ?[+-]\d\d:?\d\d| (?:{_ZONE_NAME})(?: \[\d+\])?)?"
+    r"(?: \d{4}\b)?\]?[:,|]?\s+(?=\S)"
 )
 _ESCAPED_BLANKS = lazy_compile(r"(?:#01[12])+")  # rsyslog's tab and newline
 _VARYING = lazy_compile(r"(?=[\da-f])(?<!rc=)(?<!status=)(?:\b(?:0x)?[a-f]{0,8}\d[\da-f]*\b|\d+)")

@@ -98,6 +98,10 @@ def test_a_service_log_in_json_is_merged_by_its_time_field(tmp_path):
         ('{"msg": "cut off', '{"msg": "cut off', None),
         ("time=5 is too short", "time=5 is too short", None),
         ("2026/11/23 00:00:05 [emerg] no socket", "[emerg] no socket", "crit"),
+        ("2026-06-14 09:12:02.123 CEST [3050] FATAL:  no socket", "FATAL:  no socket", "crit"),
+        ("2026-06-14 09:12:02.123 IST [3050] FATAL:  no socket", "FATAL:  no socket", "crit"),
+        ("2026-06-14 09:12:02 POST /orders failed", "POST /orders failed", None),
+        ("2026-06-14 09:12:02 CRIT [3050] no socket", "CRIT [3050] no socket", "crit"),
     ],
 )
 def test_text_and_level_are_read(message, text, level):
