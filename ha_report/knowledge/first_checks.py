@@ -6,7 +6,7 @@ from typing import Literal
 from ha_report.knowledge.row_steps import RowStep, parse_steps
 from ha_report.knowledge.toml_files import read_data_file
 
-Occasion = Literal["error", "timeout", "stop"]
+Occasion = Literal["error", "timeout", "monitor_timeout", "stop"]
 
 
 @cache
@@ -25,4 +25,6 @@ def first_checks_of(agent: str, occasion: Occasion) -> tuple[RowStep, ...]:
     """Return the steps for an agent such as "ocf:heartbeat:apache", "apache" or "systemd:httpd"."""
     standard, colon, _ = agent.partition(":")
     name = standard + colon if colon and standard != "ocf" else agent.rpartition(":")[2]
+    if occasion == "monitor_timeout" and (name, occasion) not in all_first_checks():
+        occasion = "timeout"
     return all_first_checks().get((name, occasion), ())

@@ -75,6 +75,8 @@ def _checks_of_agent(data: ClusterData, trouble: Trouble) -> Iterator[Step]:
     occasion: Occasion = "timeout" if trouble.timed_out else "error"
     if trouble.operation == "stop":
         occasion = "stop"
+    elif trouble.operation == "monitor" and trouble.timed_out:
+        occasion = "monitor_timeout"
     elif trouble.operation not in ("start", "monitor"):
         return
     is_collected = bool(trouble.node and system_of(data, trouble.node).needs)

@@ -88,6 +88,19 @@ def test_the_checks_follow_the_parameters(tmp_path, kind, parameters, present, a
     assert absent not in "\n".join(texts(finding))
 
 
+@pytest.mark.parametrize("agent_type", ["pgsql", "mysql", "redis", "nginx", "SAPInstance"])
+@pytest.mark.parametrize("operation", ["start", "monitor"])
+def test_only_a_start_is_said_to_wait_for_the_service(tmp_path, agent_type, operation):
+    text = failed_status(f"ocf::heartbeat:{agent_type}", TIMEOUT, operation).replace("monitor_0", "monitor_10000")
+    steps = first_finding(tmp_path, status=text).steps
+    assert any(step.sentence.startswith("The agent waits") for step in steps) is (operation == "start")
+    assert any(step.kind is StepKind.SEARCH for step in steps)
+
+
+def test_a_monitor_without_checks_of_its_own_gets_those_of_any_timeout():
+    assert first_checks_of("Filesystem", "monitor_timeout") == first_checks_of("Filesystem", "timeout") != ()
+
+
 def run_check(command, folder):
     return subprocess.run(["sh", "-c", command.text], cwd=folder, capture_output=True, text=True, check=True).stdout
 
