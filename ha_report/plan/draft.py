@@ -35,6 +35,7 @@ from ha_report.plan.procedures import (
     procedure_for,
     repairs_of,
     started_nodes,
+    without_guesses,
 )
 from ha_report.plan.request import PlanRequest
 from ha_report.plan.restoration import Restoration
@@ -257,7 +258,7 @@ class _Planner:
             key=lambda finding: (not finding.is_current, finding.basis is Basis.NONE),
         )
         procedures = []
-        for finding in findings:
+        for finding in (without_guesses(each, findings) for each in findings):
             remaining = follow_up_of(finding) if self._is_out_of_the_way(finding) else repairs_of(finding)
             procedures.append(divided(remaining))
         steps = tuple(step for step in joined(procedures).steps if step not in self._path_repairs)

@@ -16,7 +16,7 @@ from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
-from ha_report.results.step import Purpose, Step, StepKind, Steps
+from ha_report.results.step import REACH_NODES, Purpose, Step, StepKind, Steps
 
 _MAX_SPELT_OUT = 2  # if more resources than this share a cause, the steps for the first stand for all
 
@@ -202,10 +202,27 @@ def procedure_for(chosen: Iterable[Finding], findings: Sequence[Finding]) -> Pro
         *causes, _ = with_causes(finding, findings)
         needed += causes
         if causes and not finding.basis.names_cause:
-            needed.append(without_searches(finding))
+            needed.append(without_searches(without_guesses(finding, causes)))
         else:
-            needed.append(finding)
+            needed.append(without_guesses(finding, causes))
     return joined(shared_procedures(distinct(needed)))
+
+
+def without_guesses(finding: Finding, findings: Iterable[Finding]) -> Finding:
+    """Return `finding` without its searches and guesses, if its cause among `findings` is cured by restarting a node.
+
+    They would be asked for while the cluster is stopped there.
+    """
+    cause = next((each for each in findings if each.number == finding.links.caused_by), None)
+    if cause is None or not (cause.is_current and cause.basis.names_cause and _restarts_node(cause.steps)):
+        return finding
+    steps = without_searches(finding).steps
+    return finding._replace(steps=tuple(step for step in steps if REACH_NODES not in step.name))
+
+
+def _restarts_node(steps: Steps) -> bool:
+    stopped = {action.node for step in steps for action in step.actions if action.verb is Verb.STOP_NODE}
+    return not stopped.isdisjoint(started_nodes(steps))
 
 
 def without_searches(finding: Finding) -> Finding:

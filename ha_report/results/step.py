@@ -12,6 +12,8 @@ from ha_report.knowledge.actions import Action, Means, Verb
 from ha_report.results.command import Command, Where
 
 LOCK_NOTICE = "lock-notice"  # the name of the step that warns of the lock file on a node in standby
+REACH_NODES = "reach-nodes"  # the name of the step that guesses why nodes are silent: no power, or no network
+MISSING_ORDER = "missing-order"  # the name of the step that adds an order for lack of which a start failed
 
 
 class Purpose(Enum):

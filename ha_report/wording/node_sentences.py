@@ -126,6 +126,8 @@ def _describe_split(slots: Slots) -> Phrase:
 
 
 def _describe_quorum_loss(slots: Slots) -> Phrase:
+    if slots.fact.begin.earliest_us is None and slots.fact.begin.latest_us:  # only a status shows it
+        return Phrase("{nodes|The cluster} had no quorum {when|}", nodes=listed(slots.fact.others), **slots.words)
     return Phrase("{nodes|The cluster} lost quorum {when|}", nodes=listed(slots.fact.others), **slots.words)
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of, diagnosed
-from tests.support.outputs import screen
+from tests.support.outputs import printed, screen
 from tests.support.timed_logs import write
 
 CONTROLLER = "pacemaker-controld[950]: notice:"
@@ -38,6 +38,25 @@ def corosync_conf(red, blue):
 def test_a_pasted_loopback_entry_counts_as_far_as_corosync_uses_the_name(tmp_path, conf, confidences):
     findings = diagnosed(write(tmp_path, {"paste.txt": [*conf, *HOSTS, *STATUS]}))
     assert [finding.confidence for finding in findings if "loopback" in finding.title] == confidences
+
+
+@pytest.mark.parametrize(("hosts", "is_known"), [(HOSTS, True), ([], False)], ids=["loopback", "no cause"])
+def test_nothing_is_searched_or_guessed_during_the_restart_that_cures_the_cause(tmp_path, hosts, is_known):
+    status = [*STATUS[:-2], "Node blue: UNCLEAN (offline)", "Online: [ red ]", "", "No resources"]
+    text = shown(tmp_path, [*corosync_conf("red", "blue"), *hosts, *status])
+    assert ("Start it again on red" in text) is is_known
+    assert ("stonith_admin --history" in text) is not is_known
+    assert ("Power blue on" in text) is not is_known
+
+
+@pytest.mark.parametrize(
+    ("log", "words"),
+    [([], "red had no quorum"), ([f"Feb  9 14:10:00 red {CONTROLLER} Quorum lost"], "red lost quorum")],
+    ids=["status", "log"],
+)
+def test_a_status_alone_does_not_show_that_quorum_was_lost(tmp_path, log, words):
+    write(tmp_path, {"status.txt": STATUS} | ({"messages": log} if log else {}))
+    assert words in printed("show", "--all", tmp_path)
 
 
 def test_ha_cf_above_a_log_is_read(tmp_path):
@@ -106,6 +125,39 @@ def test_a_missing_order_gets_its_command_if_the_configuration_is_known(tmp_path
     ]
     write(tmp_path, {"crm.txt": configuration})
     assert "all-locks:start vg:start" in shown(tmp_path, log, "messages")
+
+
+CLEANED_UP = [
+    "[root@red ~]# journalctl -b",
+    "Mar 14 05:12:41 red LVM-activate(vg)[25]: ERROR: lvmlockd daemon is not running!",
+    f"Mar 14 05:12:41 red {CONTROLLER} Result of start operation for vg on red: error",
+    "Mar 14 05:12:41 red pacemaker-attrd[948]: notice: Setting fail-count-vg#start_0[red]: (unset) -> INFINITY",
+    f"Mar 14 05:12:42 red {CONTROLLER} Result of stop operation for vg on red: ok",
+    f"Mar 14 05:12:44 red {CONTROLLER} Result of start operation for lvmlockd on red: ok",
+    "Mar 14 05:32:40 red pacemaker-attrd[948]: notice: Setting fail-count-vg#start_0[red]: INFINITY -> (unset)",
+    f"Mar 14 05:32:42 red {CONTROLLER} Result of start operation for vg on red: ok",
+]
+
+
+@pytest.mark.parametrize(
+    ("typed", "is_asked"),
+    [
+        ([], True),
+        (["[root@red ~]# pcs constraint order start dlm-clone then vg"], True),
+        (["[root@red ~]# pcs constraint order start lvmlockd-clone then vg"], False),
+        (["[root@red ~]# crm configure order locks-first Mandatory: lvmlockd:start vg:start"], False),
+    ],
+    ids=["nothing", "another order", "pcs", "crm"],
+)
+def test_a_missing_order_is_asked_for_after_a_clean_up_until_it_is_added(tmp_path, typed, is_asked):
+    text = shown(tmp_path, [*CLEANED_UP, *typed])
+    assert "vg was started before lvmlockd" in text
+    assert ("orders vg after lvmlockd" in text) is is_asked
+    assert "--cleanup" not in text
+
+
+def test_a_ban_in_the_second_of_the_failure_is_not_dated_by_the_stop_after_it(tmp_path):
+    assert "05:12:41 After its failed start, vg was banned" in shown(tmp_path, CLEANED_UP)
 
 
 def test_a_volume_group_without_cluster_locking_missed_clvmd(tmp_path):

@@ -17,7 +17,7 @@ from ha_report.history.nodes.partitions import partitions
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.transcripts import present_departure
 from ha_report.knowledge.actions import Place
-from ha_report.results.step import Step, Steps
+from ha_report.results.step import REACH_NODES, Step, Steps
 
 
 def steps_to_regain_quorum(data: ClusterData, missing: list[str], votes: StackFacts | None) -> Iterator[Step]:
@@ -52,7 +52,8 @@ def _steps_to_bring_up(data: ClusterData, nodes: list[str]) -> Iterator[Step]:
         return
     silent = [node for node in stopped if not _is_powered_on(data, node)]
     if silent:
-        yield Step(Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent)))
+        sentence = Phrase("Power {nodes} on, or repair the cluster network.", nodes=listed(silent))
+        yield Step(sentence).named(REACH_NODES, *silent)
     yield Step.run(Phrase("Start the cluster on {nodes}:", nodes=listed(stopped)), start_cluster(data).on(stopped))
 
 

@@ -7,7 +7,7 @@ within the same transition.
 from collections.abc import Iterable
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
-from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
+from ha_report.cluster.config.constraint_graph import is_linked, name_and_parent_names, outermost_resource
 from ha_report.cluster.config.lookups import agent_of, resource_of
 from ha_report.cluster.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.cluster.service_names import matches_program_name, service_names
@@ -21,8 +21,10 @@ from ha_report.diagnosis.messages.program_messages import messages_of
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.knowledge.confidence import LIKELY
+from ha_report.logs.lines.shell_prompt import parse_any_prompt
+from ha_report.logs.reader.pasted_text import pasted_text
 from ha_report.results.claim import Basis
-from ha_report.results.step import Step
+from ha_report.results.step import MISSING_ORDER, Step
 
 _NOT_UP = lazy_compile(
     r"(?i)not running|connection refused|(?:can(?:no|')t|could ?n[o']t|unable to|failed to) (?:connect|reach|contact)"
@@ -40,6 +42,7 @@ _DAEMONS_BY_WORDS = {
     "5672": "rabbitmq",
     "Docker daemon": "dockerd",
 }
+_ADDS_ORDER = lazy_compile(r"\b(?:pcs constraint|crm configure) order (?!remove |delete )")
 _WORD = lazy_compile(r"[a-z][a-z\d_]{2,30}")
 _MAX_LENGTH = 600  # characters of a message that are searched
 
@@ -59,6 +62,20 @@ def missing_order_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
             ):
                 return _cause(data, trouble, run, line)
     return None
+
+
+def was_order_typed(data: ClusterData, resource: str, needed: str) -> bool:
+    """Say whether a pasted session has a command that orders two resources, or their groups or clones."""
+    names = [{*name_and_parent_names(data, name), f"{name}-clone"} for name in (resource, needed)]
+    return any(all(map(words.intersection, names)) for words in _typed_orders(data))
+
+
+@per_cluster
+def _typed_orders(data: ClusterData) -> list[set[str]]:
+    """Return the words of each pasted command that adds an order.  A paste of logs has no transcript to ask."""
+    prompts = (parse_any_prompt(line.text.strip()) for lines in pasted_text(data).values() for line in lines)
+    commands = (prompt.command for prompt in prompts if prompt and _ADDS_ORDER.search(prompt.command))
+    return [set(command.replace(":", " ").split()) for command in commands]
 
 
 def _ran_before(data: ClusterData, start: RunInterval, failed_us: int) -> bool:
@@ -118,5 +135,5 @@ def _cause(data: ClusterData, trouble: Trouble, needed: RunInterval, message: Pr
         node=trouble.node,
         message=message,
         sources=(needed.source,),
-        fix=(step,),
+        fix=(step.named(MISSING_ORDER, trouble.resource, needed.resource),),
     )

@@ -1,5 +1,7 @@
 """Marks claims as ended or harmless, based on the state at the end of the files."""
 
+from collections.abc import Iterator
+
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
 from ha_report.cluster.event_lookups import END_OF_TIME, between, events_about
@@ -8,6 +10,7 @@ from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase
 from ha_report.copies.lock_files import LOCK_SYMPTOM, is_lock_removed
+from ha_report.diagnosis.causes.missing_orders import was_order_typed
 from ha_report.diagnosis.messages.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.facts.all_facts import fact_with_id, facts_of, facts_of_resource
@@ -26,6 +29,7 @@ from ha_report.knowledge.base import symptoms
 from ha_report.results.claim import Depth, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
+from ha_report.results.step import MISSING_ORDER, Purpose, Step
 
 _PARAMETERS_CHANGED = "resource parameters have changed"  # the scheduler's reason for clearing a failure
 
@@ -116,13 +120,20 @@ def without_needless_repair(data: ClusterData, finding: Finding) -> Finding:
     if is_reconfigured_since(data, finding) and not finding.claim.over_us:
         return without_steps.reworded(outcome=Phrase("its parameters have since been changed"))
     if finding.claim.over_us and all(fact.operation in (Operation.START, Operation.PROBE) for fact in facts):
-        return without_steps
+        return without_steps._replace(steps=tuple(_orders_still_missing(data, finding)))
     if all(is_lapse_of_fence_device(data, fact) for fact in facts):
         return finding.reworded(
             cause=Phrase("The device worked again within seconds, so the fault was temporary."),
             parts=tuple(part for part in finding.wording.parts if part.aspect not in (Aspect.CAUSE, Aspect.OPEN)),
         )
     return finding
+
+
+def _orders_still_missing(data: ClusterData, finding: Finding) -> Iterator[Step]:
+    """Yield the step that adds a missing order.  A good start after a clean-up does not show that it is there now."""
+    for step in finding.steps:
+        if MISSING_ORDER in step.name and not was_order_typed(data, *step.name[1:]):
+            yield step.with_purpose(Purpose.PREVENT)
 
 
 def _may_be_slow_again(finding: Finding) -> bool:

@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.model.changes import CONSTRAINT
 from ha_report.cluster.time_tolerances import CLOCK_SKEW, PROPAGATION_DELAY, ROUNDING, SLOW_COMMAND
-from ha_report.common.time_bounds import Bounds, at, is_later, last_of
+from ha_report.common.time_bounds import Bounds, at, is_later, is_same_or_later, last_of
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
@@ -309,13 +309,13 @@ def _is_earlier_constraint(obstacle: Fact, link: AccountLink, margin_us: int) ->
 def _past_obstacle_link(data: ClusterData, link: AccountLink, obstacle: Fact, fault_us: int) -> AccountLink:
     """Return `link` on a past `obstacle`, with a later time if the obstacle arose only during the outage.
 
-    A ban after the fault at `fault_us` is dated by its beginning, or by the failure behind it if that is later.  Any
+    A ban since the fault at `fault_us` is dated by its beginning, or by the failure behind it if that is later.  Any
     other obstacle is dated by its beginning if that came after the time of `link`.  The link on an absence also gets
     the command that made the node leave.  A reason of the scheduler, whose fact is the outage itself, is unchanged.
     """
     if obstacle.kind in OUTAGES:
         return link
-    if obstacle.kind is FactKind.BANNED and is_later(obstacle.time_us, fault_us):
+    if obstacle.kind is FactKind.BANNED and is_same_or_later(obstacle.time_us, fault_us):
         failed_us = fact_with_id(data, obstacle.follows).time_us if obstacle.follows else None
         return link._replace(time=at(last_of(obstacle.time_us, failed_us)))
     stranded_us = link.time.time_us or END_OF_TIME
