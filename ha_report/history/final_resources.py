@@ -86,7 +86,8 @@ class FinalResources:
 
         1. It is known to run on some node: False.
         2. It may still serve on some node: None. That is ruled out if a monitor found it dead there, if the node has
-           halted, or if the node was lost and the resource has since started elsewhere.
+           halted, if the node was lost and the resource has since started elsewhere, or if the cluster is only trying
+           again after a failed start.
         3. It is no clone, was found dead, and then failed to stop on a node that is still a member: True.
         4. Otherwise: True if the files rule out that it runs on any other node, else None.
 
@@ -99,7 +100,8 @@ class FinalResources:
         found_dead = [node for node in location.possibly if _was_found_dead(periods[node])]
         for node in location.possibly:
             last = periods[node][-1]
-            if not (node in found_dead or _has_halted_with_node(self._data, last) or _was_taken_over(self._data, last)):
+            is_dead = node in found_dead or _has_halted_with_node(self._data, last)
+            if not (is_dead or _was_taken_over(self._data, last) or _is_another_try(self._data, last)):
                 return None
         # After a failed stop, the cluster starts a resource nowhere else for as long as that node is a member.
         is_blocked = any(not current_away_periods(self._data, node) for node in found_dead)
@@ -309,6 +311,19 @@ def _was_taken_over(data: ClusterData, last: ResourcePeriod) -> bool:
         return False
     others = (node for node in history_of(data).periods[last.resource] if node != last.node)
     return any(next_start(data, last.resource, node, last.begin_us) for node in others)
+
+
+def _is_another_try(data: ClusterData, last: ResourcePeriod) -> bool:
+    """Say whether the period `last` is an unfinished start of a resource that has not run since a start of it failed."""
+    if not any(row.node == last.node and row.role == "Starting" for row in states_of(data, last.resource)):
+        return False
+    periods = [*of_node for of_node in history_of(data).periods[last.resource].values()]
+    failed_starts = (each for each in periods if (each.operation, each.cause) == ("start", PeriodCause.FAILURE))
+    failed_us = last_of(*(period.begin_us for period in failed_starts))
+    if failed_us is None:
+        return False
+    runs = (period for period in periods if period.state in RUNNING_STATES)
+    return all(run.end_us is not None and run.end_us <= failed_us for run in runs)
 
 
 @per_cluster

@@ -270,3 +270,16 @@ def test_with_only_the_other_nodes_log_a_pending_operation_precedes_an_older_inc
     (tmp_path / "crm_mon.txt").write_text(STATUS.format(now="10:04:25", role=role))
     text = unwrapped(printed("show", tmp_path))
     assert headline in text.partition("failed its monitor")[0]
+
+
+@pytest.mark.parametrize(
+    ("earlier", "is_down"),
+    [
+        (result("10:03:00", "start", "error"), True),
+        (result("10:02:00", "start", "error") + result("10:02:30", "start", "ok"), False),
+        ("", False),
+    ],
+)
+def test_a_service_is_still_down_during_another_try_after_a_failed_start(tmp_path, earlier, is_down):
+    log = result("10:01:00", "stop", "ok") + earlier + result("10:03:50", "stop", "ok") + request("start")
+    assert ("Down now: db" in screen_on_log(tmp_path, log, "Starting")) == is_down
