@@ -151,8 +151,9 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
             is_address_shared = True
     node = listed(failure.node or Phrase("its node") for failure in failures)
     doubts = [*_alternative_explanations(data, first, address, node)]
-    is_certain = last is not None and not (doubts or is_address_shared)
-    if is_certain:
+    was_removed = last is not None and not (doubts or is_address_shared)
+    is_shown = bool(missing or _removal_command(data, first))  # "not running" does not mention the address
+    if was_removed:
         removed = Phrase("An administrator or another program on {node} removed it.", node=node)
     else:
         removed = Phrase("An administrator or another program on {node} may have removed it.", node=node)
@@ -161,7 +162,7 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     return Cause(
         kind=CauseKind.STATE,
         basis=Basis.STATED,
-        confidence=CERTAIN if is_certain else LIKELY,
+        confidence=CERTAIN if was_removed and is_shown else LIKELY,
         clause=Phrase("{address} was gone", address=subject),
         needs_node=True,
         details=Phrase.joined([no_stop_sentence(last) if last else "", removed, *doubts, *quotations]),
