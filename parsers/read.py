@@ -44,7 +44,6 @@ from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, rem
 from parsers.logs.timestamps_and_year_rollover import CachedZone
 from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
-from parsers.pasted_files import ha_cf_in, hosts_files_in
 from parsers.pasted_sessions import configuration_in, mark_filtered_status, session_facts
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
 from parsers.recognise import has_sections
@@ -53,6 +52,7 @@ from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 lazy from parsers.documents import add_document, load_document, read_document
 lazy from parsers.metric_files import metric_file
+lazy from parsers.pasted_files import ha_cf_in, hosts_files_in
 lazy from parsers.scheduler_inputs import inputs_in_logs, read_scheduler_inputs
 
 _WHOLE_LOG = ReadWindow(None, None, None)

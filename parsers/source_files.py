@@ -13,8 +13,8 @@ from pathlib import Path
 from stat import S_ISREG
 from typing import NamedTuple
 
-from ha_report.files.reservation import is_lock_file
 from parsers.bundle_layouts import BY_CONTENT, LAYOUTS, UNITS, UNRELATED, Layout, layout_of
+lazy from ha_report.files.reservation import is_lock_file
 
 _MAX_DEPTH = 8  # directory levels of an archive that are searched for a bundle
 _DENIED = "permission denied"

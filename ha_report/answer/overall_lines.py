@@ -5,7 +5,6 @@ The `hidden` of a `ServiceState` is the number of resources that a status counts
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.answer.address_checks import address_lines
 from ha_report.answer.service_checks import all_clear_basis, unasked_lines, unmanaged_service_names
 from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
@@ -20,6 +19,7 @@ from ha_report.wording.times import time_formatter
 from reports.summary.answer_data import StateLine
 from reports.summary.summary_data import CERTAIN_TROUBLES, is_state_unknown
 from reports.text.formatting import list_text
+lazy from ha_report.answer.address_checks import address_lines
 
 STILL_REPORTING = Phrase("Still reporting errors")
 

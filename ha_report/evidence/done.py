@@ -35,7 +35,6 @@ from ha_report.history.operations.failed_and_healthy_periods import last_good_st
 from ha_report.history.operations.folded_failures import failures_between
 from ha_report.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.knowledge.actions import Verb
-from ha_report.knowledge.typed_commands import meaning_of
 from ha_report.logs.reader.job_clauses import cron_job_clause, unit_job_clause
 from ha_report.logs.reader.jobs import (
     cron_job_in,
@@ -44,6 +43,7 @@ from ha_report.logs.reader.jobs import (
 )
 from ha_report.logs.reader.message import UNIT, LogMessage
 from ha_report.results.trouble_evidence import Clue
+lazy from ha_report.knowledge.typed_commands import meaning_of
 
 _MAX_CHANGES = 200  # that are looked at, the latest first
 _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha-report")

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from itertools import pairwise
-from statistics import median_high
+lazy from statistics import median_high
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_order import TimeRange

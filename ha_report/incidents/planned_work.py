@@ -31,7 +31,7 @@ from ha_report.incidents.logged_dependencies import names_in_logged_constraints
 from ha_report.incidents.model import ServiceOutage, of_kind
 from ha_report.incidents.recorded_reasons import aborting_change, aborting_failure, decision_to_strand
 from ha_report.incidents.trouble_pieces import onset_us
-from ha_report.incidents.typed_requests import actions_of, edits_any, moves_off
+lazy from ha_report.incidents.typed_requests import actions_of, edits_any, moves_off
 
 
 @per_cluster

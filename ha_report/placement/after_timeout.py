@@ -18,7 +18,6 @@ from ha_report.placement.cib.fail_counts import expected_rc
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.operations import OnFail, Settings, on_fail_of, response_to, valid_on_fail
 from ha_report.placement.cib.options import is_on
-from ha_report.placement.cib.results import DONE, TIMEOUT
 from ha_report.placement.cib.values import score_of, whole_number
 from ha_report.placement.cib_at_time import latest_evaluation, scheduled
 from ha_report.placement.cluster_model import ClusterModel
@@ -27,6 +26,7 @@ from ha_report.placement.model import Node, Resource
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster, settled
 from ha_report.placement.settings import resource_named
 from ha_report.placement.what_if import copy_with, map_node_state, with_attribute
+lazy from ha_report.placement.cib.results import DONE, TIMEOUT
 
 _FENCED = {"in_ccm": "false", "crmd": "offline", "join": "down", "expected": "down"}
 _ERROR = 1

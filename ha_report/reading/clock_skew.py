@@ -4,8 +4,8 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from statistics import median_high
 from typing import NamedTuple
+lazy from statistics import median_high
 
 from ha_report.cluster.model.core import Event
 from ha_report.cluster.time_order import known_times, untimed_first

@@ -30,7 +30,6 @@ from ha_report.evidence.said import in_own_logs
 from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.changes.earlier_settings import parameters_at
-from ha_report.history.nodes.path_users import describe_processes, path_users, signalled_processes
 from ha_report.knowledge.model import Symptom
 from ha_report.knowledge.row_steps import RowStep
 from ha_report.knowledge.templates import concrete_values, fill_template
@@ -38,6 +37,7 @@ from ha_report.logs.lines.message_form import clause_of
 from ha_report.results.command import Blank
 from ha_report.results.step import Step, Steps
 lazy from ha_report.evidence.vendors.instances import sap_names
+lazy from ha_report.history.nodes.path_users import describe_processes, path_users, signalled_processes
 
 _ABOUT_LINE = lazy_compile(r"\{(?:faulty_)?line[|}]")  # in the template of a step
 _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known

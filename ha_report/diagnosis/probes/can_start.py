@@ -18,7 +18,6 @@ from ha_report.cluster.nodes.node_paths import (
 )
 from ha_report.cluster.nodes.unit_setup import unit_name
 from ha_report.common.safe_regex import lazy_compile
-from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER, probe_access, wanted_access
 from ha_report.diagnosis.probes.addresses import probe_name
 from ha_report.diagnosis.probes.file_systems import probe_file_system
 from ha_report.diagnosis.probes.inquiry import Fault, Inquiry
@@ -31,6 +30,7 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.incidents.present_state import present_state
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import latest_cib
+lazy from ha_report.diagnosis.probes.access import ACCOUNT_PARAMETER, probe_access, wanted_access
 lazy from ha_report.diagnosis.probes.units.unit_faults import unit_obstacles
 
 # Parameters that name what a service reads.  It may create other paths itself.

@@ -31,12 +31,12 @@ from ha_report.diagnosis.probes.file_repairs import step_to_replace_file
 from ha_report.diagnosis.probes.file_systems import probe_mount, step_to_mount_as_on
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.key_pairs import step_for_key_pair
-from ha_report.diagnosis.probes.missing_paths import is_output, step_to_create_at_boot, steps_for_missing_path
 from ha_report.diagnosis.probes.own_paths import is_services_alone, may_be_nodes_own, may_copy_from, mount_only_on
 from ha_report.files.needed_paths import PATH_KINDS
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.logs.lines.collected_sections import collected_sections
 from ha_report.results.step import Step
+lazy from ha_report.diagnosis.probes.missing_paths import is_output, step_to_create_at_boot, steps_for_missing_path
 
 _TEXT_SUFFIXES = (".conf", ".cfg", ".cnf", ".ini", ".json", ".toml", ".xml", ".yaml", ".yml", ".pem", ".key")
 

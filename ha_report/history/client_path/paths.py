@@ -15,15 +15,6 @@ from ha_report.cluster.model.configuration import ConfiguredResource
 from ha_report.cluster.model.core import TRUE, base_name
 from ha_report.cluster.nodes.node_network import NodeNetwork, network_at
 from ha_report.common.time_bounds import is_later
-from ha_report.history.client_path.firewall import check_firewall, check_present_firewall, ports_of
-from ha_report.history.client_path.network import (
-    check_alone,
-    check_carrier,
-    check_held,
-    check_route,
-    interface_for,
-    interface_named,
-)
 from ha_report.history.client_path.node_look import (
     has_pending_operation,
     network_now,
@@ -39,6 +30,15 @@ from ha_report.history.last_state import cluster_nodes
 from ha_report.history.nodes.address_look import unconfirmed_addresses
 from ha_report.history.periods import history_of
 from ha_report.history.settings.folds import is_disabled
+lazy from ha_report.history.client_path.firewall import check_firewall, check_present_firewall, ports_of
+lazy from ha_report.history.client_path.network import (
+    check_alone,
+    check_carrier,
+    check_held,
+    check_route,
+    interface_for,
+    interface_named,
+)
 
 
 @per_cluster
