@@ -128,6 +128,6 @@ def _impact_objected(impact: ServiceImpact, candidates: Sequence[_Candidate]) ->
 
 
 def _rules_out(candidate: _Candidate, impact: ServiceImpact) -> bool:
-    """Return whether a problem says that a service will fail on the nodes where it is to continue."""
-    is_there = not candidate.nodes or not set(candidate.nodes).isdisjoint(impact.nodes)
+    """Return whether a problem says that a service will fail on all the nodes where it is to continue."""
+    is_there = not candidate.nodes or set(candidate.nodes).issuperset(impact.nodes)
     return impact.ending is ServiceOutcome.CONTINUES and candidate.level is CheckLevel.WILL_FAIL and is_there

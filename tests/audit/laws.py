@@ -69,7 +69,7 @@ def false_continuations(data, audit):
             yield f"{impact.service} is down, and is said to continue"
         for problem in fatal:
             is_about_it = any(not members.isdisjoint(primitives_in(data, each)) for each in problem.resources)
-            if is_about_it and (not problem.nodes or set(problem.nodes) & set(impact.nodes)):
+            if is_about_it and (not problem.nodes or set(problem.nodes) >= set(impact.nodes)):
                 yield f"{impact.service} is said to continue despite: {problem.sentence}"
 
 

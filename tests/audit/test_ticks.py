@@ -73,6 +73,14 @@ def test_a_problem_rules_a_clone_out_only_where_it_will_fail_and_precedes_a_risk
     ]
 
 
+def test_a_clone_continues_at_risk_if_one_of_its_remaining_nodes_is_sound(tmp_path):
+    fatal = Problem("cloned-file-system", CheckLevel.WILL_FAIL, "", "", resources=("app",), nodes=("node02",))
+    loss = Scenario("node01", (ServiceImpact("c", ServiceOutcome.CONTINUES, ("node02", "node03")),))
+    with read_cluster_data([bundle(tmp_path, clones(), TWO_NODES)], None, lambda _line: None) as (data, _):
+        [judged] = with_objections(data, [loss], [fatal], ())
+    assert (judged.impacts[0].ending, judged.impacts[0].level) == (ServiceOutcome.CONTINUES, CheckLevel.AT_RISK)
+
+
 @pytest.mark.parametrize(
     ("outage", "text"),
     [
