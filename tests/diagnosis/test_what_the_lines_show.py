@@ -144,10 +144,12 @@ CLEANED_UP = [
     [
         ([], True),
         (["[root@red ~]# pcs constraint order start dlm-clone then vg"], True),
+        (["[root@red ~]# pcs constraint order start vg then lvmlockd-clone"], True),
+        (["[root@red ~]# pcs constraint order start lvmlockd then vg", "Error: lvmlockd is a clone resource"], True),
         (["[root@red ~]# pcs constraint order start lvmlockd-clone then vg"], False),
         (["[root@red ~]# crm configure order locks-first Mandatory: lvmlockd:start vg:start"], False),
     ],
-    ids=["nothing", "another order", "pcs", "crm"],
+    ids=["nothing", "another order", "reversed", "rejected", "pcs", "crm"],
 )
 def test_a_missing_order_is_asked_for_after_a_clean_up_until_it_is_added(tmp_path, typed, is_asked):
     text = shown(tmp_path, [*CLEANED_UP, *typed])

@@ -5,6 +5,7 @@ within the same transition.
 """
 
 from collections.abc import Iterable
+from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.constraint_graph import is_linked, name_and_parent_names, outermost_resource
@@ -65,17 +66,24 @@ def missing_order_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
 
 
 def was_order_typed(data: ClusterData, resource: str, needed: str) -> bool:
-    """Say whether a pasted session has a command that orders two resources, or their groups or clones."""
-    names = [{*name_and_parent_names(data, name), f"{name}-clone"} for name in (resource, needed)]
-    return any(all(map(words.intersection, names)) for words in _typed_orders(data))
+    """Say whether a pasted session has a command that orders `resource` after `needed`, or their groups or clones."""
+    first, then = ({*name_and_parent_names(data, name), f"{name}-clone"} for name in (needed, resource))
+    for words in _typed_orders(data):
+        if any(word in first and not then.isdisjoint(words[position:]) for position, word in enumerate(words)):
+            return True
+    return False
 
 
 @per_cluster
-def _typed_orders(data: ClusterData) -> list[set[str]]:
-    """Return the words of each pasted command that adds an order.  A paste of logs has no transcript to ask."""
-    prompts = (parse_any_prompt(line.text.strip()) for lines in pasted_text(data).values() for line in lines)
-    commands = (prompt.command for prompt in prompts if prompt and _ADDS_ORDER.search(prompt.command))
-    return [set(command.replace(":", " ").split()) for command in commands]
+def _typed_orders(data: ClusterData) -> list[list[str]]:
+    """Return the words of each pasted command that added an order.  A paste of logs has no transcript to ask."""
+    orders = []
+    for lines in pasted_text(data).values():
+        for text, answer in pairwise([*(line.text.strip() for line in lines), ""]):
+            prompt = parse_any_prompt(text)
+            if prompt and _ADDS_ORDER.search(prompt.command) and not answer.lower().startswith("error"):
+                orders.append(prompt.command.replace(":", " ").split())
+    return orders
 
 
 def _ran_before(data: ClusterData, start: RunInterval, failed_us: int) -> bool:
