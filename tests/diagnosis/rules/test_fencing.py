@@ -221,6 +221,14 @@ def test_a_name_that_no_node_has_cannot_be_fenced_and_no_device_is_to_blame(firs
     assert finding.severity == "warning"
 
 
+def test_a_status_that_names_no_device_does_not_say_that_the_only_one_failed(first):
+    shown = STATUS.format(alpha="Online: [ alpha ]").replace(" (UNCLEAN)", "") + (
+        "  * st\t(stonith:fence_ipmilan):\t Started beta\n\nFailed Fencing Actions:\n"
+        "  * reboot of alpha failed: delegate=, client=pacemaker-controld.9, origin=beta, last-failed='2026-11-23 02:05:00Z'\n"
+    )
+    assert first(status=shown).title == "The fencing of alpha failed"
+
+
 RESULT = "pacemaker-controld[97]:  notice: Result of {} operation for st on beta: {}"
 DEVICE_FAILED = f"{AT} {RESULT.format('monitor', 'error')}"
 

@@ -176,7 +176,8 @@ def stated_reason(data: ClusterData, attempt: DeviceAttempt) -> str | None:
             return _quote_device(device, words)
     if fencing.no_device:
         return Phrase("no fence device was available")
-    return Phrase("{device} failed", device=device) if device else None
+    is_only_configured = fencing.is_from_status_only and not (fencing.devices or attempt.failures)
+    return Phrase("{device} failed", device=device) if device and not is_only_configured else None
 
 
 def _quote_device(device: str | None, words: str) -> str:
