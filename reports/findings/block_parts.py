@@ -4,6 +4,7 @@ It compares the ids of facts, the places of lines and the messages of programs, 
 """
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
@@ -11,7 +12,7 @@ from ha_report.common.translation import Phrase, values_in, words_in
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, Part
+from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
@@ -128,6 +129,14 @@ def _without_parts_shown_elsewhere(groups: list[LabelledParts], block: Block, re
     if len(answer.blocks) > 1:
         groups = [group for group in groups if group.aspect is not Aspect.IMPACT]
     return groups
+
+
+def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
+    """Take from an explanation the changes that can be rows among the events, in the order of their lines."""
+    parts = sorted((part for group in explanation.first for part in group.parts), key=attrgetter("proof"))
+    changes = dict.fromkeys(part.change for part in parts if part.change)
+    first = without_parts(explanation.first, lambda part: part.change is not None)
+    return explanation._replace(first=first), list(changes)
 
 
 def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[LabelledParts], list[LabelledParts]]:

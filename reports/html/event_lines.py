@@ -1,22 +1,24 @@
 """The numbered events below the timeline, each with its role."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import count
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
+from ha_report.results.finding_wording import DatedChange
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import short_title
-from reports.incident_list.account_rows import event_rows
+from reports.incident_list.account_rows import merged_by_time, rows_with_changes
 from reports.summary.answer_data import Block, RelatedTrouble
 
 _LONGEST_EVENT = 160  # characters
 
 
 class EventLine(NamedTuple):
-    """An event of the answer."""
+    """An event of the answer, or a change among them."""
 
-    number: int  # of its pin
+    number: int | None  # of its pin; a change has none
     time: str
     text: str
     role: str  # account.html.j2 has its words, and account.css its colour
@@ -24,17 +26,21 @@ class EventLine(NamedTuple):
     related: RelatedTrouble | None  # whose title is the text
 
 
-def event_lines(view: Report, block: Block) -> Iterator[EventLine]:
-    """Yield the events.
+def event_lines(view: Report, block: Block, changes: Sequence[DatedChange]) -> Iterator[EventLine]:
+    """Yield the events and changes.
 
     The first event of a related trouble shows that trouble's title, so that the trouble needs no line of its own.
     """
     untold = {related.finding.number: related for related in block.troubles_beside_nodes}
-    for number, (link, row) in enumerate(zip(view.answer.events, event_rows(view), strict=True), start=1):
+    events, numbers = view.answer.events, count(1)
+    for link, row in zip(merged_by_time(events, changes), rows_with_changes(view, events, changes), strict=True):
+        if isinstance(link, DatedChange):
+            yield EventLine(None, row.time, row.text, "change", None, None)
+            continue
         related = None if link.claim is None else untold.pop(link.claim, None)
         text = short_title(related.finding.title if related else row.text, _LONGEST_EVENT)
         source = next(iter(link.statement.sources), None)
-        yield EventLine(number, row.time, text, _role_of(link, block), source, related)
+        yield EventLine(next(numbers), row.time, text, _role_of(link, block), source, related)
 
 
 def _role_of(link: AccountLink, block: Block) -> str:

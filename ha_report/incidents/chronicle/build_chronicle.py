@@ -40,12 +40,12 @@ def chronicle_of(data: ClusterData, focus: Focus) -> Chronicle:
         chronicle = _around(data, focus, main)
     services = _own_services(data, focus)
     chronicle = chronicle._replace(events=tuple(_completed(data, event, services) for event in chronicle.events))
+    findings = [focus.finding]
     if focus.account:
         chronicle = with_account(data, chronicle, focus.account.links, focus.account.circumstances)
-        if focus.account.fault.finding:
-            chronicle = with_changes_behind(data, chronicle, focus.account.fault.finding, Rank.DETAIL)
-    if focus.finding:
-        chronicle = with_changes_behind(data, chronicle, focus.finding, Rank.CONTEXT)
+        findings.append(focus.account.fault.finding)
+    for finding in filter(None, findings):
+        chronicle = with_changes_behind(data, chronicle, finding)
     return chronicle
 
 

@@ -39,18 +39,18 @@ def with_account(
     events = []
     for event in _merged(data, chronicle.events, links):
         marked = event._replace(restates_origin=any(_restates(event.link, origin) for origin in origins))
-        events.append(_raised(marked, Rank.DETAIL) if _key_of(event.link) in best else marked)
+        events.append(_raised(marked) if _key_of(event.link) in best else marked)
     for origin in origins:
-        _add_origin(data, events, origin, Rank.DETAIL)
+        _add_origin(data, events, origin)
     return chronicle._replace(events=tuple(events))
 
 
-def with_changes_behind(data: ClusterData, chronicle: Chronicle, finding: Finding, rank: Rank) -> Chronicle:
-    """Return `chronicle` with the changes that `finding` names, and those among its clues, at no less than `rank`."""
+def with_changes_behind(data: ClusterData, chronicle: Chronicle, finding: Finding) -> Chronicle:
+    """Return `chronicle` with the changes that `finding` names, and those among its clues."""
     events = list(chronicle.events)
     for row, proof in _changes_named_by(finding):
         if change := _fact_on(data, row, proof):
-            _add_origin(data, events, _link_on(data, LinkRole.TRIGGER, dated(change)), rank)
+            _add_origin(data, events, _link_on(data, LinkRole.TRIGGER, dated(change)))
     return chronicle._replace(events=tuple(events))
 
 
@@ -80,9 +80,9 @@ def _key_of(link: AccountLink) -> _Key:
     return (link.time.time_us or 0) // SECOND, link.statement.text
 
 
-def _raised(event: ChronicleEvent, rank: Rank) -> ChronicleEvent:
-    """Return `event` as one of the incident's own, at no less than `rank`."""
-    return event._replace(rank=max(event.rank, rank), is_of_other_service=False)
+def _raised(event: ChronicleEvent) -> ChronicleEvent:
+    """Return `event` as one that the postmortem has."""
+    return event._replace(rank=max(event.rank, Rank.DETAIL), is_of_other_service=False)
 
 
 def _merged(data: ClusterData, events: Sequence[ChronicleEvent], links: Sequence[AccountLink]) -> list[ChronicleEvent]:
@@ -146,14 +146,14 @@ def _restates(link: AccountLink, origin: AccountLink) -> bool:
     return link.statement.facts[0] in origin.statement.facts and _key_of(link) != _key_of(origin)
 
 
-def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink, rank: Rank) -> None:
+def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink) -> None:
     """Insert `origin` before the first later event.  If one of `events` already tells it, only raise that one's rank."""
     for position, event in enumerate(events):
         if not event.restates_origin and _tells(event.link, origin):
-            events[position] = _raised(event, rank)
+            events[position] = _raised(event)
             return
     later = (position for position, event in enumerate(events) if _is_later(event.link, origin))
-    events.insert(next(later, len(events)), ChronicleEvent(origin, rank, actor_of(data, origin)))
+    events.insert(next(later, len(events)), ChronicleEvent(origin, Rank.DETAIL, actor_of(data, origin)))
 
 
 def _tells(link: AccountLink, origin: AccountLink) -> bool:

@@ -8,6 +8,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_order import known_times
+from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
@@ -201,4 +202,27 @@ class Review:
 def review_of(data: ClusterData, report: Report) -> Review:
     """Return the subject of the postmortem on a report."""
     report = replace(report, answer=report.answer.from_first_fault)
-    return Review(data, report, report.main_incident)
+    entry, trouble = report.main_incident, report.headline.finding
+    if trouble and not entry:
+        entry = _outage_just_before(report, trouble) or _outage_prolonged_by(report, trouble)
+    return Review(data, report, entry)
+
+
+def _outage_just_before(report: Report, trouble: Finding) -> IncidentEntry | None:
+    """Return the outage that began on the node of a lasting trouble, and had only just ended when that appeared."""
+    if trouble.time is None or trouble.node is None:
+        return None
+    for entry in reversed(report.incidents):
+        if not (entry.downtimes and entry.end_us and 0 <= microseconds(trouble.time) - entry.end_us <= SETTLED):
+            continue
+        if any(link.role is LinkRole.FAULT and link.node == trouble.node for link in entry.account):
+            return entry
+    return None
+
+
+def _outage_prolonged_by(report: Report, trouble: Finding) -> IncidentEntry | None:
+    """Return the latest incident of `report`, if `trouble` is what kept the cluster from failing over in it."""
+    for entry in report.incidents[-1:]:
+        if any(fact in trouble.claim.facts for each in entry.circumstances.hindrances for fact in each.facts):
+            return entry
+    return None

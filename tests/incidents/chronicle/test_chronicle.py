@@ -67,10 +67,3 @@ def test_a_command_among_the_clues_is_in_the_postmortem(tmp_path, command, is_to
     log = start(0) + sudo(90, command) + result(100, "monitor", 7) + stop(101) + start(102)
     timeline = report_on(tmp_path, log).postmortem.timeline
     assert [row.who for row in timeline if command in row.what] == (["administrator"] if is_told else [])
-
-
-def test_a_change_behind_the_headline_is_an_event_of_the_screen_and_of_the_postmortem(tmp_path):
-    log = start(0) + sudo(90, "systemctl stop web") + result(100, "monitor", 7) + stop(101) + start(102)
-    report = report_on(tmp_path, log)
-    [change] = [link for link in report.answer.events if "systemctl stop web" in link.statement.text]
-    assert change.statement.facts in [row.facts for row in report.postmortem.timeline]
