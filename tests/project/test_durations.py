@@ -31,6 +31,7 @@ CONFIGURED = {
     "ha_report/diagnosis/probes/units/results.py": {"own"},
     "ha_report/diagnosis/rules/daemons/daemon_errors.py": {"timeout"},
     "ha_report/diagnosis/rules/operations/timeouts.py": {"seconds"},
+    "ha_report/fleet/fault_names.toml": {"own"},
     "ha_report/knowledge/data/agents/mysql.toml": {"allowed"},
     "ha_report/knowledge/data/agents/sap_hana.toml": {"seconds"},
     "ha_report/knowledge/data/checks/corosync.toml": {"advised", "consensus", "token"},

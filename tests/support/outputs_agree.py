@@ -31,7 +31,7 @@ def disagreements(data, report):
     facts = {fact.id: fact for fact, _ in report.facts}
     claims = {
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
-        "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] != "Stopped" and not row["failed"]} & down,
+        "the list of resources has running": {row["id"] for row in written["resources"] if row["node"] and row["role"] not in ("Stopped", "Starting") and not row["failed"]} & down,
         "placement has running": {stay["resource"] for stay in written["placement"] if stay["to"] is None} & down,
         "what cannot be reached does not run, or is not down": out_of_reach - (running & not_running),
         "downtime has down": {gap["resource"] for gap in written["downtime"] if gap["to"] is None} & running,

@@ -52,6 +52,7 @@ def test_an_address_that_is_not_written_as_the_kernel_does_may_still_be_there():
     """resource-agents before 4.4.0 (issue 1357) do not find it again, so nobody need have removed it."""
     case = DATA / "address-removed-outside" / "positive"
     with copied(case) as folder:
+        (folder / "node01/messages").write_text("Nov 23 02:02:17 node01 IPaddr2(r_ip)[9]: INFO: IP status = no\n")
         [before] = [finding for finding in diagnosed(folder) if finding.rule == case.parent.name]
         address = re.search(r"192\.168\.\d+\.\d+", before.title)[0]
         for path in (path for path in folder.rglob("*") if path.is_file()):
