@@ -112,3 +112,16 @@ def test_a_row_of_the_list_names_the_failures_of_other_resources(tmp_path):
     row = wide_list(log_in(tmp_path, *lines)).partition("vip could not start")[2].partition("\nTotals")[0]
     assert [name for name in members[1:] if name not in row] == []
     assert "; the demotion of mail" in row
+
+
+def test_a_row_of_the_list_counts_the_failures_that_it_has_no_room_for(tmp_path):
+    keys = ("vip_start_0", "web_monitor_10000", "db_stop_0", "nfs_start_0", "mail_demote_0", "dns_promote_0")
+    keys += ("vm_migrate_to_0",)
+    lines = (
+        f"2026-03-03T10:00:0{second} red crmd: [74]: notice: Operation {key}: unknown error (node=red, call=3, rc=1)\n"
+        for second, key in enumerate(keys)
+    )
+    members = [key.partition("_")[0] for key in keys]
+    primitives = "".join(f"primitive {name} ocf:heartbeat:Dummy\n" for name in members)
+    (tmp_path / "crm_configure.txt").write_text(f"{primitives}group shop {' '.join(members)}\n")
+    assert "; 1 more failure" in wide_list(log_in(tmp_path, *lines))

@@ -261,3 +261,12 @@ def test_a_program_that_only_a_probe_missed_is_said_to_matter_only_where_the_res
         [nowhere] = errors(diagnosed(folder))
     assert "Only a probe failed, and r_my is running on another node." in elsewhere.cause
     assert "resource-discovery=never" not in nowhere.cause
+
+
+def test_resets_are_not_put_down_to_fencing_that_is_off():
+    with copied(DATA / "repeated-resets" / "positive") as folder:
+        [before] = [finding for finding in diagnosed(folder) if finding.rule == "repeated-resets"]
+        (folder / "crm.txt").write_text("primitive web Dummy\nproperty cib-bootstrap-options: stonith-enabled=false\n")
+        [after] = [finding for finding in diagnosed(folder) if finding.rule == "repeated-resets"]
+    assert "It was fenced" in before.cause
+    assert "It was reset by a watchdog or by hand" in after.cause
