@@ -149,8 +149,6 @@ docs: $(TOOLS) knowledge
 	$(BIN)/python tools/checks_page.py
 	$(BIN)/python tools/commands_page.py
 	$(BIN)/python tools/format_pages.py
-	$(BIN)/python tools/messages_page.py
-	$(BIN)/python tools/rules_page.py
 	$(BIN)/python tools/sample_outputs.py
 	@$(MAKE) --no-print-directory site PYTHON=$(PYTHON)
 

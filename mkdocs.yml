@@ -78,9 +78,7 @@ nav:
           - reference/plans.md
           - reference/replication.md
       - What ha-report knows:
-          - reference/rules.md
           - reference/checks.md
-          - reference/messages.md
           - reference/symptoms.md
           - reference/symptom-keys.md
       - Formats:

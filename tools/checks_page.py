@@ -14,7 +14,7 @@ PAGE = Path(__file__).resolve().parents[1] / "docs/reference/checks.md"
 HEAD = """# Checks
 
 What `ha-report audit` checks. A report on an incident shows the checks that bear on it, as findings of the rule
-[risky-configuration](rules.md#risky-configuration). `make docs` writes this page from `ha_report/knowledge/data/checks/`.
+`risky-configuration`. `make docs` writes this page from `ha_report/knowledge/data/checks/`.
 
 | level | meaning |
 |---|---|

@@ -1,7 +1,4 @@
-"""The command `rules`: lists and explains the rules and the symptoms (known error messages of agents and daemons).
-
-docs/reference/rules.md is generated from the same texts.
-"""
+"""The command `rules`: lists and explains the rules and the symptoms (known error messages of agents and daemons)."""
 
 import inspect
 import re
@@ -12,6 +9,7 @@ from difflib import get_close_matches
 from pathlib import Path
 
 import click
+lazy from click.shell_completion import CompletionItem
 
 from ha_report.cluster.cluster_data import Readings
 from ha_report.commands import screen
@@ -29,28 +27,39 @@ from ha_report.knowledge.row_steps import Advice, RowStep
 from ha_report.knowledge.schema import SCHEMA
 from ha_report.knowledge.site import symptom_paths
 from ha_report.knowledge.symptom_file import SymptomFile
-from ha_report.knowledge.toml_files import rule_texts
+from ha_report.knowledge.toml_files import read_data_file, rule_texts
 from ha_report.knowledge.tried_cures import tried_cures
 from ha_report.results.command import Command
 lazy from ha_report.commands import validate_symptom_file
+lazy from ha_report.knowledge.index import event_files, events_in
 lazy from ha_report.reading.build import build
 
 _PIPED_WIDTH = 100
-TRIED = "Trial: its cure has worked with the real agent."
+_TESTED = "Fix tested: yes, with the real agent"
 _PLACEHOLDER = lazy_compile(r"'?<([A-Z_0-9]+)>'?")
 _OPTIONAL_ARGUMENT = lazy_compile(
     r"\{\w+\|\}"
 )  # an argument that a command can do without, such as the time of a failure
 
 
+def _complete_names(context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
+    """Return the rules and symptoms that the shell may offer; after --validate, let it offer paths."""
+    if context.params.get("check"):
+        return [CompletionItem(incomplete, type="file")]
+    names = sorted(row.id for row in (*symptoms(), *daemon_symptoms())) + sorted(rule.id for rule in every())
+    return [CompletionItem(name) for name in names if name.startswith(incomplete)]
+
+
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.argument("names", type=click.Path(readable=False), nargs=-1, metavar="[RULE | WORD... | --validate PATH...]")
+@click.argument("names", nargs=-1, shell_complete=_complete_names, metavar="[RULE | WORD... | --validate PATH...]")
 @click.option("--validate", "--check", "check", is_flag=True,
               help="Test your own symptom files, or directories of them: syntax, examples, near misses, placeholders and speed. Exit with status 4 if there is a mistake.")  # fmt: skip
+@click.option("--events", is_flag=True,
+              help="List or search the cluster messages that ha-report parses, each with its kind of event and the versions that log it.")  # fmt: skip
 @click.option("--schema", is_flag=True, help="Print the JSON schema of symptom files, for editors.")
 @click.option("--pager/--no-pager", default=True, help=screen.PAGER_HELP)
 @with_knowledge
-def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> None:
+def rules(names: tuple[str, ...], check: bool, events: bool, schema: bool, pager: bool) -> None:
     """List, search or explain the known rules and symptoms.
 
     \b
@@ -58,14 +67,19 @@ def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> Non
     ha-report rules certificate
     ha-report rules ipaddr2-no-route
     ha-report rules filesystem-no-device
+    ha-report rules --events quorum
     ha-report rules --validate orders.toml
     """  # noqa: D301 - click needs a literal backspace
-    if schema and (names or check):
+    if schema and (names or check or events):
         raise click.UsageError("--schema takes no other argument.")
+    if check and events:
+        raise click.UsageError("--events and --validate cannot be combined.")
     if check and not names:
         raise click.UsageError("--validate (or --check) needs a file or a directory.")
     if schema:
         click.echo(SCHEMA.read_text("utf-8"), nl=False)
+    elif events:
+        screen.print_paged(_event_listing(names), pager=pager)
     elif not check:
         screen.print_paged("\n".join(_lookup_lines(names)), pager=pager)
     elif _check_paths(names):
@@ -122,6 +136,18 @@ def _lookup_lines(words: tuple[str, ...]) -> Iterable[str]:
     return listing_lines(found_rules, found_symptoms)
 
 
+def _event_listing(words: tuple[str, ...]) -> str:
+    """Return the known messages that have all the words, grouped by topic."""
+    sections = []
+    for file in event_files():
+        lines = [f"  {row['kind']} ({row['era']}): {' '.join(row['example'].split())}" for row in events_in(file)]
+        if found := [line for line in lines if _has_all_words(words, line)]:
+            sections.append("\n".join([read_data_file(file)["topic"], *found]))
+    if not sections:
+        raise click.UsageError(f"No known message matches {' '.join(words)!r}.")
+    return "\n\n".join(sections)
+
+
 def _has_all_words(words: Iterable[str], *texts: str) -> bool:
     text = " ".join(texts).lower()
     return all(word in text for word in " ".join(words).lower().split())
@@ -144,7 +170,7 @@ def _listing_entry(name: str, text: str, column: int) -> str:
     """Return a name and its text: on one line in a pipe, wrapped on a terminal."""
     width = screen.terminal_width()
     if name in tried_cures():
-        text += " (cure tried)"
+        text += " (fix tested)"
     if width is None:
         return f"{name:<{column}}{text}"
     column = min(column, width // 2)
@@ -170,7 +196,7 @@ def rule_lines(rule: Rule) -> Iterator[str]:
         yield _wrap(rule_details(rule))
     if rule.id in tried_cures():
         yield ""
-        yield TRIED
+        yield _TESTED
     yield ""
     yield "Looks at:"
     for subject in rule_texts()[rule.id]["looks_at"]:
@@ -200,7 +226,7 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
     if row.source:
         yield f"Source: {row.source}"
     if row.agents and not row.table:
-        yield TRIED if row.id in tried_cures() else "Trial: none"
+        yield _TESTED if row.id in tried_cures() else "Fix tested: no"
     for candidate in row.candidates:
         yield ""
         if candidate.say:

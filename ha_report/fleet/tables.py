@@ -82,7 +82,7 @@ class EventCountRow(NamedTuple):
     """The events of one kind and level on one node, counted."""
 
     bundle: Bundle
-    kind: Annotated[str, "name of the message, see docs/reference/messages.md"]
+    kind: Annotated[str, "the kind of message, as `ha-report rules --events` lists it"]
     node: Annotated[Text, "that the messages are about"]
     level: Annotated[Text, "error, warning, notice, info, ..."]
     events: Annotated[int, "how many"]

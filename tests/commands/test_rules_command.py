@@ -1,20 +1,17 @@
-"""`ha-report rules` and docs/reference/rules.md say what the rules say."""
+"""`ha-report rules` says what the rules say."""
 
 import re
-import runpy
 
 import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.rules import rules
 from ha_report.diagnosis.engine import rules as every
-from ha_report.knowledge.base import daemon_symptoms, symptoms
+from ha_report.knowledge.base import daemon_symptoms, patterns, symptoms
 from ha_report.knowledge.toml_files import rule_texts
 from tests.support.each_row import by_id, for_each
-from tests.support.paths import ROOT
 
 SYMPTOMS = [*symptoms(), *daemon_symptoms()]
-DOCS = runpy.run_path(str(ROOT / "tools/rules_page.py"))
 
 
 def ran(*arguments):
@@ -62,5 +59,13 @@ def test_an_unknown_rule_is_refused():
     assert "No rule or symptom matches 'nosuch'" in result.output
 
 
-def test_the_page_of_rules_is_current():
-    assert DOCS["PAGE"].read_text() == DOCS["page"](), "write it anew: python tools/rules_page.py"
+def test_every_known_message_is_listed_with_its_kind_and_versions():
+    lines = ran("--events").output.splitlines()
+    assert {f"  {row.kind} ({row.era}): {' '.join(row.example.split())}" for row in patterns()} <= set(lines)
+
+
+def test_known_messages_are_searched_by_words():
+    output = ran("--events", "Result", "of", "operation").output
+    assert "operation-result" in output
+    assert "no-quorum" not in output
+    assert ran("--events", "nosuchword").exit_code == 2

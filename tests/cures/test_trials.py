@@ -91,10 +91,10 @@ def test_each_changing_row_of_an_agent_that_runs_here_has_a_trial_or_a_reason():
 @pytest.mark.parametrize(
     ("name", "words"),
     [
-        ("ipaddr2-no-route", "Trial: its cure has worked with the real agent"),
-        ("ipaddr2-bad-netmask", "Trial: its cure has worked with the real agent"),
-        ("ipaddr2-bad-mac", "Trial: none"),
-        ("broadcast", "is not a valid address (cure tried)"),
+        ("ipaddr2-no-route", "Fix tested: yes, with the real agent"),
+        ("ipaddr2-bad-netmask", "Fix tested: yes, with the real agent"),
+        ("ipaddr2-bad-mac", "Fix tested: no"),
+        ("broadcast", "is not a valid address (fix tested)"),
     ],
 )
 def test_rules_says_whether_a_cure_was_tried(name, words):

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.bulk
 
 FOLDERS = ("ha_report", "collectors", "parsers", "reports", "tests", "tools", "benchmarks", "installers")
 SOURCE_SUFFIXES = {"", ".py", ".sh", ".js", ".j2", ".sql", ".toml"}
-GENERATED = {"checks.md", "commands.md", "messages.md", "rules.md"}
+GENERATED = {"checks.md", "commands.md"}
 ON_THE_CODE = ("docs/architecture.md", "docs/dev/code.md", "docs/dev/files.md")
 PAGES = [
     *(
