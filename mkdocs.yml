@@ -64,7 +64,7 @@ nav:
           - reference/watch.md
           - reference/recorder.md
           - reference/fleet.md
-      - How a report is worked out:
+      - How ha-report reaches its answer:
           - reference/history.md
           - reference/incidents.md
           - reference/labels.md

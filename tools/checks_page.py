@@ -3,6 +3,7 @@
 
 import re
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
@@ -13,25 +14,28 @@ from ha_report.knowledge.checks import CheckText, check_texts
 PAGE = Path(__file__).resolve().parents[1] / "docs/reference/checks.md"
 HEAD = """# Checks
 
-What `ha-report audit` checks. A report on an incident shows the checks that bear on it, as findings of the rule
-`risky-configuration`. `make docs` writes this page from `ha_report/knowledge/data/checks/`.
+This page lists what `ha-report audit` checks. If a failed check is relevant to an incident, the report on that incident
+shows it too, as a finding of the rule `risky-configuration`.
 
 | level | meaning |
 |---|---|
-| will fail | The files prove that a failover fails. Where they do not, as when another spare node is left, the same fault is "at risk". |
+| will fail | The files prove that a failover would fail. If another node could still take over, the same fault is only "at risk". |
 | at risk | A failover can fail, or lose data. |
-| advice | A better setting is known. A vendor's fixed number is never more than advice, and applies only on its platform. |
+| advice | A better setting is known. A value that a vendor recommends is only advice, and is checked only on that vendor's platform. |
 
-The tables give the highest level of each fault. Words in capitals stand for names and values from the files.
+The tables give the highest level that each fault can have. Words in capitals stand for names and values from your cluster.
+A spare node is any node that could take a resource over.
 """
 
 
 def page() -> str:
     """Return the text of docs/reference/checks.md."""
-    parts = [HEAD]
+    rows_by_topic: defaultdict[str, str] = defaultdict(str)
     for checks in map(check_texts, SUBJECTS):
-        rows = "".join(line(name, text) for name, text in checks.items())
-        topic = next(iter(checks.values())).topic
+        for name, text in checks.items():
+            rows_by_topic[text.topic] += line(name, text)
+    parts = [HEAD]
+    for topic, rows in rows_by_topic.items():
         parts.append(f"## {topic}\n\n| check | expects | finds | sources |\n|---|---|---|---|\n{rows}")
     return "\n".join(parts)
 
