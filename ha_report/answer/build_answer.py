@@ -68,11 +68,11 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     plan = plan_of(request)
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
     chronicle = chronicle_for(data, choice, causes, account, state_lines, blocks)
-    events = chronicle.for_screen
+    events = [link for link in chronicle.for_screen if not link.is_from_finding]
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events))
     notes = _notes(account, causes, warnings, events) if account else ()
     if account and incident:
-        notes = _with_chain(data, incident, account, notes, events)
+        notes = _with_chain(data, incident, account, notes, chronicle.for_screen)
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
     has_other_causes = bool(causes.related_troubles) or len(blocks) > 1
     is_only_trouble = not (is_anything_bad or has_other_causes)
@@ -88,7 +88,7 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         survived=causes.survived,
         data_warnings=data_warnings,
         chronicle=chronicle,
-        events=events,
+        events=chronicle.for_screen,
         undated_failures=chronicle.undated_failures,
         notes=(*notes, *omission_notes(chronicle)),
         plan=plan,

@@ -6,6 +6,8 @@ from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
 
+CLUES_ON_SCREEN = 6
+
 
 class TroubleId(NamedTuple):
     """Identifies a `Trouble` in plain data."""

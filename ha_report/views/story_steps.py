@@ -126,5 +126,5 @@ def ranked_story(story: Sequence[StoryStep], chronicle: Chronicle, incident: int
 def _essential_steps(story: Sequence[StoryStep], chronicle: Chronicle) -> set[int]:
     """Return the numbers of the steps with the first and the last fact of each event that the postmortem has."""
     statements = (event.link.statement for event in chronicle.for_postmortem)
-    facts = {*(statement.facts[0], statement.facts[-1]) for statement in statements}
+    facts = {*(statement.facts[0], statement.facts[-1]) for statement in statements if statement.facts}
     return {number for number, step in enumerate(story) if not facts.isdisjoint(step.facts)}

@@ -4,7 +4,6 @@ It compares the ids of facts, the places of lines and the messages of programs, 
 """
 
 from collections.abc import Iterator, Sequence
-from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence
@@ -12,7 +11,7 @@ from ha_report.common.translation import Phrase, values_in, words_in
 from ha_report.incidents.account.model import AccountLink
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, DatedChange, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose
 from reports.findings.evidence_parts import with_clues
 from reports.findings.further_troubles import related_worth_listing
@@ -56,7 +55,7 @@ def explanation_of(
 ) -> Explanation:
     """Return the explanation of a block.  If the output `has_events`, they stand in the first block."""
     headline, finding = block.headline, block.headline.finding
-    events = report.answer.events if has_events and finding is report.headline.finding else ()
+    events = report.answer.cluster_events if has_events and finding is report.headline.finding else ()
     quote = quote_of(headline, report)
     if _is_cited_by_part(quote, finding) or _adds_nothing(quote, headline, report, events):
         quote = None
@@ -73,6 +72,8 @@ def explanation_of(
     if finding and finding.is_cause_certain:
         first = _without_rivals_of_proof(first, quote)
     first = _without_parts_shown_elsewhere(first, block, report)
+    if has_events:
+        first = without_parts(first, lambda part: _is_change_among(part, report.answer.events))
     first = without_repeated_messages(first, quote.part if quote else None)
     shown: list[Part] = []
     for group in first:
@@ -131,12 +132,11 @@ def _without_parts_shown_elsewhere(groups: list[LabelledParts], block: Block, re
     return groups
 
 
-def without_changes(explanation: Explanation) -> tuple[Explanation, list[DatedChange]]:
-    """Take from an explanation the changes that can be rows among the events, in the order of their lines."""
-    parts = sorted((part for group in explanation.first for part in group.parts), key=attrgetter("proof"))
-    changes = dict.fromkeys(part.change for part in parts if part.change)
-    first = without_parts(explanation.first, lambda part: part.change is not None)
-    return explanation._replace(first=first), list(changes)
+def _is_change_among(part: Part, events: Sequence[AccountLink]) -> bool:
+    """Say whether a part tells a change whose line one of the `events` cites."""
+    if part.aspect is not Aspect.CHANGED:
+        return False
+    return any((line.file, line.line) in link.statement.sources for line in part.proof[:1] for link in events)
 
 
 def _without_lessons(groups: list[LabelledParts], block: Block) -> tuple[list[LabelledParts], list[LabelledParts]]:
@@ -386,8 +386,7 @@ def _is_idle(part: Part, block: Block, events: Sequence[AccountLink]) -> bool:
     if part.words:
         return _is_told_message(part.words, block)
     if part.aspect is Aspect.CHANGED:
-        lines = {*link.statement.sources for link in events}
-        return any((line.file, line.line) in lines for line in part.proof[:1])
+        return _is_change_among(part, events)
     if part.aspect is Aspect.IMPACT:
         return bool(events)
     if part.claim is not None:

@@ -12,7 +12,7 @@ from ha_report.common.times import TimeWord, microseconds
 from ha_report.common.translation import Phrase, with_words
 from ha_report.files.masked_values import without_numbers
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, DatedChange, Part
+from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.trouble_evidence import Clue, EmptySearch, TroubleEvidence
 from reports.findings.labelled_parts import LABELS, LabelledParts, parts_not_in_proof
 from reports.summary.answer_data import Headline, finding_of
@@ -89,12 +89,11 @@ def parts_beside_proof(subject: Finding | Headline, summary: Summary) -> list[La
 def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
     aspect = Aspect.CHANGED if clue.is_change else _ASPECTS[name]
     if clue.program is None:
-        sentence = with_words(clue.text, _short_value)
-        row = DatedChange(microseconds(clue.time), sentence) if name == "done" and clue.time else None
+        sentence = with_short_values(clue.text)
         if name == "done":
             sentence = Phrase.joined((_time_word(clue, evidence), sentence))
         label = _LABELS.get(name, LABELS[aspect])
-        return _Entry(aspect, label, Part(aspect, sentence, clue.proof, change=row))
+        return _Entry(aspect, label, Part(aspect, sentence, clue.proof))
     words = elide_middle(" ".join(clue.text.replace(_EXIT_REASON_MARKER, "").split()), _LONGEST_MESSAGE)
     if name == "unusual":
         writer = Phrase("{resource} on {node}", resource=clue.program, node=clue.node) if clue.node else clue.program
@@ -103,6 +102,11 @@ def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
         return _Entry(aspect, Phrase("Shortly before"), Part(aspect, sentence, clue.proof))
     label = Phrase("{speaker} said", speaker=clue.program) if clue.time else Phrase("End of {log}", log=clue.program)
     return _Entry(aspect, label, Part(aspect, words, clue.proof, speaker=clue.program, words=words))
+
+
+def with_short_values(sentence: str) -> str:
+    """Return a masked sentence of ours with its long values, such as a command, cut in the middle."""
+    return with_words(sentence, _short_value)
 
 
 def _short_value(word: str) -> str:

@@ -1,24 +1,23 @@
 """The numbered events below the timeline, each with its role."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from itertools import count
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Source
 from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
-from ha_report.results.finding_wording import DatedChange
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import short_title
-from reports.incident_list.account_rows import merged_by_time, rows_with_changes
+from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import Block, RelatedTrouble
 
 _LONGEST_EVENT = 160  # characters
 
 
 class EventLine(NamedTuple):
-    """An event of the answer, or a change among them."""
+    """An event of the answer."""
 
-    number: int | None  # of its pin; a change has none
+    number: int | None  # of its pin; a change that only a finding names has none
     time: str
     text: str
     role: str  # account.html.j2 has its words, and account.css its colour
@@ -26,16 +25,16 @@ class EventLine(NamedTuple):
     related: RelatedTrouble | None  # whose title is the text
 
 
-def event_lines(view: Report, block: Block, changes: Sequence[DatedChange]) -> Iterator[EventLine]:
-    """Yield the events and changes.
+def event_lines(view: Report, block: Block) -> Iterator[EventLine]:
+    """Yield the events.
 
     The first event of a related trouble shows that trouble's title, so that the trouble needs no line of its own.
     """
     untold = {related.finding.number: related for related in block.troubles_beside_nodes}
-    events, numbers = view.answer.events, count(1)
-    for link, row in zip(merged_by_time(events, changes), rows_with_changes(view, events, changes), strict=True):
-        if isinstance(link, DatedChange):
-            yield EventLine(None, row.time, row.text, "change", None, None)
+    numbers = count(1)
+    for link, row in zip(view.answer.events, event_rows(view), strict=True):
+        if link.is_from_finding:
+            yield EventLine(None, row.time, row.text, "change", link.statement.sources[0], None)
             continue
         related = None if link.claim is None else untold.pop(link.claim, None)
         text = short_title(related.finding.title if related else row.text, _LONGEST_EVENT)

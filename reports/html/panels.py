@@ -11,11 +11,10 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.model import Fact
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, DatedChange
+from ha_report.results.finding_wording import Aspect
 from reports.content.report_data import Report, Timeline
-from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of, without_changes
+from reports.findings.block_parts import Explanation, Quote, explanation_of, quote_of
 from reports.findings.further_troubles import related_worth_listing, worth_listing
-from reports.findings.labelled_parts import without_parts
 from reports.html.event_lines import EventLine, event_lines
 from reports.incident_list.account_rows import undated_rows
 from reports.incident_list.entry_texts import compact_length_text
@@ -87,7 +86,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
         is_of_answer = len(panels) < len(report.answer.blocks)  # and not of another incident
         number, finding = block.incident or 0, block.headline.finding
         counts[number] += 1
-        reason, explanation, changes = _explained(block, view)
+        reason, explanation = _explained(block, view)
         headline, failure = _heading(block.headline, explanation)
         related, omitted_related = related_worth_listing(block, view.answer)
         others, omitted_others = worth_listing(view.answer.remaining_troubles if is_first else [], view.answer)
@@ -102,7 +101,7 @@ def panels_of(report: Report, timeline: Timeline | None) -> list[Panel]:
             headline=view.answer.maintenance or headline,
             reason=reason,
             explanation=explanation._replace(failure=failure),
-            events=list(event_lines(view, block, changes)),
+            events=list(event_lines(view, block)),
             chart=None,
             steps_before=_steps_before(block, answer),
             alike=[alike for alike in answer.alike if _block_of(alike, answer) is block],
@@ -161,17 +160,13 @@ def _block_of(alike: AlikeTroubles, answer: Answer) -> Block:
     return next((block for block in answer.blocks if block.headline.finding is alike.first), answer.blocks[0])
 
 
-def _explained(block: Block, view: Report) -> tuple[str | None, Explanation, list[DatedChange]]:
-    """Return the sentences below a headline, the evidence, and the changes for the events, whose proof is folded."""
+def _explained(block: Block, view: Report) -> tuple[str | None, Explanation]:
+    """Return the sentences below a headline, and the evidence."""
     whole = explanation_of(block, view)
     if view.answer.maintenance:  # its sentence says it all
-        _, changes = without_changes(whole)
-        return None, Explanation(None, None, [], whole.first + whole.rest), changes
+        return None, Explanation(None, None, [], whole.first + whole.rest)
     reason, whole = _split_off_reason(whole)
-    whole = _with_clues_to_fault(whole, block, view)
-    explanation, changes = without_changes(whole)
-    rest = without_parts(whole.first, lambda part: part.change is None) + whole.rest
-    return reason, explanation._replace(quote=_quote(block, view), rest=rest), changes
+    return reason, _with_clues_to_fault(whole, block, view)._replace(quote=_quote(block, view))
 
 
 def _split_off_reason(explanation: Explanation) -> tuple[str | None, Explanation]:
@@ -203,4 +198,4 @@ def _chart(panel: Panel, timeline: Timeline, facts: Mapping[str, Fact]) -> Incid
     view, state = panel.view, panel.block.state
     as_of_us = view.state.confirmed_us or view.state.time_us
     stated = state.facts if state and panel.block.services else ()
-    return incident_chart(timeline, panel.entry, view.answer.events, facts, as_of_us, stated=stated)
+    return incident_chart(timeline, panel.entry, view.answer.cluster_events, facts, as_of_us, stated=stated)

@@ -1,17 +1,13 @@
 """An account as the rows that the terminal, the ticket and the postmortem print."""
 
-import math
-from collections import deque
-from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, tzinfo
-from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
-from ha_report.results.finding_wording import DatedChange
 from ha_report.wording.times import TimeFormatter, is_vague, when_phrase
+from reports.findings.evidence_parts import with_short_values
 from reports.summary.answer_data import Answer
 from reports.summary.summary_data import Summary
 from reports.text.formatting import common_day
@@ -37,8 +33,9 @@ def account_row(link: AccountLink, clock: TimeFormatter) -> AccountRow:
 
 
 def event_rows(summary: Summary) -> list[AccountRow]:
-    """Return the events of the answer."""
-    return rows_with_changes(summary, summary.answer.events, ())
+    """Return the events of the answer.  A state at the end of the files has "now" for its time."""
+    clock = _clock(summary.zone, common_day(summary.window))
+    return [_row_of(link, clock) for link in summary.answer.events]
 
 
 def undated_rows(answer: Answer) -> list[AccountRow]:
@@ -46,32 +43,10 @@ def undated_rows(answer: Answer) -> list[AccountRow]:
     return [AccountRow("", link.title or link.statement.text) for link in answer.undated_failures]
 
 
-def rows_with_changes(
-    summary: Summary, events: Sequence[AccountLink], changes: Iterable[DatedChange]
-) -> list[AccountRow]:
-    """Return events with changes between them.  A state at the end of the files has "now" for its time."""
-    clock = _clock(summary.zone, common_day(summary.window))
-    return [_row_of(each, clock) for each in merged_by_time(events, changes)]
-
-
-def merged_by_time(
-    events: Sequence[AccountLink], changes: Iterable[DatedChange]
-) -> Iterator[AccountLink | DatedChange]:
-    """Yield events in their order, each after the changes up to its time.  Changes with one time keep their order."""
-    told = {(link.time.time_us, link.statement.text) for link in events}
-    untold = [change for change in changes if (change.time_us, change.text) not in told]
-    waiting = deque(sorted(untold, key=attrgetter("time_us")))
-    for link in events:
-        while waiting and waiting[0].time_us <= (link.time.time_us or math.inf):
-            yield waiting.popleft()
-        yield link
-    yield from waiting
-
-
-def _row_of(event: AccountLink | DatedChange, clock: TimeFormatter) -> AccountRow:
-    if isinstance(event, DatedChange):
-        return AccountRow(clock(event.time_us), event.text)
+def _row_of(event: AccountLink, clock: TimeFormatter) -> AccountRow:
     row = account_row(event, clock)
+    if event.is_from_finding:
+        return row._replace(text=with_short_values(row.text))
     time = row.time
     if not time and (event.holds or event.states_time):
         time = Phrase("now")

@@ -175,6 +175,11 @@ class Answer(NamedTuple):
     is_of_excerpt: bool = False  # the whole logs may give other incidents other numbers and lengths
 
     @property
+    def cluster_events(self) -> list[AccountLink]:
+        """The events without the changes and jobs that only a finding names."""
+        return [link for link in self.events if not link.is_from_finding]
+
+    @property
     def news(self) -> list[StateLine]:
         """The labelled state lines and the warnings on data, the worst first."""
         warnings = (StateLine("data", None, text) for text in self.warnings_above_headline)

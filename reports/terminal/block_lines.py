@@ -66,7 +66,7 @@ def lines_below_headline(block: Block, explanation: Explanation, report: Summary
         yield from _group_lines(group, terminal)
     finding = block.headline.finding
     if (
-        finding and finding.claim.over_us and finding.wording.outcome and not report.answer.events
+        finding and finding.claim.over_us and finding.wording.outcome and not report.answer.cluster_events
     ):  # they would tell its end
         yield from terminal.wrapped(Phrase("Outcome: {outcome}.", outcome=finding.wording.outcome), _INDENT)
 

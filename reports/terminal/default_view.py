@@ -11,16 +11,16 @@ from itertools import takewhile
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.files.bundle_format import MANIFEST
-from ha_report.results.finding_wording import DatedChange
 from ha_report.results.step import Purpose, Step
+from ha_report.results.trouble_evidence import CLUES_ON_SCREEN
 from reports.content.report_data import Report
 from reports.findings.block_order import divided_plan, state_above_blocks
-from reports.findings.block_parts import explanation_of, shown_messages, with_cited_line, without_changes
+from reports.findings.block_parts import explanation_of, shown_messages, with_cited_line
 from reports.findings.further_troubles import worth_listing
 from reports.findings.labelled_parts import row_title
 from reports.findings.remedy_steps import RemedyStep, numbered
 from reports.findings.step_layout import first_screen_items, has_open_choices, step_items, without_repeated_sentences
-from reports.incident_list.account_rows import UNDATED_HEADING, rows_with_changes, undated_rows
+from reports.incident_list.account_rows import UNDATED_HEADING, event_rows, undated_rows
 from reports.summary.answer_data import Answer, StateLine
 from reports.summary.told_state import without_told_state
 from reports.summary.unread_files import notes_on_answer
@@ -32,7 +32,6 @@ from reports.terminal.style import Terminal
 from reports.text.formatting import common_folder
 
 MAX_NOTES = 3
-MOST_CLUES = 6
 
 
 def lines(report: Report, terminal: Terminal, told: Sequence[StateLine] = ()) -> list[str]:
@@ -69,7 +68,7 @@ def _plan_below_blocks(report: Report) -> Iterator[Step]:
     """Yield the steps, without the messages that their blocks quote."""
     for step in report.answer.plan:
         blocks = [block for block in report.answer.blocks if step.quoted and step in block.steps]
-        yield step.below(shown_messages(blocks[0], report, MOST_CLUES)) if blocks else step
+        yield step.below(shown_messages(blocks[0], report, CLUES_ON_SCREEN)) if blocks else step
 
 
 def _steps_to_show(answer: Answer, plan: list[RemedyStep]) -> list[RemedyStep]:
@@ -111,10 +110,8 @@ def _body_lines(
     """
     answer, terminal = report.answer, terminal._replace(folder=_folder_of_bundle(report))
     steps = divided_plan(answer.blocks, plan)
-    changes: list[DatedChange] = []
     for block, own_steps in zip(answer.blocks, steps.by_block, strict=True):
-        explanation, own_changes = without_changes(explanation_of(block, report, MOST_CLUES))
-        changes += own_changes
+        explanation = explanation_of(block, report, CLUES_ON_SCREEN)
         if must_cite:
             explanation = with_cited_line(explanation, block.headline, report)
         if not answer.maintenance:
@@ -122,7 +119,7 @@ def _body_lines(
         yield from plan_lines(without_repeated_sentences(own_steps), terminal, layout, spaced=False)
     if not steps.closing:
         yield from closing_lines(plan, terminal)
-    yield from _event_lines(report, list(dict.fromkeys(changes)), terminal)
+    yield from _event_lines(report, terminal)
     if others := list(_other_trouble_lines(answer, terminal)):
         yield from ("", *others)
     if steps.closing:
@@ -130,13 +127,13 @@ def _body_lines(
         yield from ("", *closing, *closing_lines(plan, terminal))
 
 
-def _event_lines(report: Report, changes: Sequence[DatedChange], terminal: Terminal) -> Iterator[str]:
+def _event_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     answer = report.answer
     yield from event_lines(undated_rows(answer), (), terminal, terminal.say(UNDATED_HEADING))
-    if answer.maintenance and [link.kind for link in answer.events] == [FactKind.MAINTENANCE]:
+    if answer.maintenance and [link.kind for link in answer.cluster_events] == [FactKind.MAINTENANCE]:
         return
     title = terminal.say("What happened") if len(answer.blocks) > 1 else None
-    yield from event_lines(rows_with_changes(report, answer.events, changes), answer.notes, terminal, title)
+    yield from event_lines(event_rows(report), answer.notes, terminal, title)
 
 
 def _folder_of_bundle(report: Report) -> str:

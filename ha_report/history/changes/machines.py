@@ -67,10 +67,16 @@ def _file_changes(facts: SystemFacts) -> Iterator[Change]:
         if status.kind == "file" and not (_RUNTIME_DATA.match(status.path) or is_database_file(status.path)):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
         is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
-        if changed_us is not None and changed_us > modified_us + QUICK_COMMAND and not is_as_shipped:
+        is_usual = is_as_shipped or _is_as_database_writes_it(status)
+        if changed_us is not None and changed_us > modified_us + QUICK_COMMAND and not is_usual:
             yield Change(
                 changed_us, FILE, CHANGED, status.path, after=_owner_and_mode(status), sources=(status.source,)
             )
+
+
+def _is_as_database_writes_it(status: PathStatus) -> bool:
+    """Say whether a file is a database's own, with an owner and a mode that the server may have given it."""
+    return is_database_file(status.path) and status.owner != "root" and status.mode in (0o600, 0o640)
 
 
 def _is_of_bound_directory(data: ClusterData, node: str, change: Change) -> bool:

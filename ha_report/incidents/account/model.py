@@ -90,6 +90,7 @@ class AccountLink(NamedTuple):
     was_in_vain: bool = False  # of a repair: the resource failed again
     is_setback: bool = False  # the later trouble that prolonged the outage; an account has at most one
     is_outside_incident: bool = False  # an answer lists it as an event, but its role belongs to another incident
+    is_from_finding: bool = False  # a change or job that only a finding names; a chronicle has it, but no account
     step_number: int | None = None  # in a pasted session, whose order is known even without times
 
     @property

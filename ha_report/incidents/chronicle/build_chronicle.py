@@ -12,11 +12,12 @@ from ha_report.incidents.account.model import AccountLink, LinkRole
 from ha_report.incidents.account.of_transcripts import main_session_links, session_links
 from ha_report.incidents.account.trouble_links import links_for_failures
 from ha_report.incidents.chronicle.actors import actor_of
-from ha_report.incidents.chronicle.details import with_account, with_changes_behind
+from ha_report.incidents.chronicle.details import with_account
 from ha_report.incidents.chronicle.draft import MAX_ON_SCREEN, Draft
 from ha_report.incidents.chronicle.focus import Focus
 from ha_report.incidents.chronicle.main_events import main_events
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
+from ha_report.incidents.chronicle.named_changes import with_changes_behind
 from ha_report.incidents.chronicle.surroundings import (
     last_turn_links,
     lasting_stops,
@@ -40,12 +41,12 @@ def chronicle_of(data: ClusterData, focus: Focus) -> Chronicle:
         chronicle = _around(data, focus, main)
     services = _own_services(data, focus)
     chronicle = chronicle._replace(events=tuple(_completed(data, event, services) for event in chronicle.events))
-    findings = [focus.finding]
     if focus.account:
         chronicle = with_account(data, chronicle, focus.account.links, focus.account.circumstances)
-        findings.append(focus.account.fault.finding)
-    for finding in filter(None, findings):
-        chronicle = with_changes_behind(data, chronicle, finding)
+    if focus.finding:
+        chronicle = with_changes_behind(data, chronicle, focus.finding, is_headline=True)
+    if focus.account and focus.account.fault.finding:
+        chronicle = with_changes_behind(data, chronicle, focus.account.fault.finding, is_headline=False)
     return chronicle
 
 

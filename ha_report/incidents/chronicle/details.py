@@ -1,23 +1,19 @@
-"""Adds to a chronicle the rest of an account, and the changes behind its fault and its hindrances."""
+"""Adds to a chronicle the rest of an account, and how its fault and its hindrances came about."""
 
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.time_tolerances import SLOW_COMMAND
-from ha_report.common.times import SECOND, microseconds
-from ha_report.facts.all_facts import fact_with_id, facts_during
+from ha_report.common.times import SECOND
+from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.effects import TRANSFERS
-from ha_report.facts.model import Fact, FactKind
-from ha_report.incidents.account.circumstances import Circumstances, DatedStatement, dated
+from ha_report.incidents.account.circumstances import Circumstances, DatedStatement
 from ha_report.incidents.account.model import AccountLink, LinkRole, link_of, main_links, position_of
 from ha_report.incidents.chronicle.actors import actor_of
 from ha_report.incidents.chronicle.draft import is_same_event
 from ha_report.incidents.chronicle.main_events import is_lone_vague_fault
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
-from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import DatedChange
 
 MAX_DETAILED = 14  # links of an account; the others are minor
 
@@ -39,40 +35,10 @@ def with_account(
     events = []
     for event in _merged(data, chronicle.events, links):
         marked = event._replace(restates_origin=any(_restates(event.link, origin) for origin in origins))
-        events.append(_raised(marked) if _key_of(event.link) in best else marked)
+        events.append(_raised(marked, Rank.DETAIL) if _key_of(event.link) in best else marked)
     for origin in origins:
-        _add_origin(data, events, origin)
+        add_origin(data, events, origin, Rank.DETAIL)
     return chronicle._replace(events=tuple(events))
-
-
-def with_changes_behind(data: ClusterData, chronicle: Chronicle, finding: Finding) -> Chronicle:
-    """Return `chronicle` with the changes that `finding` names, and those among its clues."""
-    events = list(chronicle.events)
-    for row, proof in _changes_named_by(finding):
-        if change := _fact_on(data, row, proof):
-            _add_origin(data, events, _link_on(data, LinkRole.TRIGGER, dated(change)))
-    return chronicle._replace(events=tuple(events))
-
-
-def _changes_named_by(finding: Finding) -> Iterator[tuple[DatedChange, Sequence[Evidence]]]:
-    """Yield the changes with their proofs.  Of its own parts, a finding without a known cause gives only the triggers."""
-    for part in finding.wording.parts:
-        is_tied = part.is_trigger or finding.is_explained
-        if part.change and is_tied:
-            yield part.change, part.proof
-    for clue in finding.observed.done if finding.observed else ():
-        is_shown = clue.place is not None and not clue.is_bystander
-        if is_shown and clue.time:
-            yield DatedChange(microseconds(clue.time), clue.text), clue.proof
-
-
-def _fact_on(data: ClusterData, change: DatedChange, proof: Sequence[Evidence]) -> Fact | None:
-    """Return the fact that has the time of `change` and a line of its `proof`, if any."""
-    time_us, text = change
-    lines = {Source(line.file, line.line) for line in proof}
-    changes = facts_during(data, (time_us, time_us), FactKind.CHANGED)
-    citing = [fact for fact in changes if not lines.isdisjoint(fact.sources)]
-    return max(citing, key=lambda fact: dated(fact).statement.text == text, default=None)  # one edit makes several
 
 
 def _key_of(link: AccountLink) -> _Key:
@@ -80,9 +46,9 @@ def _key_of(link: AccountLink) -> _Key:
     return (link.time.time_us or 0) // SECOND, link.statement.text
 
 
-def _raised(event: ChronicleEvent) -> ChronicleEvent:
-    """Return `event` as one that the postmortem has."""
-    return event._replace(rank=max(event.rank, Rank.DETAIL), is_of_other_service=False)
+def _raised(event: ChronicleEvent, rank: Rank) -> ChronicleEvent:
+    """Return `event` as one of the incident's own, at no less than `rank`."""
+    return event._replace(rank=max(event.rank, rank), is_of_other_service=False)
 
 
 def _merged(data: ClusterData, events: Sequence[ChronicleEvent], links: Sequence[AccountLink]) -> list[ChronicleEvent]:
@@ -146,14 +112,22 @@ def _restates(link: AccountLink, origin: AccountLink) -> bool:
     return link.statement.facts[0] in origin.statement.facts and _key_of(link) != _key_of(origin)
 
 
-def _add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink) -> None:
+def add_origin(data: ClusterData, events: list[ChronicleEvent], origin: AccountLink, rank: Rank) -> None:
     """Insert `origin` before the first later event.  If one of `events` already tells it, only raise that one's rank."""
     for position, event in enumerate(events):
         if not event.restates_origin and _tells(event.link, origin):
-            events[position] = _raised(event)
+            events[position] = _raised(event._replace(link=_also_citing(event.link, origin)), rank)
             return
     later = (position for position, event in enumerate(events) if _is_later(event.link, origin))
-    events.insert(next(later, len(events)), ChronicleEvent(origin, Rank.DETAIL, actor_of(data, origin)))
+    events.insert(next(later, len(events)), ChronicleEvent(origin, rank, actor_of(data, origin)))
+
+
+def _also_citing(link: AccountLink, origin: AccountLink) -> AccountLink:
+    """Return `link` with the lines of a finding's change that it tells, by which the outputs know not to repeat that."""
+    if not origin.is_from_finding:
+        return link
+    sources = tuple(dict.fromkeys([*link.statement.sources, *origin.statement.sources[:1]]))
+    return link._replace(statement=link.statement._replace(sources=sources))
 
 
 def _tells(link: AccountLink, origin: AccountLink) -> bool:

@@ -51,7 +51,8 @@ class Chronicle(NamedTuple):
     def dated(self) -> list[ChronicleEvent]:
         """What happened to the incident's own services and the nodes, each once and at its own time."""
         own = (event for event in self.events if not (event.is_of_other_service or event.restates_origin))
-        return [event for event in own if event.link.time.time_us and event.link.statement.facts]
+        dated = (event for event in own if event.link.time.time_us)
+        return [event for event in dated if event.link.statement.facts or event.link.is_from_finding]
 
     @property
     def for_postmortem(self) -> list[ChronicleEvent]:

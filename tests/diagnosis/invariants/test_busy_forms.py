@@ -24,6 +24,7 @@ from ha_report.history.changes import all_changes
 from ha_report.history.changes.of_settings import configuration_changes
 from ha_report.history.nodes.fencing import fencings
 from ha_report.incidents.before_the_logs import is_before_logs
+from ha_report.results.trouble_evidence import CLUES_ON_SCREEN
 from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import labelled_parts
 from reports.terminal import default_view
@@ -101,7 +102,7 @@ def core_of_answer(case):
     answer = case.report.answer
     if finding := answer.headline.finding:
         yield answer.headline.sentence, answer.headline.confidence
-        for group in with_clues(labelled_parts(finding), finding, default_view.MOST_CLUES, has_bystanders=False):
+        for group in with_clues(labelled_parts(finding), finding, CLUES_ON_SCREEN, has_bystanders=False):
             yield from ((group.label, part.sentence) for part in group.parts)
     for step in answer.plan:
         if step.purpose.name in ("PROTECT", "RESTORE"):

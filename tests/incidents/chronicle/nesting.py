@@ -19,7 +19,12 @@ def flaws_of(data, report):
                 yield f"the postmortem lacks {link.statement.text!r}"
         on_page = {*step.facts for step in view.story if not step.is_routine}
         on_page |= {*link.statement.facts for link in view.answer.events}  # the table above the story
-        yield from (f"the page lacks {row.what!r}" for row in timeline if on_page.isdisjoint(row.facts))
+        yield from (f"the page lacks {row.what!r}" for row in timeline if row.facts and on_page.isdisjoint(row.facts))
+        jobs = [link for link in view.answer.events if link.is_from_finding and not link.statement.facts]
+        if len(jobs) > sum(not row.facts for row in timeline):
+            yield "the postmortem lacks a job"
+        elif len(jobs) < sum(not row.facts for row in timeline):
+            yield "the page lacks a job"
         counts = Counter((row.when, row.what) for row in timeline)
         yield from (f"the postmortem repeats {what!r}" for (_, what), count in counts.items() if count > 1)
 

@@ -9,6 +9,7 @@ from tests.incidents.chronicle.nesting import flaws_of
 from tests.support.all_cases import Diagnosed
 from tests.support.cluster_data import data_of
 from tests.support.excerpts import result, start, stop
+from tests.support.outputs import printed
 from tests.support.paths import ROOT, SHARED
 
 
@@ -67,3 +68,43 @@ def test_a_command_among_the_clues_is_in_the_postmortem(tmp_path, command, is_to
     log = start(0) + sudo(90, command) + result(100, "monitor", 7) + stop(101) + start(102)
     timeline = report_on(tmp_path, log).postmortem.timeline
     assert [row.who for row in timeline if command in row.what] == (["administrator"] if is_told else [])
+
+
+def test_a_change_behind_the_headline_is_one_event_of_the_screen_and_of_the_postmortem(tmp_path):
+    log = start(0) + sudo(90, "systemctl stop web") + result(100, "monitor", 7) + stop(101) + start(102)
+    report = report_on(tmp_path, log)
+    [change] = [link for link in report.answer.events if "systemctl stop web" in link.statement.text]
+    assert change.statement.facts in [row.facts for row in report.postmortem.timeline]
+    assert printed("show", tmp_path).count("ran sudo systemctl stop web") == 1
+
+
+def test_jobs_within_one_second_are_events_in_the_order_of_their_lines(tmp_path):
+    report = report_on(
+        tmp_path,
+        "Jan  7 02:01:35 oak systemd[1]: Stopping billing-sync.service - Sync...\n"
+        "Jan  7 02:01:35 oak systemd[1]: Starting billing.service - Billing API...\n"
+        "Jan  7 02:01:37 oak pacemaker-controld[96]:  notice: Result of start operation for billing on oak: error\n",
+    )
+    texts = [link.statement.text for link in report.answer.events if link.is_from_finding]
+    assert ["billing-sync" in text for text in texts] == [True, False]
+    assert [row.what for row in report.postmortem.timeline[:2]] == texts
+
+
+def test_a_shell_among_the_events_of_the_postmortem_names_nobody(tmp_path):
+    shell = sudo(95, "bash")
+    user = shell.partition(" : ")[0].split()[-1]
+    report = report_on(tmp_path, start(0) + shell + result(100, "monitor", 7) + stop(101) + start(102))
+    assert any(user in link.statement.text for link in report.answer.events)
+    assert "An administrator ran bash as root" in [row.what for row in report.postmortem.timeline]
+
+
+@pytest.mark.long
+@pytest.mark.field
+@pytest.mark.parametrize("name", ["outlasted/network-silent", "lingering/file-already-corrected"])
+def test_the_mere_time_of_an_inode_is_no_event(name):
+    """In the first case the cluster had long been running with those files, and in the second they are a database's."""
+    folder = SHARED / "field" / name / "in"
+    with data_of(folder) as data:
+        timeline = Diagnosed(folder, data).report.postmortem.timeline
+    assert timeline
+    assert not [row for row in timeline if "was replaced or moved" in row.what]

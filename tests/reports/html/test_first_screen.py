@@ -9,7 +9,6 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import LinkRole, Tie
 from ha_report.results.claim import Claim
-from ha_report.results.finding_wording import Aspect, DatedChange, Part
 from ha_report.results.step import Step
 from reports.html.page import render
 from reports.html.panels import panels_of
@@ -17,9 +16,11 @@ from reports.html.top_bar import top_bar
 from reports.incident_list.account_rows import event_rows
 from reports.summary.answer_data import RelatedTrouble, StateLine
 from reports.summary.summary_data import Proof
+from tests.history.changes.logged_changes import sudo
 from tests.reports.html.page_text import of_class, text_lines, tree_of
 from tests.support.all_cases import Diagnosed, each_case
 from tests.support.cluster_data import data_of
+from tests.support.excerpts import result, start, stop
 from tests.support.finding_numbers import with_numbers
 from tests.support.paths import ROOT
 
@@ -219,28 +220,10 @@ def test_the_choices_of_a_step_are_lettered(case):
     assert choices == ["a. If it is a typo, correct it.", "b. If it is right, connect the node."]
 
 
-@each_case([OBSTRUCTED])
-def test_a_change_is_a_row_among_the_events_and_takes_no_number(case):
-    headline, first = case.report.answer.headline, case.report.answer.events[0]
-    change = DatedChange(first.time.time_us - 1, "stunnel4 was installed")
-    part = Part(Aspect.CHANGED, "stunnel4 was installed before.", change=change)
-    block = case.report.answer.blocks[0]._replace(
-        headline=headline._replace(finding=headline.finding.reworded(parts=(part,)))
-    )
-    report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
+def test_a_change_is_a_row_among_the_events_and_takes_no_number(tmp_path):
+    log = start(0) + sudo(90, "systemctl stop web") + result(100, "monitor", 7) + stop(101) + start(102)
+    (tmp_path / "messages").write_text(log)
+    with data_of(tmp_path) as data:
+        report = Diagnosed(tmp_path, data).report
     assert [event.number for event in first_panel(report).events][:2] == [None, 1]
-    assert texts_in(verdict_of(report), "what")[0] == change.text
-
-
-@each_case([OBSTRUCTED])
-def test_changes_within_one_second_have_the_order_of_their_lines(case):
-    headline, time_us = case.report.answer.headline, case.report.answer.events[0].time.time_us - 1
-    parts = tuple(
-        Part(Aspect.CHANGED, text, (Evidence("ha-log", line, text),), change=DatedChange(time_us, text))
-        for line, text in ((10, "nrpe.service started"), (9, "nrpe.service was stopped"))
-    )
-    block = case.report.answer.blocks[0]._replace(
-        headline=headline._replace(finding=headline.finding.reworded(parts=parts))
-    )
-    report = replace(case.report, answer=case.report.answer._replace(blocks=(block,)), tabs=())
-    assert [event.text for event in first_panel(report).events][:2] == [part.sentence for part in reversed(parts)]
+    assert "systemctl stop web" in texts_in(verdict_of(report), "what")[0]
