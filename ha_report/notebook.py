@@ -44,6 +44,7 @@ from reports.exports.json_values import seconds_entry
 from reports.findings.plan_references import FindingSteps, PlanReferences, paste_safe_lines
 from reports.incident_list.model import IncidentEntry
 from reports.text.control_characters import one_line
+from reports.text.formatting import count_text
 
 _MAX_SHOWN_FINDINGS = 5
 _INTEGER_COLUMNS = ("exec_ms", "interval_ms", "call", "rc")
@@ -206,7 +207,7 @@ class Loaded:
     def __repr__(self) -> str:
         """Return the summary that Python's prompt displays."""
         cluster = one_line(self.incident.cluster.name or "cluster")
-        lines = [f"<Loaded {cluster}: {len(self.events):,} events, {len(self.failed_operations):,} failed operations>"]
+        lines = [f"<Loaded {cluster}: {self._counts()}>"]
         lines += (f"  {each.severity}: {one_line(each.title)}" for each in self.conclusions[:_MAX_SHOWN_FINDINGS])
         if len(self.conclusions) > _MAX_SHOWN_FINDINGS:
             lines.append(f"  and {len(self.conclusions) - _MAX_SHOWN_FINDINGS} more in .findings")
@@ -216,6 +217,9 @@ class Loaded:
         lines.append(f"Tables: {', '.join(tables)}")
         return "\n".join(lines)
 
+    def _counts(self) -> str:
+        return f"{count_text(len(self.events), 'event')}, {count_text(len(self.failed_operations), 'failed operation')}"
+
     def _repr_html_(self) -> str:
         """Return the HTML summary that Jupyter displays."""
         cluster = escape(one_line(self.incident.cluster.name or "cluster"))
@@ -223,7 +227,7 @@ class Loaded:
             f"<li><b>{escape(finding.severity)}</b> {escape(one_line(finding.title))}</li>"
             for finding in self.conclusions
         )
-        return f"<p><b>{cluster}</b>: {len(self.events):,} events, {len(self.failed_operations):,} failed operations</p><ol>{findings}</ol>"
+        return f"<p><b>{cluster}</b>: {self._counts()}</p><ol>{findings}</ol>"
 
 
 def load(

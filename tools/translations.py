@@ -37,7 +37,7 @@ from reports.timeline import terminal_plot
 
 ROOT = Path(__file__).resolve().parent.parent
 KEYWORDS = {"_": None, "gettext": None, "ngettext": (1, 2), "Phrase": None, "say": None, "counted": (1, 2)}
-METHODS = [("reports/templates/difference.html.j2", "ignore"), ("reports/templates/fleet*", "ignore"),
+METHODS = [("reports/templates/fleet*", "ignore"),
            ("reports/templates/**.j2", "jinja2"), ("installers/web/words.j2", "jinja2"),
            ("reports/**.py", "python"), ("ha_report/**.py", "python"),
            ("parsers/choose_year_and_zone.py", "python"), ("collectors/fence_trial.py", "python")]  # fmt: skip

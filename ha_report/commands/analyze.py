@@ -144,7 +144,7 @@ def write_report(
     if not quiet:
         click.echo("\n".join(state_and_headline(contents.report, options.terminal(language))))
         failures, nodes = len(all_failed_operations(data)), len(data.nodes)
-        click.echo(page_contents_text(logs, is_masked=redact))
+        click.echo(page_contents_text(data, logs, is_masked=redact))
         click.echo(f"Wrote {page}: {count_text(failures, 'failed operation')}, {count_text(nodes, 'node')}.")
         if dest.suffix.lower() in _FILE_SUFFIXES:
             click.echo(f"{dest} is a directory, as a report has several files. The page is {page}.")

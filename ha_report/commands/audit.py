@@ -54,7 +54,7 @@ _NOT_REHEARSED = "no failover was rehearsed, as the files have no CIB with a ser
 @click.option("-a", "--all", "everything", is_flag=True,
               help="Print all evidence, steps, simulated failures and checks.")  # fmt: skip
 @click.option("--accept", type=click.Path(path_type=Path), metavar="FILE", envvar="HA_REPORT_ACCEPT", show_envvar=True,
-              help="Accept the deviations listed in this TOML file.")  # fmt: skip
+              help="Treat the findings that this TOML file lists as accepted.")  # fmt: skip
 @click.option("--check", is_flag=True, help="Exit with status 4 if a service is down or a failover will fail.")
 @click.option("--try-fencing", is_flag=True,
               help="Without SOURCE: ask each fence device for the power state of its nodes. No node is fenced.")  # fmt: skip
@@ -91,8 +91,8 @@ def audit(
     """Check whether the next failover will work.
 
     Simulates the loss of each node and the failure of each resource, and checks the set-up. Nothing in the
-    cluster is changed. A SOURCE is a bundle, a sosreport or a CIB. Without one, run it on a node: it first
-    collects what it needs from all nodes, and keeps nothing.
+    cluster is changed. A SOURCE is a bundle, a sosreport or a CIB. Without SOURCE, run audit on a cluster node.
+    It then collects what it needs from all nodes, and leaves no files behind.
 
     \b
     ha-report audit

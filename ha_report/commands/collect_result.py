@@ -112,7 +112,7 @@ def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: M
     if not options.quiet:
         failures = len(all_failed_operations(data))
         noun = "operation" if failures == 1 else "operations"
-        _print(page_contents_text(options.logs))
+        _print(page_contents_text(data, options.logs))
         _print(f"Wrote {dest / 'index.html'}: {failures} failed {noun}.")
 
 

@@ -10,13 +10,21 @@ from ha_report.commands.analyze import write_report
 from ha_report.demo import SAMPLES, path
 
 
+def _complete_samples(_context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[str]:
+    return [name for name in SAMPLES if name.startswith(incomplete)]
+
+
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("dest", type=click.Path(path_type=Path), default=Path("ha-report-demo"))
 @click.option(
     "-o", "--output", type=click.Path(path_type=Path), metavar="DEST", help="Alternative to the DEST argument."
 )
 @click.option(
-    "--sample", default="nic", show_default=True, help="The incident: nic, outage, morning, timeout or heartbeat."
+    "--sample",
+    default="nic",
+    show_default=True,
+    shell_complete=_complete_samples,
+    help="The incident: nic, outage, morning, timeout or heartbeat.",
 )
 @options.language
 @options.secrets

@@ -1,7 +1,5 @@
 """The command that compares two bundles from the same cluster."""
 
-import os
-from contextlib import suppress
 from datetime import tzinfo
 from pathlib import Path
 
@@ -12,7 +10,7 @@ from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
-from ha_report.commands.screen import wants_colour
+from ha_report.commands.screen import print_paged
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, refuse_sources, write_page
@@ -22,8 +20,8 @@ from ha_report.reading.read_sources import read_cluster_data
 from ha_report.views.compare import compare
 from reports.difference import outputs
 from reports.difference.changes import ClusterDiff
-
-DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
+from reports.text.control_characters import one_line
+from reports.text.language import language_of
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -32,8 +30,10 @@ DUPLICATE_MARKER = "<!-- This page was written under two names. -->\n"
 @click.option("--format", "form", type=click.Choice(["text", "markdown", "json"]), default="text", show_default=True,
               help="Output format.")  # fmt: skip
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
-              help="Write an HTML page instead. A name without an extension is also written with .html; in a directory, the page is diff.html.")  # fmt: skip
+              help="Write an HTML page instead. If DEST has no extension, .html is added. If DEST is a directory, the page is DEST/diff.html.")  # fmt: skip
 @options.timezone(options.FROM_FILES)
+@options.language
+@options.pager
 @options.encoding
 @options.masking
 @click.option("-Z", "--force", is_flag=True, help="Replace an existing page.")
@@ -44,6 +44,8 @@ def diff(
     form: str,
     dest: Path | None,
     zone: tzinfo | None,
+    language: str,
+    pager: bool,
     encoding: str | None,
     secrets: tuple[str, ...],
     redact: bool,
@@ -57,25 +59,24 @@ def diff(
     \b
     ha-report diff monday.tar.xz tuesday.tar.xz
     ha-report diff monday.tar.xz tuesday.tar.xz --format markdown
-    ha-report diff monday.tar.xz tuesday.tar.xz -o changes          writes changes and changes.html
+    ha-report diff monday.tar.xz tuesday.tar.xz -o changes.html
     """  # noqa: D301 - click needs a literal backspace
-    names = _page_paths(dest) if dest else []
-    refuse_links(dest, *names)
-    click.get_current_context().with_resource(reserved(*names))
-    refuse_sources(names, (before, after))
-    pages = names if force else _unused_paths(names)
+    page = _page_path(dest) if dest else None
+    if page:
+        refuse_links(dest, page)
+        click.get_current_context().with_resource(reserved(page))
+        refuse_sources([page], (before, after))
+        if page.exists() and not force:
+            raise DestinationExists(
+                f"{page} already exists.\nChoose another name with -o, or replace it with -Z/--force."
+            )
     difference, problems = _compare_sources(before, after, zone, encoding, secrets, redact=redact)
-    if pages:
-        text = outputs.render(difference)
-        if len(names) > 1:
-            text += DUPLICATE_MARKER
-        for page in pages:
-            write_page(page, text)
-        click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
+    if page:
+        say = language_of(language)
+        write_page(page, outputs.render(difference, say))
+        click.echo(f"Wrote {page}: {one_line(say.text(difference.headline))}")
     else:
-        click.echo(_format_difference(difference, form), nl=False)
-    for kept in set(names) - set(pages):
-        click.echo(f"ha-report: {kept} is still the earlier page; use -Z/--force to replace it.", err=True)
+        _print_difference(difference, form, language, pager=pager)
     exit_with_problems(problems)
 
 
@@ -96,39 +97,17 @@ def _compare_sources(
     return difference, [*first_problems, *second_problems]
 
 
-def _format_difference(difference: ClusterDiff, form: str) -> str:
+def _print_difference(difference: ClusterDiff, form: str, language: str, *, pager: bool) -> None:
     if form == "markdown":
-        return outputs.markdown(difference)
-    if form == "json":
-        return outputs.as_json(difference)
-    return "".join(f"{line}\n" for line in outputs.lines(difference, colour=wants_colour()))
+        click.echo(outputs.markdown(difference, language_of(language)), nl=False)
+    elif form == "json":
+        click.echo(outputs.as_json(difference), nl=False)
+    else:
+        print_paged("\n".join(outputs.lines(difference, options.terminal(language))), pager=pager)
 
 
-def _page_paths(dest: Path) -> list[Path]:
-    """Return the paths to write: diff.html in a folder, else `dest`, plus `dest`.html if it has no suffix."""
+def _page_path(dest: Path) -> Path:
+    """Return the path to write: diff.html in a folder, else `dest`, with .html if it has no suffix."""
     if dest.is_dir():
-        return [dest / "diff.html"]
-    return [dest] if dest.suffix else [dest, dest.with_suffix(".html")]
-
-
-def _unused_paths(names: list[Path]) -> list[Path]:
-    """Return those of `names` that do not exist; raise DestinationExists if an unrelated file is in the way.
-
-    A leftover second copy of an earlier page is tolerated, since a script may have moved only the name that it knows.
-    """
-    unused = [name for name in names if not name.exists()]
-    for name in names:
-        if name not in unused and not (unused and _has_duplicate_marker(name)):
-            raise DestinationExists(
-                f"{name} already exists.\nChoose another name with -o, or replace it with -Z/--force."
-            )
-    return unused
-
-
-def _has_duplicate_marker(page: Path) -> bool:
-    with suppress(OSError):
-        if page.is_file():
-            with page.open("rb") as file:
-                file.seek(-len(DUPLICATE_MARKER), os.SEEK_END)
-                return file.read() == DUPLICATE_MARKER.encode()
-    return False
+        return dest / "diff.html"
+    return dest if dest.suffix else dest.with_suffix(".html")

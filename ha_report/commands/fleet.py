@@ -220,7 +220,7 @@ def query(
 ) -> None:
     """Query an index; without QUESTION, list the questions.
 
-    The question "similar" takes a BUNDLE: the source or hash of one in the index (a part is enough), or
+    The question "similar" takes a BUNDLE: the path or hash of an indexed bundle (a part is enough), or
     the path of another bundle.
 
     \b

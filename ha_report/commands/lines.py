@@ -49,7 +49,7 @@ def _pattern(_context: click.Context, _parameter: click.Parameter, text: str | N
     "-u",
     "--unusual",
     is_flag=True,
-    help="Hide routine lines, which also appear while the cluster is healthy, and fold repeats. (In commands that log in, -u is the user.)",
+    help="Hide routine lines, which also appear while the cluster is healthy, and print a repeated message only once. (In commands that use ssh, -u names the user.)",
 )
 @click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
               help="With json, each line of the output is one object.")  # fmt: skip

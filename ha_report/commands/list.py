@@ -78,8 +78,8 @@ def list(  # noqa: A001 - a command is found by its name
 ) -> None:
     """List incidents, planned work and service availability.
 
-    A SOURCE is anything that analyze reads. Without one or piped input, it reads the logs of the running
-    cluster: those of the last 12 hours, or since --from. To report on one incident, give its number to show
+    A SOURCE is anything that analyze reads. Without SOURCE or piped input, list reads the running
+    cluster's logs of the last 12 hours, or since --from. To report on one incident, give its number to show
     or analyze with --incident.
 
     \b

@@ -13,6 +13,7 @@ lazy from click.shell_completion import CompletionItem
 from ha_report import __version__, demo
 from ha_report.commands.screen import has_piped_input
 lazy from ha_report.commands.help_groups import write_groups
+lazy from ha_report.commands.source_path import sample_completions
 lazy from reports.exports.nagios_and_prometheus import PluginStatus, plugin_line, unknown_status_metrics
 
 # The summaries are repeated here because importing all commands would make --help ten times slower.
@@ -132,7 +133,7 @@ class _Commands(click.Group):
         commands = [
             CompletionItem(name, help=text) for name, text in sorted(COMMANDS.items()) if name.startswith(incomplete)
         ]
-        return commands or [CompletionItem(incomplete, type="file")]
+        return commands or sample_completions(incomplete) or [CompletionItem(incomplete, type="file")]
 
     def list_commands(self, _context: click.Context) -> list[str]:
         return sorted(COMMANDS)

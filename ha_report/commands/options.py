@@ -157,8 +157,8 @@ logs = click.option(
     default="incidents",
     show_default=True,
     help="Which log lines to embed in the page, besides events and quotations. "
-    "incidents: those of the cluster and the system, and errors of the affected services. "
-    "nearby: those of every program around the incidents. Both add at most 2 MB.",
+    "incidents: the lines of the cluster and the system, and the errors of the affected services. "
+    "nearby: every program's lines around the incidents. These two choices add at most 2 MB.",
 )
 
 
@@ -181,7 +181,7 @@ masking = combined(
 )  # fmt: skip
 hidden_words = click.option(
     "--hide", "hidden_words", multiple=True, callback=_check_hidden_words, metavar="WORD",
-    help="Also replace WORD, in any case, even inside the names of resources and files; can be repeated.",
+    help="Also replace WORD, in upper or lower case, even inside the names of resources and files; can be repeated.",
 )  # fmt: skip
 form = _format_option("text", "json", "nagios", "prometheus")
 report_form = _format_option("text", "markdown", "json", "nagios", "prometheus")
@@ -235,7 +235,7 @@ incident = click.option(
     "choice",
     callback=note_months,
     metavar="N|TIME",
-    help='Choose the incident with this number in `ha-report list`, or the one at a time: 03:12, "2026-11-23 03:12".',
+    help='Choose an incident by its number in `ha-report list`, or by its time: 03:12, "2026-11-23 03:12".',
 )
 reading = combined(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
 

@@ -27,8 +27,12 @@ _ERASE_LINE = "\r\x1b[2K"
 class CommandProgress:
     """The progress of a command."""
 
-    def __init__(self, *, prints_steps: bool = False) -> None:
-        """Begin the work; with `prints_steps`, each source is named on a line of standard error."""
+    def __init__(self, *, prints_steps: bool = False, read_at_percent: int = _ANALYSING) -> None:
+        """Begin the work; with `prints_steps`, each source is named on a line of standard error.
+
+        `read_at_percent` is where the bar stands once the logs are read.
+        """
+        self._read_at_percent = read_at_percent
         self._prints_steps = prints_steps
         self._began_s = time.monotonic()
         self._label, self._percent = "Reading", 0
@@ -43,13 +47,17 @@ class CommandProgress:
     def reading(self, done_bytes: int, all_bytes: int) -> None:
         """Note how much of the logs is read."""
         self._label = "Reading logs"
-        self._percent = _READING + (_ANALYSING - _READING) * done_bytes // max(all_bytes, 1)
+        self._percent = _READING + (self._read_at_percent - _READING) * done_bytes // max(all_bytes, 1)
         if done_bytes == all_bytes:
             self._label = "Analysing"
 
+    def begin(self, label: str, percent: int) -> None:
+        """Note that a stage after the reading begins."""
+        self._label, self._percent = label, percent
+
     def writing(self) -> None:
         """Record that the report is being written."""
-        self._label, self._percent = "Writing the report", _WRITING
+        self.begin("Writing the report", _WRITING)
 
     def draw(self) -> None:
         """Redraw the bar in place."""
@@ -61,7 +69,9 @@ class CommandProgress:
 
 
 @contextmanager
-def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator[CommandProgress]:
+def progress_bar(
+    *, quiet: bool = False, prints_steps: bool = False, read_at_percent: int = _ANALYSING
+) -> Iterator[CommandProgress]:
     """Yield a progress tracker; on a terminal it is shown as a bar, which is erased at the end.
 
     `prints_steps` applies where there is no terminal.  A program that runs a command, such as the page for browsers, can
@@ -75,7 +85,7 @@ def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator
     if quiet or not supports_escapes(errors=True) or not has_timer:
         yield CommandProgress(prints_steps=prints_steps and not quiet)
         return
-    progress = CommandProgress()
+    progress = CommandProgress(read_at_percent=read_at_percent)
 
     def tick(*_signal: object) -> None:
         progress.draw()

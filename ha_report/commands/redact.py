@@ -47,6 +47,8 @@ _PRECAUTIONS = (COMMENT, SERVICE_SETTING, *POSITIONAL_KINDS)
 @options.hidden_words
 @options.encoding
 @options.unpack_limit
+@click.option("-Z", "--force", is_flag=True,
+              help="Replace OUT if it exists. A directory is replaced only if redact wrote it, and no file in it has changed.")  # fmt: skip
 @options.quiet
 def redact(
     source: Path,
@@ -56,13 +58,14 @@ def redact(
     hidden_words: tuple[str, ...],
     encoding: str | None,
     limits: UnpackLimits | None,
+    force: bool,
     quiet: bool,
 ) -> None:
     """Copy a bundle or file, masking its secrets.
 
     BUNDLE is a directory or tar archive from ha-report, hb_report, crm report, crm_report or sos, or a single
-    file, such as a log. It is not changed. OUT is a new directory, a new archive if its name ends in
-    .tar.xz, .tar.gz, .tar.zst, .tar.bz2 or .tar, or a new file if BUNDLE is a single file. --hide implies --anonymize.
+    file, such as a log. BUNDLE is not changed. OUT is written as an archive if its name ends in
+    .tar.xz, .tar.gz, .tar.zst, .tar.bz2 or .tar. Otherwise it is a directory, or a file if BUNDLE is a single file. --hide implies --anonymize.
 
     \b
     ha-report redact hb_report-Mon.tar.bz2 clean.tar.xz
@@ -71,7 +74,7 @@ def redact(
     """  # noqa: D301 - click needs a literal backspace
     pseudonyms = Pseudonyms(hidden_words=HiddenWords(hidden_words)) if anonymize or hidden_words else None
     click.get_current_context().with_resource(reserved(out, pseudonym_map_path(out) if pseudonyms else None))
-    _refuse_existing_output(out, pseudonyms)
+    _refuse_existing_output(source, out, pseudonyms, force=force)
     _refuse_unreadable(source)
     try:
         with temporary_folder() as folder:
@@ -97,6 +100,8 @@ def _write_redacted_copy(cleaner: BundleCleaner, source: Path, out: Path) -> Non
         cleaner.clean(root, folder)
         cleaner.check.refuse_secrets()
         cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaner.left_out)
+        map_path = pseudonym_map_path(out)
+        earlier_map = map_path.read_text("utf-8", "replace") if cleaner.pseudonyms and map_path.exists() else None
         try:
             _write_map(cleaner.pseudonyms, out)
             if suffix:
@@ -106,7 +111,10 @@ def _write_redacted_copy(cleaner: BundleCleaner, source: Path, out: Path) -> Non
         except BaseException:
             if cleaner.pseudonyms:
                 with suppress(OSError):  # keep the original error
-                    pseudonym_map_path(out).unlink()
+                    if earlier_map is None:
+                        map_path.unlink()
+                    else:  # the earlier copy stays, and needs its map
+                        write_atomically(map_path, earlier_map)
             raise
 
 
@@ -174,12 +182,29 @@ def _nothing_readable_error(source: Path, left_out: Mapping[str, str]) -> Nothin
     return NothingToRead(f"Nothing in {source} could be read, so nothing was written.\n{reasons}")
 
 
-def _refuse_existing_output(out: Path, pseudonyms: Pseudonyms | None) -> None:
+def _refuse_existing_output(source: Path, out: Path, pseudonyms: Pseudonyms | None, *, force: bool) -> None:
     outputs = (out, pseudonym_map_path(out)) if pseudonyms else (out,)
     for path in outputs:
         refuse_links(path)
-        if path.exists():
-            raise DestinationExists(f"{path} already exists.\nChoose another name.")
+        if not path.exists():
+            continue
+        if path.resolve().is_relative_to(source.resolve()) or source.resolve().is_relative_to(path.resolve()):
+            raise DestinationExists(f"{path} already exists, and overlaps the source.\nChoose another name.")
+        if not (path.is_file() or _is_unchanged_copy(path)):
+            raise DestinationExists(
+                f"{path} already exists, and is not an unchanged copy that redact wrote.\nChoose another name."
+            )
+        if not force:
+            raise DestinationExists(f"{path} already exists.\nChoose another name, or replace it with -Z/--force.")
+
+
+def _is_unchanged_copy(folder: Path) -> bool:
+    """Return whether `folder` has a redaction record, which is written last, and no file that is newer."""
+    try:
+        written_ns = (folder / RECORD).stat().st_ctime_ns
+        return all(path.lstat().st_ctime_ns <= written_ns for path in folder.rglob("*") if not path.is_dir())
+    except OSError:
+        return False
 
 
 def pseudonym_map_path(out: Path) -> Path:

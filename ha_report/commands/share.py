@@ -19,7 +19,7 @@ from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window
 from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems, print_problems
 from ha_report.commands.knowledge_option import with_knowledge
-from ha_report.commands.progress import progress_bar
+from ha_report.commands.progress import CommandProgress, progress_bar
 from ha_report.commands.share_destination import DEFAULT_NAME, check_destination, result_paths, write_shared_files
 from ha_report.commands.share_summary import ArchiveContents, keep_options, summary_lines
 from ha_report.common.processes import cores
@@ -94,14 +94,14 @@ class _Analysed(NamedTuple):
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @options.sources
 @click.option("-o", "--output", type=click.Path(readable=False), metavar="NAME",
-              help=f"Write NAME.tar.gz, NAME.txt and NAME.map.json; in a directory, the name is the default. [default: {DEFAULT_NAME}]")  # fmt: skip
+              help=f"Write NAME.tar.gz, NAME.txt and NAME.map.json; if NAME is a directory, write them there under the default name. [default: {DEFAULT_NAME}]")  # fmt: skip
 @options.incident
 @options.reading
 @options.encoding
 @options.secrets
 @options.hidden_words
 @click.option("--keep", "kept_words", multiple=True, metavar="WORD",
-              help="Do not replace WORD, in any case; can be repeated. Secrets are masked all the same.")  # fmt: skip
+              help="Do not replace WORD, in upper or lower case; can be repeated. Secrets are still masked.")  # fmt: skip
 @options.logs
 @click.option("-Z", "--force", is_flag=True, help="Replace the three files if they exist; an edited text is saved.")
 @options.quiet
@@ -127,8 +127,8 @@ def share(
 ) -> None:
     """Write an anonymised archive and text for a public bug report.
 
-    A SOURCE is anything that show reads. The archive has its files and the report; secrets are masked, and
-    only the words of the cluster's software stay. Hosts, logins, addresses and all other words get stand-ins,
+    A SOURCE is anything that show reads. The archive contains the source files and the report. Secrets are masked,
+    and only words that the cluster software itself uses are kept. Hosts, logins, addresses and all other words are replaced,
     unless you --keep them. Nothing is sent anywhere. With --incident, --from or --to, the
     logs are cut to that time, plus as much as the diagnosis needs.
 
@@ -145,13 +145,13 @@ def share(
     check_destination(files, sources, force=force)
     _check_writable(files.archive)
     roots: list[tuple[Path, str]] = []
-    with progress_bar(quiet=quiet) as progress, temporary_folder() as scratch:
+    with progress_bar(quiet=quiet, read_at_percent=15) as progress, temporary_folder() as scratch:
         bundle = scratch / "shared" / files.name
         with read_cluster_data(
             sources, zone, progress.opening, asked, limits, jobs,
             cluster=cluster, on_read=progress.reading, on_open=roots.extend, encoding=encoding,
         ) as (data, problems):  # fmt: skip
-            progress.opening("Replacing names")
+            progress.begin("Choosing the files", 20)
             window = asked.for_logs(data.window_us, data.zone)
             pseudonyms = pseudonyms_for(data, hidden_words, kept_words)
             cleaner = BundleCleaner(
@@ -162,7 +162,7 @@ def share(
                 checks_names=False,
                 is_interim=True,
             )
-            copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle)
+            copy = _anonymise(data, roots, window, choice, zone, cleaner, kept_words, bundle, progress)
         _spare_garbage_collection()
         progress.writing()
         analysed = _add_report(bundle, copy, zone, language, logs)
@@ -214,6 +214,7 @@ def _anonymise(
     cleaner: BundleCleaner,
     kept_words: tuple[str, ...],
     bundle: Path,
+    progress: CommandProgress,
 ) -> _Anonymised:
     """Write the anonymised copy of the open sources into the new directory `bundle`."""
     incident = None if choice is None else chosen_incident(data, choice, zone)
@@ -223,9 +224,13 @@ def _anonymise(
     periods = list(periods_to_try(data, window, incident))
     try:
         copy = shortest_copy(data, files, periods, subject, zone, scratch / "copy")
+        progress.begin("Finding secrets and names", 30)
         learn_from_originals(cleaner, files.files)
+        progress.begin("Masking secrets", 40)
         write_anonymous_copy(data, cleaner, scratch / "copy", copy.shortened, scratch / _WITH_PSEUDONYMS)
+        progress.begin("Finding other words", 60)
         names = public_names(data, cleaner, scratch / _WITH_PSEUDONYMS, kept_words, subject.proof)
+        progress.begin("Replacing words", 70)
         unknown_digests = write_public_copy(scratch / _WITH_PSEUDONYMS, bundle, names, originals=scratch / "copy")
         if cleaner.real_names:
             cleaner.check.check_names(regular_files(bundle), cleaner.real_names)

@@ -45,10 +45,12 @@ def summary_lines(files: ResultPaths, contents: ArchiveContents, terminal: Termi
     """Yield the lines for the user."""
     size = files.archive.stat().st_size
     logs = f", with the logs of {contents.period}" if contents.period else ""
+    replaced = "Hosts, logins and addresses"
+    if contents.stand_in_count:
+        replaced = f"Hosts, logins, addresses and {count_text(contents.stand_in_count, 'other word')}"
     archive = (
         f"Wrote {files.archive} ({size_text(size)}): the file to attach. It has the report and "
-        f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked. Hosts, logins, addresses and "
-        f"{count_text(contents.stand_in_count, 'other word')} have stand-ins."
+        f"{count_text(contents.file_count, 'file')}{logs}. Secrets are masked. {replaced} have stand-ins."
     )
     texts = (
         archive,

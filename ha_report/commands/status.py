@@ -53,9 +53,9 @@ lazy from ha_report.commands import status_saving
 @click.option("--save", "archive", metavar="FILE", type=click.Path(path_type=Path, readable=False),
               help="Keep what was read as a bundle with masked secrets, in a new file such as outage.tar.gz.")  # fmt: skip
 @click.option("--ask-databases/--no-ask-databases", default=True,
-              help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default). Only the text format does.")  # fmt: skip
+              help="Ask PostgreSQL, Redis and Galera for their status with a read-only query (the default). Applies only to the text format.")  # fmt: skip
 @click.option("--check-addresses/--no-check-addresses", default=True,
-              help="Check on the nodes that each IP address leads to its server (the default). Only the text format does; no packet goes to a service.")  # fmt: skip
+              help="Check on the nodes that each IP address leads to its server (the default). Applies only to the text format. No packet is sent to a service.")  # fmt: skip
 @options.try_addresses
 @options.length
 @options.incident
@@ -86,7 +86,7 @@ def status(
 ) -> None:
     """Say what is wrong with this cluster now, why, and what to do.
 
-    Run it on a node. It reads the CIB, and looks at the addresses and databases on the nodes. If that shows a
+    Run it on a node. It reads the CIB, and checks the IP addresses and databases on the nodes. If that shows a
     problem, it reads the logs of that time. It changes nothing, and leaves no files unless you add --save or --scripts.
 
     \b

@@ -110,8 +110,9 @@ def why(
     """Explain why a resource can or cannot run on a node.
 
     SOURCE is a bundle, or a CIB that includes the cluster's status. RESOURCE is a primitive, group, clone or bundle;
-    the default is every resource that is down. With NODE, each reason is traced to its root. With
-    --incident, it explains the decision that kept that incident's service down longest, or with --moves its moves.
+    the default is every resource that is down. With NODE, each reason is traced to its root cause. With
+    --incident, it explains the scheduler decision that kept the service down longest. Add --moves to explain the
+    service's moves during that incident instead.
 
     Without SOURCE, it reads the running cluster; --moves and --incident then cover the last 12 hours. A first
     argument that names an existing file is a SOURCE, unless --from-node is given.

@@ -13,7 +13,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.plan.lone_remedies import labelled_remedies
 from ha_report.results.finding import Finding
-from ha_report.results.step import Steps
+from ha_report.results.step import Steps, without_void
 from reports.findings.remedy_steps import numbered
 from reports.terminal.finding import explanation_lines
 from reports.terminal.step_lines import compact_step_lines, script_note_lines, step_lines
@@ -137,8 +137,9 @@ class WhyText:
             return
         self._printed_remedies.add(steps)
         shown = numbered(steps)
-        for step in shown:
-            yield from compact_step_lines(step, self._terminal, indent)
+        for laid_out, step in zip(shown, without_void(steps), strict=True):
+            sentence = step.sentence_before_warnings
+            yield from compact_step_lines(laid_out._replace(sentence=sentence), self._terminal, indent)
         yield from script_note_lines(shown, self._terminal)
 
     def moves(self, name: str, moves: Sequence[Move]) -> str:

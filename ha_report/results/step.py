@@ -140,6 +140,13 @@ class Step:
         return Phrase.joined([*self._warnings, self.sentence, self.background])
 
     @property
+    def sentence_before_warnings(self) -> str:
+        """The sentence, then its background and warnings, for an output in which no heading introduces the step."""
+        if not self._warnings:
+            return self.full_sentence
+        return Phrase.joined([with_full_stop(self.sentence), self.background, *self._warnings])
+
+    @property
     def _warnings(self) -> list[str]:
         return list(dict.fromkeys(warning for command in self.commands for warning in command.warnings))
 

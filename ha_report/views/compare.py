@@ -7,6 +7,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.changes import values_differ
 from ha_report.cluster.model.core import RUNNING, ResourceState, base_name
 from ha_report.common.times import local
+from ha_report.common.translation import Phrase
 from ha_report.incidents.input_record import input_record
 from ha_report.results.finding import Finding
 from ha_report.views.configuration_table import settings_of, versions_of
@@ -39,8 +40,8 @@ def compare(
     parts = (
         DiffSection(FINDINGS, changed_findings(before[1], after[1])),
         DiffSection(FAILURES, changed_values(failure_values(first), failure_values(second))),
-        DiffSection("Versions", changed_values(version_values(first), version_values(second))),
-        DiffSection("Configuration", changed_values(configuration_values(first), configuration_values(second))),
+        DiffSection(Phrase("Versions"), changed_values(version_values(first), version_values(second))),
+        DiffSection(Phrase("Configuration"), changed_values(configuration_values(first), configuration_values(second))),
         DiffSection(NODES, changed_values(cluster_and_node_values(first), cluster_and_node_values(second))),
         DiffSection(RESOURCES, changed_values(resource_values(first), resource_values(second))),
         DiffSection(PLACEMENT, changed_values(placement_values(first), placement_values(second))),
@@ -109,7 +110,7 @@ def version_values(data: ClusterData) -> Values:
     nodes: dict[str, dict[str, list[str | None]]] = defaultdict(lambda: defaultdict(list))
     for name, version, node, _ in versions_of(data):
         nodes[name][version].append(node)
-    return {(name, "version"): version_text(by_version) for name, by_version in sorted(nodes.items())}
+    return {(name, Phrase("version")): version_text(by_version) for name, by_version in sorted(nodes.items())}
 
 
 def version_text(nodes_by_version: Mapping[str, Sequence[str | None]]) -> str:
@@ -135,7 +136,7 @@ def cluster_and_node_values(data: ClusterData) -> Values:
     quorum = {True: "yes", False: "no", None: None}[cluster.quorum]
     facts = {"name": cluster.name, "stack": cluster.stack, "DC": cluster.dc, "quorum": quorum}
     values = {("cluster", name): value for name, value in facts.items() if value is not None}
-    return values | {(node.name, "state"): node.state or UNKNOWN_STATE for node in data.nodes}
+    return values | {(node.name, Phrase("state")): node.state or UNKNOWN_STATE for node in data.nodes}
 
 
 def resource_values(data: ClusterData) -> Values:
@@ -143,8 +144,8 @@ def resource_values(data: ClusterData) -> Values:
     instances: dict[str, list[ResourceState]] = defaultdict(list)
     for resource in data.resources:
         instances[base_name(resource.id)].append(resource)
-    values = {(name, "state"): ", ".join(sorted(state_words(states))) for name, states in instances.items()}
-    values |= {(name, "agent"): states[0].agent for name, states in instances.items() if states[0].agent}
+    values = {(name, Phrase("state")): ", ".join(sorted(state_words(states))) for name, states in instances.items()}
+    values |= {(name, Phrase("agent")): states[0].agent for name, states in instances.items() if states[0].agent}
     values |= {(count.resource, f"{FAIL_COUNT} on {count.node}"): count.value for count in data.fail_counts}
     return dict(sorted(values.items()))
 
@@ -167,4 +168,4 @@ def placement_values(data: ClusterData) -> Values:
         running_on = nodes[base_name(resource.id)]  # stays empty for a resource that runs nowhere
         if resource.node and resource.role in RUNNING:
             running_on.add(resource.node)
-    return {(name, "runs on"): ", ".join(sorted(names)) or NOWHERE for name, names in sorted(nodes.items())}
+    return {(name, Phrase("runs on")): ", ".join(sorted(names)) or NOWHERE for name, names in sorted(nodes.items())}

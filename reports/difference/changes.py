@@ -8,12 +8,12 @@ import re
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
-from reports.text.formatting import count_text
+from ha_report.common.translation import Phrase
 
 Direction = Literal["worse", "better"]
-FINDINGS, FAILURES, NODES = "Findings", "Failed operations", "Cluster and nodes"
-RESOURCES, PLACEMENT = "Resources", "Placement"
-NOWHERE, UNKNOWN_STATE, UNKNOWN_ROLE = "no node", "not known", "role not known"
+FINDINGS, FAILURES, NODES = Phrase("Findings"), Phrase("Failed operations"), Phrase("Cluster and nodes")
+RESOURCES, PLACEMENT = Phrase("Resources"), Phrase("Placement")
+NOWHERE, UNKNOWN_STATE, UNKNOWN_ROLE = Phrase("no node"), Phrase("not known"), "role not known"
 FAIL_COUNT = "fail count"
 BADNESS_BY_SEVERITY = {"error": 2.0, "warning": 1.0}
 # In the order in which changes make the headline; a finding that is not an error comes after them.
@@ -137,27 +137,34 @@ def headline_rank(section: str, change: ChangedValue) -> int:
 def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
     """Return a change as a sentence."""
     is_worse = direction == "worse"
+    words = {"subject": change.subject, "name": change.name, "before": change.before, "after": change.after}
     if section == FINDINGS:
-        if is_worse:
-            return f"New: {change.after}"
-        return f"No longer found: {change.before}"
+        return Phrase("New: {after}", **words) if is_worse else Phrase("No longer found: {before}", **words)
     if section == PLACEMENT:
-        if not is_worse:
-            return f"{change.subject} runs again, on {change.after}"
-        past = "is new, and is not running"
-        if change.before:
-            past = f"is not running now; before, it ran on {change.before}"
-        return f"{change.subject} {past}"
+        return _placement_sentence(change, is_worse=is_worse)
     if change.name == "quorum":
-        return "The cluster lost quorum" if is_worse else "The cluster has quorum again"
+        return Phrase("The cluster lost quorum") if is_worse else Phrase("The cluster has quorum again")
     if change.name == "state":
-        past = f"; before, it was {change.before}" if change.before else ""
-        return f"{change.subject} is {change.after} now{past}"
+        if change.before:
+            return Phrase("{subject} is {after} now; before, it was {before}", **words)
+        return Phrase("{subject} is {after} now", **words)
     if section == FAILURES:
-        comparative = "more" if is_worse else "less"
-        return f"{change.subject} failed {comparative} often: {change.name}"
-    verb = "rose" if is_worse else "fell"
-    return f"The {change.name} of {change.subject} {verb} to {change.after or 0}"
+        if is_worse:
+            return Phrase("{subject} failed more often: {name}", **words)
+        return Phrase("{subject} failed less often: {name}", **words)
+    if is_worse:
+        return Phrase("The {name} of {subject} rose to {after}", **words)
+    return Phrase("The {name} of {subject} fell to {after|0}", **words)
+
+
+def _placement_sentence(change: ChangedValue, *, is_worse: bool) -> str:
+    if not is_worse:
+        return Phrase("{subject} runs again, on {after}", subject=change.subject, after=change.after)
+    if change.before:
+        return Phrase(
+            "{subject} is not running now; before, it ran on {before}", subject=change.subject, before=change.before
+        )
+    return Phrase("{subject} is new, and is not running", subject=change.subject)
 
 
 class Side(NamedTuple):
@@ -186,22 +193,32 @@ class ClusterDiff(NamedTuple):
     def sentence(self) -> str:
         """The number of differences."""
         if not self.parts:
-            return "Nothing differs."
+            return Phrase("Nothing differs.")
         findings = [change.kind for section in self.parts if section.title == FINDINGS for change in section.changes]
         other_changes = sum(len(section.changes) for section in self.parts if section.title != FINDINGS)
         counts = []
         if NEW in findings:
-            counts.append(count_text(findings.count(NEW), "new finding"))
+            counts.append(Phrase.counted("{count} new finding", "{count} new findings", findings.count(NEW)))
         if GONE in findings:
-            counts.append(f"{count_text(findings.count(GONE), 'finding')} no longer reported")
+            counts.append(
+                Phrase.counted(
+                    "{count} finding no longer reported", "{count} findings no longer reported", findings.count(GONE)
+                )
+            )
         if other_changes:
-            counts.append(count_text(other_changes, "other change"))
-        return ", ".join(counts).capitalize() + "."
+            counts.append(Phrase.counted("{count} other change", "{count} other changes", other_changes))
+        return Phrase.joined(counts, ", ") + "."
 
     @property
     def notes(self) -> tuple[str, ...]:
         """A warning if the two bundles are of different clusters."""
         names = {self.before.cluster, self.after.cluster} - {None}
         if len(names) > 1:
-            return (f"These are two clusters: {' and '.join(sorted(map(str, names)))}.",)
+            return (
+                Phrase(
+                    "These are two clusters: {first} and {second}.",
+                    first=min(map(str, names)),
+                    second=max(map(str, names)),
+                ),
+            )
         return ()

@@ -4,80 +4,91 @@ No control character of a log reaches the terminal, and no pipe or line break en
 """
 
 import json
-import textwrap
 from collections.abc import Iterator
 
+from ha_report.common.translation import Phrase
 from reports.difference.changes import CHANGED, GONE, NEW, ChangedValue, ClusterDiff, DiffSection
 from reports.markdown.escaping import code, code_in_cell, escaped, row
-from reports.text.control_characters import encodable, one_line
+from reports.terminal.style import Terminal
+from reports.text.control_characters import encodable
+from reports.text.language import ENGLISH, Language
 lazy from reports.html.environment import environment, render_page
 
-WIDTH = 80
+LABELS = {
+    NEW: Phrase("new"),
+    GONE: Phrase("gone"),
+    CHANGED: Phrase("changed"),
+    "worse": Phrase("worse"),
+    "better": Phrase("better"),
+}
 SIGNS = {NEW: "+", GONE: "-", CHANGED: "~"}
 COLOURS = {"worse": "31", "better": "32"}
 STYLES = ("page.css", "cards.css", "tables.css", "difference.css", "print.css")
 
 
-def lines(difference: ClusterDiff, *, colour: bool) -> Iterator[str]:
+def lines(difference: ClusterDiff, terminal: Terminal) -> Iterator[str]:
     """Yield the lines to print."""
-    yield from wrapped(difference.headline, "")
+    say = terminal.say
+    yield from wrapped(difference.headline, "", terminal)
     if difference.headline != difference.sentence:
-        yield from wrapped(difference.sentence, "")
+        yield from wrapped(difference.sentence, "", terminal)
     yield ""
-    for title, side in (("before", difference.before), ("after", difference.after)):
-        yield from wrapped(f"{title:<7} {side.source} ({side.window})", "  ")
+    for title, side in ((say("before"), difference.before), (say("after"), difference.after)):
+        yield from wrapped(f"{title:<7} {side.source} ({say.text(side.window)})", "  ", terminal)
     for note in difference.notes:
-        yield from wrapped(note, "  ! ")
+        yield from wrapped(note, "  ! ", terminal)
     for part in difference.parts:
         yield ""
-        yield f"\x1b[1m{part.title}\x1b[0m" if colour else part.title
+        title = say.text(part.title)
+        yield f"\x1b[1m{title}\x1b[0m" if terminal.colour else title
         for change in part.changes:
-            direction = part.direction(change)
-            change_colour = COLOURS.get(direction) if colour and direction else None
-            yield from change_lines(change, change_colour)
+            yield from change_lines(change, part.direction(change), terminal)
     if difference.common_findings:
         yield ""
-        yield from (line for title in ("Still found:", *difference.common_findings) for line in wrapped(title, "  "))
+        for title in (say("Still found:"), *difference.common_findings):
+            yield from wrapped(title, "  ", terminal)
 
 
-def change_lines(change: ChangedValue, colour: str | None) -> Iterator[str]:
-    """Yield the lines of one change; `colour` is an ANSI colour code."""
-    for line in wrapped(sentence_of(change), f"  {SIGNS[change.kind]} "):
-        yield f"\x1b[{colour}m{line}\x1b[0m" if colour else line
+def change_lines(change: ChangedValue, direction: str | None, terminal: Terminal) -> Iterator[str]:
+    """Yield the lines of one change, coloured by its direction."""
+    for line in wrapped(sentence_of(change, terminal.say), f"  {SIGNS[change.kind]} ", terminal):
+        yield f"\x1b[{COLOURS[direction]}m{line}\x1b[0m" if terminal.colour and direction else line
 
 
-def sentence_of(change: ChangedValue) -> str:
+def sentence_of(change: ChangedValue, say: Language) -> str:
     """Return "r_ip parameter nic: eth0 -> eth1"."""
-    values = " -> ".join(value for value in (change.before, change.after) if value is not None)
-    return f"{change.subject} {change.name}: {values}"
+    values = " -> ".join(say.text(value) for value in (change.before, change.after) if value is not None)
+    return f"{say.text(change.subject)} {say.text(change.name)}: {values}"
 
 
-def wrapped(text: str, prefix: str) -> list[str]:
-    """Return lines of at most WIDTH columns, without control characters."""
-    return textwrap.wrap(one_line(text), WIDTH, initial_indent=prefix, subsequent_indent=" " * len(prefix) + "  ")
+def wrapped(text: str, prefix: str, terminal: Terminal) -> list[str]:
+    """Return lines that fit the terminal, without control characters."""
+    return terminal.wrapped(text, prefix, " " * len(prefix) + "  ")
 
 
-def markdown(difference: ClusterDiff) -> str:
+def markdown(difference: ClusterDiff, say: Language = ENGLISH) -> str:
     """Return the differences as Markdown, to paste into a bug tracker."""
-    output = [f"## {escaped(difference.headline)}", ""]
+    output = [f"## {escaped(say.text(difference.headline))}", ""]
     if difference.headline != difference.sentence:
-        output += [escaped(difference.sentence), ""]
-    for title, side in (("Before", difference.before), ("After", difference.after)):
-        output.append(f"- {title}: {code(side.source)}, {escaped(side.window)}")
-    output += [f"- {escaped(note)}" for note in difference.notes]
+        output += [escaped(say.text(difference.sentence)), ""]
+    for title, side in ((say("Before"), difference.before), (say("After"), difference.after)):
+        output.append(f"- {title}: {code(side.source)}, {escaped(say.text(side.window))}")
+    output += [f"- {escaped(say.text(note))}" for note in difference.notes]
+    header = f"| | {say('subject')} | {say('what')} | {say('before')} | {say('after')} |"
     for part in difference.parts:
-        output += ["", f"### {part.title}", "", "| | subject | what | before | after |", "|---|---|---|---|---|"]
-        output += [change_row(change, part.direction(change)) for change in part.changes]
+        output += ["", f"### {say.text(part.title)}", "", header, "|---|---|---|---|---|"]
+        output += [change_row(change, part.direction(change), say) for change in part.changes]
     if difference.common_findings:
-        output += ["", "### Still found", "", *(f"- {escaped(title)}" for title in difference.common_findings)]
+        output += ["", f"### {say('Still found')}", ""]
+        output += [f"- {escaped(say.text(title))}" for title in difference.common_findings]
     return encodable("\n".join(output) + "\n")
 
 
-def change_row(change: ChangedValue, direction: str | None) -> str:
+def change_row(change: ChangedValue, direction: str | None, say: Language) -> str:
     """Return a change as a row of a table."""
-    sign = f"{SIGNS[change.kind]} {direction}" if direction else SIGNS[change.kind]
-    values = (code_in_cell(value or "") for value in (change.before, change.after))
-    return row((sign, code_in_cell(change.subject), escaped(change.name), *values))
+    sign = f"{SIGNS[change.kind]} {say.text(LABELS[direction])}" if direction else SIGNS[change.kind]
+    values = (code_in_cell(say.text(value or "")) for value in (change.before, change.after))
+    return row((sign, code_in_cell(say.text(change.subject)), escaped(say.text(change.name)), *values))
 
 
 def change_entry(part: DiffSection, change: ChangedValue) -> dict[str, str | None]:
@@ -102,6 +113,7 @@ def as_json(difference: ClusterDiff) -> str:
     return json.dumps(document, ensure_ascii=True, indent=1) + "\n"
 
 
-def render(difference: ClusterDiff) -> str:
+def render(difference: ClusterDiff, say: Language = ENGLISH) -> str:
     """Return the differences as one self-contained page."""
-    return render_page(environment().get_template("difference.html.j2"), STYLES, difference=difference, signs=SIGNS)
+    template = environment(say=say).get_template("difference.html.j2")
+    return render_page(template, STYLES, difference=difference, signs=SIGNS, labels=LABELS)

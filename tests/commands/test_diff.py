@@ -197,37 +197,38 @@ def test_the_worst_change_is_the_headline_and_in_the_other_direction_the_best(be
     assert directions["Versions"] == [None]
 
 
-def test_a_name_without_an_ending_is_written_with_and_without_and_a_folder_gets_diff_html(tmp_path):
-    assert diff(DEMO, DEMO, "-o", tmp_path / "diff").exit_code == 0
-    plain, page = sorted(tmp_path.iterdir())
-    assert (plain.name, page.name, plain.read_text()) == ("diff", "diff.html", page.read_text())
-    assert [(path.is_symlink(), path.stat().st_nlink) for path in (plain, page)] == [(False, 1)] * 2
-    assert diff(DEMO, DEMO, "-o", tmp_path / "diff").exit_code == 1
+def test_a_name_without_an_ending_gets_html_and_a_folder_gets_diff_html(tmp_path):
+    assert diff(DEMO, DEMO, "-o", tmp_path / "changes").exit_code == 0
+    assert [path.name for path in tmp_path.iterdir()] == ["changes.html"]
     (tmp_path / "v1.2").mkdir()
     assert diff(DEMO, DEMO, "-o", tmp_path / "v1.2").exit_code == 0
     assert (tmp_path / "v1.2/diff.html").is_file()
 
 
-@pytest.mark.parametrize("known", ["changes", "changes.html"])
-def test_a_script_that_moves_the_output_away_can_be_rerun(known, tmp_path):
-    for number in range(2):
-        done = diff(DEMO, DEMO, "-o", tmp_path / "changes")
-        assert done.exit_code == 0
-        (tmp_path / known).rename(tmp_path / f"run-{number}")
-    assert "is still the earlier page" in done.output
-
-
-def test_another_file_under_the_second_name_is_in_the_way(tmp_path):
+def test_another_file_under_the_name_with_html_is_in_the_way(tmp_path):
     (tmp_path / "changes.html").write_text("mine")
     assert diff(DEMO, DEMO, "-o", tmp_path / "changes").exit_code == 1
     assert [path.read_text() for path in tmp_path.iterdir()] == ["mine"]
 
 
-def test_a_file_without_an_ending_is_still_replaced(tmp_path):
-    (tmp_path / "changes").write_text("old page")
-    assert diff(DEMO, DEMO, "-o", tmp_path / "changes").exit_code == 1
-    assert diff(DEMO, DEMO, "-o", tmp_path / "changes", "--force").exit_code == 0
-    assert (tmp_path / "changes").read_text().startswith("<!doctype html>")
+def test_text_markdown_and_page_are_translated_but_json_is_not(before, tmp_path):
+    diff(before, DEMO, "--lang", "ja", "-o", tmp_path / "page.html")
+    page = (tmp_path / "page.html").read_text()
+    assert '<html lang="ja">' in page
+    for text in (page, *(diff(before, DEMO, "--lang", "ja", "--format", form).stdout for form in ("text", "markdown"))):
+        assert "できません" in "".join(text.split())  # in the title of the new finding
+    assert (
+        diff(before, DEMO, "--lang", "ja", "--format", "json").stdout == diff(before, DEMO, "--format", "json").stdout
+    )
+
+
+@pytest.mark.parametrize(("options", "is_paged"), [((), True), (("--no-pager",), False)])
+def test_long_output_goes_to_the_pager(before, monkeypatch, options, is_paged):
+    paged = []
+    monkeypatch.setattr("ha_report.commands.screen.needs_pager", lambda _rows: True)
+    monkeypatch.setattr("click.echo_via_pager", paged.append)
+    printed = diff(before, DEMO, *options).stdout
+    assert ("Findings" in "".join(paged), "Findings" in printed) == (is_paged, not is_paged)
 
 
 @pytest.mark.parametrize(

@@ -156,3 +156,31 @@ def test_a_name_that_is_not_in_utf8_is_accepted_or_explained():
     assert not Path(name).exists()
     assert run("share", "bundle/pacemaker.log", "-o", name, "-q").exit_code == 0
     assert Path(f"{name}.tar.gz").exists()
+
+
+@pytest.mark.parametrize("out", ["clean", "clean.tar.gz"])
+def test_redact_replaces_its_earlier_copy_only_with_force(out):
+    run("redact", "bundle", out, "--anonymize")
+    Path("bundle/later.txt").write_text("password=Marigold-77\n")
+    refused = run("redact", "bundle", out, "--anonymize")
+    assert (refused.exit_code, "--force" in refused.stderr) == (1, True)
+    assert run("redact", "bundle", out, "--anonymize", "--force").exit_code == 0
+    if out != "clean":
+        shutil.unpack_archive(out, filter="data")
+    assert Path("clean/later.txt").read_text() == "password=******\n"
+
+
+@pytest.mark.parametrize("out", ["bundle", "bundle/cib.xml", ".", "other", "clean"])
+def test_redact_replaces_neither_its_source_nor_a_directory_with_other_files(out):
+    run("redact", "bundle", "clean")
+    run("redact", "bundle", "other")
+    Path("other/redaction.json").unlink()
+    while not Path("clean/notes.txt").exists() or not is_newer("clean/notes.txt", "clean/redaction.json"):
+        Path("clean/notes.txt").write_text(NOTE)
+    files = {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()}
+    assert run("redact", "bundle", out, "--force").exit_code == 1
+    assert {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()} == files
+
+
+def is_newer(path, other):
+    return Path(path).stat().st_ctime_ns > Path(other).stat().st_ctime_ns

@@ -28,6 +28,6 @@ def test_a_misspelt_name_gets_the_closest_one():
 
 def test_sentences_have_words_and_commands_have_marked_placeholders():
     text = " ".join(rules("filesystem-no-device").stdout.split())
-    assert "The node has no such block device" in text
+    assert "There is no such block device on the node" in text
     assert "--resource <RESOURCE>" in text
     assert not re.search(r"(?<!<)\b(?:NODE|RESOURCE|DEVICE)\b", text + rules().stdout)

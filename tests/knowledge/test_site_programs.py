@@ -9,7 +9,7 @@ SYMPTOM = r"""
 id = "billing-schema-old"
 programs = ["billingd"]
 regex = 'schema is at version (?P<have>\d+), this build needs (?P<need>\d+)'
-title = "The schema of billingd is at version {have}, not {need}"
+title = "The schema of billingd on {node} is at version {have}, not {need}"
 cause = "The package was updated without the migration."
 remedy = ["Migrate:", { command = "billingctl migrate --to {need}", effect = "changes" }]
 examples = ["Jan  7 02:01:35 oak billingd[41]: FATAL: schema is at version 41, this build needs 43"]
@@ -44,3 +44,7 @@ def test_it_stays_beside_the_cause_that_the_agent_names(show):
 
 def test_the_same_words_of_another_program_are_not_its_symptom(show):
     assert "billingctl" not in show([f"billing-export[41]: {OLD_SCHEMA}"], "--all")
+
+
+def test_its_texts_name_the_node_on_which_the_resource_failed(show):
+    assert "The schema of billingd on oak is at version 41" in show([f"billingd[41]: {OLD_SCHEMA}"])

@@ -85,13 +85,13 @@ def test_invalid_arguments_raise_a_user_error(sources, options):
 
 def test_a_notebook_shows_it_without_running_what_a_log_says(loaded):
     shown = loaded._repr_html_()
-    assert shown.startswith(f"<p><b>halab</b>: {len(loaded.events)} events, 1 failed operations</p>")
+    assert shown.startswith(f"<p><b>halab</b>: {len(loaded.events)} events, 1 failed operation</p>")
     assert "<script" not in shown
 
 
 def test_the_prompt_shows_a_summary(loaded):
     first, *findings, tables = repr(loaded).splitlines()
-    assert first == f"<Loaded halab: {len(loaded.events)} events, 1 failed operations>"
+    assert first == f"<Loaded halab: {len(loaded.events)} events, 1 failed operation>"
     assert findings[0].startswith("  error: r_ip could not start")
     assert tables.startswith("Tables: incidents, events, failed_operations, findings")
 
@@ -120,7 +120,8 @@ def test_the_examples_of_the_documentation_run():
         [sys.executable, "-c", "\n".join(EXAMPLES)], check=False, capture_output=True, text=True, cwd=ROOT
     )
     assert done.returncode == 0, done.stderr
-    assert "ipaddr2-no-route" in done.stdout
+    assert "oncall changed the owner of /var/lib/shop" in done.stdout
+    assert "Empty DataFrame" not in done.stdout
 
 
 def test_a_notebook_shows_a_summary_of_the_data(loaded):

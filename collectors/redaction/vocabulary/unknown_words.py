@@ -230,7 +230,7 @@ def _is_known_by_place(line: str, token: Token) -> bool:
     """Return whether `token` is a command's options, a build, a duration, or a part of an address with its pseudonym."""
     if _PART_OF_ADDRESS.fullmatch(token.text) and _IN_ADDRESS.match(line, token.begin):
         return True
-    if _HEXADECIMAL.fullmatch(token.text) and line.endswith(("Build: ", "build "), 0, token.begin):
+    if _HEXADECIMAL.fullmatch(token.text) and line.endswith(("Build: ", "build ", "| build="), 0, token.begin):
         return True
     if _ISO_DURATION.fullmatch(token.text):  # without its label, P1D may be a system of SAP
         return _LABEL_OF_DURATION.search(line, max(0, token.begin - 64), token.begin) is not None

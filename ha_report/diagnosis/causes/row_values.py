@@ -48,7 +48,8 @@ def placeholder_values(
 ) -> dict[str, str]:
     """Return the values for the placeholders in a symptom's texts."""
     symptom = symptom_match.symptom
-    names = resource_values(data, trouble, nodes) if symptom.agents else {}
+    is_about_resource = symptom.agents or (symptom.is_site_specific and trouble.resource)
+    names = resource_values(data, trouble, nodes) if is_about_resource else {}
     if symptom.error_class:  # a parameter with such a name can be about something else
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= placeholder_values_in(clause_of(symptom_match.message))

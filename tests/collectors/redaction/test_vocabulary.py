@@ -33,6 +33,7 @@ def published(text, resources=()):
         "mysql -uroot; PROJECT=default; PROJECT=$name",
         "host1 systemd[1]: Stopped target Multi-User System.",
         "kernel: EXT4-fs (nvme0n1p2): Remounting filesystem read-only; enp0s31f6 eth0 sdb1",
+        "Starting Pacemaker 2.1.7-5.el9_4 | build=0f7f88312 (version 2.1.7-5.el9_4-0f7f88312)",
         "Current DC: host1 (version 2.1.5-a3f44794f94) 4.18.0-372.9.1.el8.x86_64 3.1.7-1+deb12u2",
         '<lrm_rsc_op call-id="123456" last-rc-change="1797628662" exec-time="20013" score="1000000"/>',
         "drwxr-xr-x 2 root root     53211 Dec 18 21:13 /etc/corosync/corosync.conf",
