@@ -24,7 +24,7 @@ TYPES = {
 def fleet_tables() -> Iterator[str]:
     """Yield the lines of the page on the tables of an index."""
     yield "# Tables of a fleet index\n"
-    yield "The tables of [`ha-report fleet`](../fleet.md). `make docs` writes this page from `ha_report/fleet/tables.py`."
+    yield "These are the tables that [`ha-report fleet index`](../fleet.md) writes. This page is generated from `ha_report/fleet/tables.py`."
     for name, row_type in {**TABLES, "sources": SourceRow}.items():
         yield f"\n## {name}\n\n{(row_type.__doc__ or '').strip()}\n\n| column | type | meaning |\n|---|---|---|"
         hints, types = typing.get_type_hints(row_type, include_extras=True), column_types(row_type)
@@ -35,7 +35,7 @@ def symptom_keys() -> Iterator[str]:
     """Yield the lines of the page on the keys of a file of symptoms."""
     definitions = json.loads((ROOT / "ha_report/knowledge/schema.json").read_text())["definitions"]
     yield "# Keys of a symptom\n"
-    yield "For [your own symptoms](../knowledge.md). `make docs` writes this page from what `ha-report rules --schema` prints."
+    yield "These are the keys that you can use in [your own symptoms](../knowledge.md). `ha-report rules --schema` prints them as a JSON schema, from which this page is generated."
     for table in ("symptom", "candidate", "step"):
         definition = definitions[table]
         yield f"\n## {table}\n"

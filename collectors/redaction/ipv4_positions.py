@@ -2,6 +2,15 @@
 
 Both are rows of numbers with dots.  Four numbers are an address unless they read as a version.  In a longer row, they
 are one if they are known as an address, or if what remains of the row is a port or the end of a name.
+
+Four numbers are kept as a version:
+- after `v`, `.so.`, a lone dot, `Release:` or a product's release, or with a release of their own after a package's name,
+  if they are small: all are below 32, and the first is not 10;
+- after `version`, before a distribution's release (`-4.el8`), or in a list of packages, if they are small or not known as
+  an address.
+
+Numbers are known as an address if they begin with 192.168, or if any file has them as one, other than in a name with a fifth
+number.  A report learns addresses only from its own text, the settings, the nodes' interfaces and the first lines of each file.
 """
 
 import re

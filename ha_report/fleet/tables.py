@@ -8,136 +8,156 @@ from datetime import datetime
 from typing import Annotated, NamedTuple
 
 Text = str | None
-Bundle = Annotated[str, "sha256 of the bundle's content: of an archive, that of the file"]
+Bundle = Annotated[str, "the bundle's ID: the SHA-256 hash of its content, or of the archive file"]
 
 
 class BundleRow(NamedTuple):
-    """A bundle that was analysed, or could not be."""
+    """One row for each bundle, including bundles that could not be read."""
 
     bundle: Bundle
-    source: Annotated[str, "its path or URL, without passwords"]
-    size_bytes: Annotated[int | None, "of its files, compressed as they are"]
-    files: Annotated[int | None, "files in it; 1 for an archive"]
-    first_time: Annotated[datetime | None, "first known time in it"]
-    last_time: Annotated[datetime | None, "last known time in it, which gives `month`"]
+    source: Annotated[str, "the bundle's path or URL, without passwords"]
+    size_bytes: Annotated[int | None, "the total size of the bundle's files, without unpacking them"]
+    files: Annotated[int | None, "the number of files in the bundle; 1 for an archive"]
+    first_time: Annotated[datetime | None, "the earliest timestamp in the bundle"]
+    last_time: Annotated[datetime | None, "the latest timestamp in the bundle, which determines `month`"]
     nodes: Annotated[tuple[str, ...], "names of the cluster's nodes"]
-    stack: Annotated[Text, "corosync, heartbeat, ..."]
-    failed_operations: Annotated[int, "failed executions of operations"]
-    errors: Annotated[int, "findings of severity error"]
-    warnings: Annotated[int, "findings of severity warning"]
-    downtime_s: Annotated[float | None, "seconds that resources ran nowhere, added up over all resources"]
-    verdict: Annotated[Text, "title of the first finding: what is wrong now, or else the latest error"]
-    verdict_rule: Annotated[Text, "rule of the first finding"]
-    features: Annotated[tuple[str, ...], "signature of the failure: what failed and how, without names and numbers"]
-    events: Annotated[int, "events in the logs"]
-    problems: Annotated[tuple[str, ...], "parts of it that could not be read"]
-    error: Annotated[Text, "why nothing could be read of it; null: it was analysed"]
-    program: Annotated[str, "version of ha-report that analysed it"]
-    headline: Annotated[Text, "the headline that `show` prints; null if an older version analysed it"] = None
-    headline_rule: Annotated[Text, "rule of the finding behind the headline"] = None
-    zone_guessed: Annotated[bool | None, "no file gives its time zone, so its times may be hours off"] = None
+    stack: Annotated[Text, "the cluster stack, such as corosync or heartbeat"]
+    failed_operations: Annotated[int, "the number of failed operations"]
+    errors: Annotated[int, "the number of findings of severity error"]
+    warnings: Annotated[int, "the number of findings of severity warning"]
+    downtime_s: Annotated[float | None, "the total downtime of all resources, in seconds"]
+    verdict: Annotated[Text, "the title of the first finding, which is the current problem or else the latest error"]
+    verdict_rule: Annotated[Text, "the rule that produced the first finding"]
+    features: Annotated[
+        tuple[str, ...], "the signature that `similar` compares: what failed and how, without names and numbers"
+    ]
+    events: Annotated[int, "the number of recognised log messages"]
+    problems: Annotated[tuple[str, ...], "the parts of the bundle that could not be read"]
+    error: Annotated[Text, "why the bundle could not be read at all; null if it was analysed"]
+    program: Annotated[str, "the version of ha-report that analysed the bundle"]
+    headline: Annotated[Text, "the headline that `show` prints; if null, `fleet index --again` fills it in"] = None
+    headline_rule: Annotated[Text, "the rule that produced the finding in the headline"] = None
+    zone_guessed: Annotated[bool | None, "true if no file reveals the time zone, so that times may be off by hours"] = (
+        None
+    )
 
 
 class FailedOperationRow(NamedTuple):
-    """One failed execution of an operation."""
+    """One row for each time that an operation failed."""
 
     bundle: Bundle
-    execution: Annotated[str, "the same in every bundle that reports this execution: count distinct values"]
-    resource: Annotated[str, "with the instance number where there is one"]
-    agent: Annotated[Text, "such as ocf:heartbeat:IPaddr2"]
+    execution: Annotated[
+        str, "an ID of this failure that is the same in every bundle; count distinct values to avoid duplicates"
+    ]
+    resource: Annotated[str, "the resource, with its instance number if it has one"]
+    agent: Annotated[Text, "the resource's agent, such as ocf:heartbeat:IPaddr2"]
     operation: Annotated[str, "start, stop, monitor, ..."]
-    interval_ms: Annotated[int | None, "milliseconds; 0 is a one-off or a probe"]
-    node: Annotated[Text, "where it failed"]
-    call: Annotated[int | None, "the executor's number of this execution"]
-    rc: Annotated[int | None, "OCF return code; null: it never finished"]
+    interval_ms: Annotated[
+        int | None, "the operation's interval in milliseconds; 0 for a probe or a non-recurring operation"
+    ]
+    node: Annotated[Text, "the node on which the operation failed"]
+    call: Annotated[int | None, "the executor's call ID"]
+    rc: Annotated[int | None, "the OCF return code; null if the operation never finished"]
     status: Annotated[Text, "execution status: complete, Timed Out, ..."]
-    exit_reason: Annotated[Text, "what the agent gave as its reason"]
-    time: Annotated[datetime | None, "when it failed"]
-    file: Annotated[Text, "a file of the bundle that reports it"]
-    line: Annotated[int | None, "the line there; 1 is the first"]
-    told_by: Annotated[int, "number of lines in the bundle that report it"]
+    exit_reason: Annotated[Text, "the exit reason that the agent gave"]
+    time: Annotated[datetime | None, "when the operation failed"]
+    file: Annotated[Text, "a file in the bundle that reports the failure"]
+    line: Annotated[int | None, "the line number in that file, counted from 1"]
+    told_by: Annotated[int, "the number of lines in the bundle that report the failure"]
 
 
 class FindingRow(NamedTuple):
-    """A finding of a rule."""
+    """One row for each finding in a bundle's report."""
 
     bundle: Bundle
-    conclusion: Annotated[str, "the same in every bundle of the cluster with this finding: count distinct values"]
-    rank: Annotated[int, "place among the bundle's findings; 1 is the verdict"]
-    rule: Annotated[str, "see ha-report rules"]
-    symptom: Annotated[Text, "the known message that shows the cause"]
+    conclusion: Annotated[
+        str,
+        "an ID of this finding that is the same in every bundle of the cluster; count distinct values to avoid duplicates",
+    ]
+    rank: Annotated[int, "the finding's position in the report; 1 is the most important"]
+    rule: Annotated[str, "the rule that produced the finding, as `ha-report rules` lists it"]
+    symptom: Annotated[Text, "the known log message that identified the cause"]
     severity: Annotated[str, "error, warning, notice"]
-    confidence: Annotated[str | None, "certain, likely, possible; null without a cause"]
-    title: Annotated[str, "what failed, where, why"]
-    cause: Annotated[str, "a few more sentences"]
-    resource: Annotated[Text, "that the finding is about"]
-    agent: Annotated[Text, "of that resource"]
-    node: Annotated[Text, "that the finding is about"]
-    time: Annotated[datetime | None, "when it happened"]
-    references: Annotated[tuple[str, ...], "issues, documentation"]
-    fault: Annotated[Text, "what is wrong, in words that fit any cluster; null if `symptom` or `rule` says that"] = None
+    confidence: Annotated[str | None, "certain, likely or possible; null if the cause is unknown"]
+    title: Annotated[str, "one sentence that says what failed, where and why"]
+    cause: Annotated[str, "a longer explanation of the cause"]
+    resource: Annotated[Text, "the resource that the finding is about"]
+    agent: Annotated[Text, "the agent of that resource"]
+    node: Annotated[Text, "the node that the finding is about"]
+    time: Annotated[datetime | None, "when the failure happened"]
+    references: Annotated[tuple[str, ...], "related bug reports and documentation"]
+    fault: Annotated[
+        Text,
+        "the cause without any names, for grouping across clusters; null if `symptom` or `rule` identifies the cause",
+    ] = None
 
 
 class EventCountRow(NamedTuple):
-    """The events of one kind and level on one node, counted."""
+    """Counts of the recognised log messages, by kind, node and log level."""
 
     bundle: Bundle
     kind: Annotated[str, "the kind of message, as `ha-report rules --events` lists it"]
-    node: Annotated[Text, "that the messages are about"]
-    level: Annotated[Text, "error, warning, notice, info, ..."]
-    events: Annotated[int, "how many"]
-    first_time: Annotated[datetime | None, "time of the first"]
-    last_time: Annotated[datetime | None, "time of the last"]
+    node: Annotated[Text, "the node that the messages are about"]
+    level: Annotated[Text, "the log level: error, warning, notice, info, ..."]
+    events: Annotated[int, "the number of messages"]
+    first_time: Annotated[datetime | None, "the time of the first message"]
+    last_time: Annotated[datetime | None, "the time of the last message"]
 
 
 class InputRow(NamedTuple):
-    """One file of the bundle, and how reading it went."""
+    """One row for each file in a bundle."""
 
     bundle: Bundle
-    path: Annotated[str, "inside the bundle"]
-    node: Annotated[Text, "whose file it is"]
-    format: Annotated[Text, "null: not understood"]
-    size_bytes: Annotated[int, "unpacked"]
-    lines: Annotated[int, "of text"]
-    events: Annotated[int, "made of it"]
-    undecoded: Annotated[int, "lines of cluster daemons that no pattern knows"]
-    skipped: Annotated[Text, "why it was not read, or not to its end"]
-    first_time: Annotated[datetime | None, "its first time"]
-    last_time: Annotated[datetime | None, "its last time"]
+    path: Annotated[str, "the file's path inside the bundle"]
+    node: Annotated[Text, "the node that the file came from"]
+    format: Annotated[Text, "the file's format; null if it was not recognised"]
+    size_bytes: Annotated[int, "the file's unpacked size"]
+    lines: Annotated[int, "the number of lines"]
+    events: Annotated[int, "the number of recognised log messages"]
+    undecoded: Annotated[int, "the number of lines from cluster daemons that were not recognised"]
+    skipped: Annotated[Text, "why the file was not read, or was read only in part"]
+    first_time: Annotated[datetime | None, "the earliest timestamp in the file"]
+    last_time: Annotated[datetime | None, "the latest timestamp in the file"]
 
 
 class VersionRow(NamedTuple):
-    """A version of a program that the cluster ran."""
+    """One row for each version of a program that the cluster ran."""
 
     bundle: Bundle
     package: Annotated[str, "pacemaker, corosync, resource-agents, ..."]
-    version: Annotated[str, "as written there"]
-    node: Annotated[Text, "that has it; null: the whole cluster"]
-    told_by: Annotated[str, "package: a list of packages; program: the program itself, if there is no such list"]
+    version: Annotated[str, "the version, as the bundle gives it"]
+    node: Annotated[Text, "the node that has this version; null if it applies to the whole cluster"]
+    told_by: Annotated[
+        str, "where the version was found: `package` for a package list, or `program` for the program's own output"
+    ]
 
 
 class NodeLossRow(NamedTuple):
-    """The simulated loss of one node, from the last state in the bundle."""
+    """One row for each node, with the result of simulating that node's loss in the bundle's latest state."""
 
     bundle: Bundle
-    node: Annotated[str, "that is lost"]
+    node: Annotated[str, "the node whose loss was simulated"]
     result: Annotated[str, "will fail, at risk, survives"]
-    services: Annotated[tuple[str, ...], "that are down afterwards, or at risk"]
-    why: Annotated[Text, "the causes of the worst problem"]
-    quorum: Annotated[Text, "whether it holds: yes, no, not known, not used; null for a remote node"]
+    services: Annotated[tuple[str, ...], "the services that would be down or at risk"]
+    why: Annotated[Text, "the causes of the worst problem that the simulation found"]
+    quorum: Annotated[
+        Text, "whether the cluster would keep quorum: yes, no, not known, not used; null for a remote node"
+    ]
     fencing: Annotated[Text, "whether the node can be fenced: yes, no, not known, not used"]
 
 
 class SourceRow(NamedTuple):
-    """A source that was read, so that unchanged ones are not read again."""
+    """One row for each source that was read. `fleet index` uses this table to skip unchanged bundles."""
 
     source: Annotated[str, "path or URL of a bundle, without passwords"]
-    stamp: Annotated[Text, "hash of the names, sizes and times of its files; null: to be read again"]
-    bundle: Annotated[str, "the bundle at this source"]
-    cluster: Annotated[str, "where its rows are"]
-    month: Annotated[str, "where its rows are"]
-    size_bytes: Annotated[int | None, "of its files"]
-    files: Annotated[int | None, "how many"]
+    stamp: Annotated[
+        Text, "a hash of the names, sizes and times of the source's files; null if the source must be read again"
+    ]
+    bundle: Annotated[str, "the SHA-256 hash of the bundle at this source"]
+    cluster: Annotated[str, "the `cluster` partition that holds the bundle's rows"]
+    month: Annotated[str, "the `month` partition that holds the bundle's rows"]
+    size_bytes: Annotated[int | None, "the total size of the source's files"]
+    files: Annotated[int | None, "the number of files"]
 
 
 TABLES: dict[str, type[NamedTuple]] = {

@@ -19,7 +19,7 @@ from tools.vocabulary.package_texts import CLUSTER, PROJECTS, install, texts_of
 from tools.vocabulary.source_texts import SOURCES, source_texts
 from tools.vocabulary.word_uses import WordUses, bound_line
 
-HEAD = "# The words of the packages that docs/reference/sharing.md lists; by tools/vocabulary/of_packages.py."
+HEAD = "# The words of the packages that README.md lists; by tools/vocabulary/of_packages.py."
 # An English word or a short one is free if this many projects use it; one of the cluster's counts twice.
 MIN_PROJECTS, MIN_PROJECTS_OF_NAMES = 7, 16
 SHORT, LONG = 3, 7  # letters

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from tempfile import NamedTemporaryFile, TemporaryDirectory
 
-# Each project with its packages.  docs/reference/sharing.md lists them with their licences.
+# Each project with its packages.  collectors/redaction/vocabulary/README.md lists them with their licences.
 CLUSTER = {
     "pacemaker": "pacemaker pacemaker-cli-utils pacemaker-common pacemaker-resource-agents pacemaker-remote libcrmcommon34"
     " libcrmcluster29 libcrmservice28 libcib27 liblrmd28 libpacemaker1 libpe-status28 libpe-rules26 libstonithd26",
