@@ -7,7 +7,7 @@ fails after somebody's repair is a new failure, however soon it comes.
 
 from bisect import bisect_left
 from collections.abc import Iterator
-from functools import cache
+from functools import cache, partial
 from itertools import pairwise
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -39,6 +39,7 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
 
     - a repair, if they are starts (`_was_repaired`);
     - a long gap in the logs of all nodes;
+    - the beginning of the node's collected log, if they are monitors (`_is_only_on_record`);
     - a pause of more than `RECURRENCE_PAUSE`;
     - a lasting start, at least `SETTLED` before `second`.
     """
@@ -47,10 +48,21 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
     first_us, second_us = microseconds(first.time), microseconds(second.time)
     if first.operation == "start" and _was_repaired(data, (first_us, first), (second_us, second)):
         return False
-    if coverage_of(data).has_long_gap(first_us, second_us):
+    if coverage_of(data).has_long_gap(first_us, second_us) or _is_only_on_record(data, first, first_us, second_us):
         return False
     starts = _lasting_starts(data, base_name(first.resource))
     return second_us - first_us <= RECURRENCE_PAUSE and not any_between(starts, first_us, second_us - SETTLED)
+
+
+def _is_only_on_record(data: ClusterData, first: FailedOperation, first_us: int, second_us: int) -> bool:
+    """Say whether the failed monitor `first` precedes its node's collected log, which does have the one at `second_us`.
+
+    The resource was recovered unseen in between, and only the later failure has lines that can show a cause.
+    """
+    if not (data.collected and first.operation == "monitor" and first.interval_ms and first.node):
+        return False
+    covers = partial(coverage_of(data).covers, first.node)
+    return second_us - first_us > SETTLED and not covers(first_us, first_us) and covers(second_us, second_us)
 
 
 def _was_repaired(data: ClusterData, first: _TimedFailure, second: _TimedFailure) -> bool:
