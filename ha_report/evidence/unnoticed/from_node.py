@@ -20,7 +20,7 @@ from ha_report.evidence.repeated_errors import collected_us
 from ha_report.evidence.unnoticed.model import Ailment, UnnoticedFault
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.model import has_exact_begin
-from ha_report.history.nodes.full_file_systems import full_file_systems
+from ha_report.history.nodes.full_file_systems import full_file_systems, mount_point_of
 from ha_report.history.nodes.last_look import is_current, processes_of, suspended_twice
 from ha_report.history.periods import history_of
 from ha_report.logs.lines.named_things import Message
@@ -35,7 +35,7 @@ _LOW_SETTING = lazy_compile(
     r"(?P<name>max_[a-z_]+) = (?P<value>\d{1,9}) is a lower setting than on the primary server, where its value was (?P<limit>\d{1,9})"
 )
 _NEW_RUN = lazy_compile(r"database system is (?:ready to accept|shut down)")
-_NO_SPACE = lazy_compile(r"(?i)(?<!add_watch: )no space left on device|disk (?:is )?full")
+_NO_SPACE = lazy_compile(r"(?i)(?<!add_watch: )no space left on device|disk (?:is )?full|short write")
 _MIN_REFUSALS = 3
 _READ_ONLY_TYPES = ("iso9660", "squashfs", "udf", "erofs")
 
@@ -82,13 +82,14 @@ def space_faults(data: ClusterData, resource: str, node: str) -> Iterator[Unnoti
     """Yield a file system that is full, if the service has complained since its start that it cannot write to it."""
     if not (full := full_file_systems(data).get(node)):
         return
-    written = [need.path for need in needs_of(data, node, resource).paths("writes")]
+    # Redis and other servers save their data in their working directory, and keep no such file open.
+    written = [need.path for need in needs_of(data, node, resource).paths("writes", "cwd") if need.path != "/"]
     for message in reversed(_own_messages(data, resource, node, margin_us=0)):
         paths = (Message(message.text).paths or written) if _NO_SPACE.search(message.text) else ()
-        for mount in (mount_of(data, node, path) for path in paths):
-            if mount and mount.directory in full:
-                proof = (message.lines[0], *quotes(data, [full[mount.directory].source]))
-                yield UnnoticedFault(Ailment.NO_SPACE, proof, culprit=mount.directory, time_us=message.time_us)
+        for mount_point in (mount_point_of(data, node, path) for path in paths):
+            if mount_point and mount_point in full:
+                proof = (message.lines[0], *quotes(data, [full[mount_point].source]))
+                yield UnnoticedFault(Ailment.NO_SPACE, proof, culprit=mount_point, time_us=message.time_us)
                 return
 
 

@@ -129,7 +129,7 @@ def _read_only(instance: _Instance) -> Cause:
 
 def _no_space(instance: _Instance) -> Cause:
     data, resource, node, fault = instance
-    return no_space_cause(node, full_file_systems(data)[node][fault.culprit], resource)
+    return no_space_cause(data, node, full_file_systems(data)[node][fault.culprit], resource)
 
 
 def _out_of_memory(instance: _Instance) -> Cause:

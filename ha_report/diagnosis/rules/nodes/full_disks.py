@@ -13,7 +13,7 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import status_check, system
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
-from ha_report.diagnosis.findings.no_space import no_space_cause
+from ha_report.diagnosis.findings.no_space import no_space_cause, no_space_title
 from ha_report.diagnosis.messages.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
@@ -59,11 +59,12 @@ def file_system_full(data: ClusterData, findings: Sequence[Finding]) -> Iterator
     proofs = (proof for each in findings for proof in (each.evidence, *(part.proof for part in each.wording.parts)))
     cited = {(line.file, line.line) for proof in proofs for line in proof}
     for node, full in full_file_systems(data).items():
-        for mounts in grouped(full, writable_devices(data, node).get).values():
+        devices = {mount: mount for mount in full} | writable_devices(data, node)
+        for mounts in grouped(full, devices.get).values():
             if cited.isdisjoint(full[mount].source for mount in mounts):
                 disk, claim = full[mounts[0]], Claim(at_end=StateAtEnd(is_live_warning=True))
                 draft = Finding(severity="warning", evidence=quotes(data, [disk.source]), claim=claim)
-                yield decided_finding(data, trouble_of_state(node=node), draft, no_space_cause(node, disk))
+                yield decided_finding(data, trouble_of_state(node=node), draft, no_space_cause(data, node, disk))
 
 
 def _is_written_by_cluster(mount: str) -> bool:
@@ -72,18 +73,12 @@ def _is_written_by_cluster(mount: str) -> bool:
 
 
 def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Finding:
-    state = Phrase("has no inodes left") if disk.of_inodes else Phrase("is full")
     impact = Phrase(
         "Pacemaker keeps its configuration and its logs in /var. After a failed write it no longer saves"
         " configuration changes on that node, and they are lost when all nodes restart."
     )
     trouble = trouble_of_state(node=node)
-    offer = state_cause(
-        Phrase(
-            "The file system {mount} {state} on {node}", mount=disk.mount, state=state, node=node or Phrase("a node")
-        ),
-        CERTAIN,
-    )
+    offer = state_cause(no_space_title(data, node, disk), CERTAIN)
     draft = Finding(
         wording=FindingWording(parts=(Part(Aspect.MEANING, impact),)),
         evidence=quotes(data, [disk.source]),
