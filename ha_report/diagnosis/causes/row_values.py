@@ -67,10 +67,11 @@ def placeholder_values(
     if sap_sid := names.get("sap_sid") or names.get("SID"):
         names["sid"] = sap_sid.lower()  # as in the name of SAP's account
     if users := processes_using_path(data, trouble, symptom, names):
-        names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
+        names["users"] = Phrase(" by {processes}", processes=describe_processes(data, trouble.node, users))
     if symptom.in_use and (signalled := signalled_processes(data, trouble.reports)):
         names["signalled"] = Phrase(
-            ", such as {processes}, which the agent tried to end,", processes=describe_processes(signalled)
+            ", such as {processes}, which the agent tried to end,",
+            processes=describe_processes(data, trouble.node, signalled),
         )
     subject = fill_template(symptom.subject, concrete_values(names))
     is_path_of_any_program = symptom.error_class and symptom.subject == "{path}"

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import configurations
 from ha_report.cluster.model.configuration import ListeningPort
-from ha_report.cluster.model.core import has_name
+from ha_report.cluster.model.core import Source, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on, listeners_on
 from ha_report.cluster.nodes.node_network import network_at
 from ha_report.cluster.nodes.service_config_differences import config_files
@@ -22,6 +22,8 @@ from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.probes.inquiry import NOT_KNOWN, Fault, Inquiry, ProbeResult, broken, sound
 from ha_report.diagnosis.probes.service_config import config_line_parts, line_number_text, service_lines
 from ha_report.history.last_state import cluster_nodes
+from ha_report.history.nodes.last_look import listed_process
+from ha_report.history.nodes.process_names import process_name
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
@@ -43,10 +45,12 @@ def probe_port(inquiry: Inquiry, port: int, like: ListeningPort | None = None) -
     if holder is None:
         return sound()
     name = holder.process or Phrase("another process")
-    process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else name
+    process = process_name(inquiry.data, inquiry.node, holder.process, holder.pid) if holder.process else name
     words = {"process": process, "node": inquiry.node, "port": str(port), "resource": inquiry.resource}
     fact = Phrase("On {node}, {process} is using port {port}, which {resource|the service} needs.", **words)
-    part = inquiry.fact(fact, holder.source, like.source if like else None)
+    listed = listed_process(inquiry.data, inquiry.node, holder.pid)
+    owner_line = Source(listed.line.file, listed.line.line) if listed else None
+    part = inquiry.fact(fact, holder.source, owner_line, like.source if like else None)
     verify = (
         Step.run(Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS),
     )

@@ -19,8 +19,8 @@ _MAX_ANCESTORS = 20
 _PS_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
 # A row of ps as the collector calls it.  The command follows the start and the processor time.
 _PS_ROW = lazy_compile(
-    r" *(?P<pid>\d{1,9}) +(?P<parent>\d{1,9})(?: +\S+){4} +(?P<state>\S+) +(?P<channel>\S+)(?: +\S+){9}"
-    r" (?:[ |]*\\_ )?(?P<command>\S.*)"
+    r" *(?P<pid>\d{1,9}) +(?P<parent>\d{1,9}) +(?P<user>\S+)(?: +\S+){3} +(?P<state>\S+) +(?P<channel>\S+)"
+    r"(?: +\S+){9} (?:[ |]*\\_ )?(?P<command>\S.*)"
 )
 _SUSPENDED_IN_TOP = lazy_compile(r" *(?P<pid>\d{1,9})(?: +\S+){6} +T +\d")
 # In the usual formats of ps and top, the command follows the processor time.
@@ -32,6 +32,7 @@ class ListedProcess(NamedTuple):
 
     pid: int
     parent: int
+    user: str  # ps cuts a name that is too long for its column, and ends it with "+"
     state: str
     channel: str  # the kernel function in which the process sleeps: WCHAN of ps
     command: str
@@ -95,8 +96,15 @@ def _processes(data: ClusterData, node: str) -> dict[int, ListedProcess]:
     for line in process_lines(data, node):
         if row := _PS_ROW.match(line.text):
             pid = int(row["pid"])
-            processes[pid] = ListedProcess(pid, int(row["parent"]), row["state"], row["channel"], row["command"], line)
+            processes[pid] = ListedProcess(
+                pid, int(row["parent"]), row["user"], row["state"], row["channel"], row["command"], line
+            )
     return processes
+
+
+def listed_process(data: ClusterData, node: str | None, pid: int | None) -> ListedProcess | None:
+    """Return the process `pid` of `node`, if the list of processes has it."""
+    return _processes(data, node).get(pid) if node and pid else None
 
 
 def with_descendants(data: ClusterData, node: str, pids: Iterable[int]) -> list[ListedProcess]:

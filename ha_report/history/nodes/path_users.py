@@ -15,6 +15,7 @@ from ha_report.common.translation import Phrase
 from ha_report.history.final_resources import final_resources
 from ha_report.history.nodes.node_views import may_be_same_node
 from ha_report.history.nodes.pending_waits import mount_users
+from ha_report.history.nodes.process_names import process_name
 
 _MAX_NAMED_PROCESSES = 3
 # The row of `ps -f` that Filesystem logs: the command follows the processor time, unless the middle has been cut out.
@@ -74,12 +75,9 @@ def signalled_program(signal: Event) -> str | None:
     return posixpath.basename(row["program"]).rstrip(":") if row else None
 
 
-def describe_processes(users: list[OpenFile]) -> str:
-    """Return the processes as a list: "bash (pid 6127) and java (pid 812)"."""
-    names = [
-        Phrase("{process} (pid {pid})", process=user.process, pid=user.pid) if user.pid else user.process
-        for user in users
-    ]
+def describe_processes(data: ClusterData, node: str | None, users: list[OpenFile]) -> str:
+    """Return the processes of `node` as a list: "bash (pid 6127, user mara) and java (pid 812)"."""
+    names = [process_name(data, node, user.process, user.pid) for user in users]
     if len(names) <= _MAX_NAMED_PROCESSES:
         return listed(names)
     return Phrase(

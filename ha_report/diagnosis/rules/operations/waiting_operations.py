@@ -24,6 +24,7 @@ from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.history.coverage.sources import coverage_of
 from ha_report.history.nodes.last_look import with_descendants
 from ha_report.history.nodes.pending_waits import Holder, PendingWait, wait_of
+from ha_report.history.nodes.process_names import process_name
 from ha_report.history.operations.agent_log import agent_line_message
 from ha_report.history.pending_operations import (
     MIGRATIONS,
@@ -58,7 +59,9 @@ def operation_waits(data: ClusterData) -> Iterator[Finding]:
         context = lasting_outages(data, [resource]) or outage_of_service(data, resource, None)
         trouble = trouble_of_state(resource=resource, node=node, time_us=request.time_us, context=context)
         if wait := wait_of(data, resource, node, operation):
-            offer = state_cause(with_reason(clause, _reason(wait)), CERTAIN if wait.kind == "lock" else LIKELY)
+            offer = state_cause(
+                with_reason(clause, _reason(data, node, wait)), CERTAIN if wait.kind == "lock" else LIKELY
+            )
             offer = offer._replace(evidence=wait.proof, fix=(_step(data, resource, node, wait),))
             yield decided_finding(data, trouble, draft, offer)
         elif operation == "stop" and (busy := _busy_mount_cause(data, request, clause)):
@@ -123,17 +126,17 @@ def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause |
     return cause._replace(evidence=(busy.line,), parts=(said,), fix=(step,))
 
 
-def _reason(wait: PendingWait) -> str:
+def _reason(data: ClusterData, node: str, wait: PendingWait) -> str:
     if wait.kind == "connection":
         return Phrase("{address} does not answer on port {port}", address=wait.address, port=wait.port)
-    words = {"path": wait.holders[0].path, "holder": _name_of(wait.holders)}
+    words = {"path": wait.holders[0].path, "holder": _name_of(data, node, wait.holders[0])}
     if wait.kind == "mount":
         return Phrase("{holder} keeps {path} busy", **words)
     return Phrase("it waits for the lock on {path}, which {holder} holds", **words)
 
 
-def _name_of(holders: Sequence[Holder]) -> str:
-    return holders[0].unit or Phrase("{process} (pid {pid})", process=holders[0].program, pid=str(holders[0].pid))
+def _name_of(data: ClusterData, node: str, holder: Holder) -> str:
+    return holder.unit or process_name(data, node, holder.program, holder.pid)
 
 
 def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Step:
@@ -146,7 +149,7 @@ def _step(data: ClusterData, resource: str, node: str, wait: PendingWait) -> Ste
             node=node,
         )
         return Step(sentence, kind=StepKind.WORKAROUND)
-    words = {"holder": _name_of(wait.holders), "node": node}
+    words = {"holder": _name_of(data, node, wait.holders[0]), "node": node}
     if _has_vital_holder(data, node, wait.holders):
         sentence = Phrase("Make {holder} on {node} let go of {path}.", path=wait.holders[0].path, **words)
         return Step(sentence, kind=StepKind.WORKAROUND)
