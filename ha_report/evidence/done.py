@@ -26,6 +26,7 @@ from ha_report.evidence.activities import configured_units
 from ha_report.evidence.bystanders import bystanders_of
 from ha_report.evidence.clues import ranked
 from ha_report.evidence.harmless_changes import is_harmless_timing
+from ha_report.evidence.peoples_commands import is_by_person, is_change_of_account
 from ha_report.evidence.routine import baseline
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
 from ha_report.evidence.unrelated_commands import is_unrelated_command
@@ -132,8 +133,8 @@ def _clue_of(data: ClusterData, trouble: Trouble, period: TimeRange, used: UsedT
         proof,
         instant(change.time_us),
         is_minor=is_minor,
-        is_bystander=is_unrelated_command(data, change, trouble, used),
-        is_by_person=change.user is not None,
+        is_bystander=is_change_of_account(data, change) or is_unrelated_command(data, change, trouble, used),
+        is_by_person=is_by_person(data, change),
         package=package,
     )
 
@@ -203,8 +204,8 @@ def _is_tied_by_kind(data: ClusterData, trouble: Trouble, message: LogMessage) -
     """
     if trouble.kind is TroubleKind.SPLIT and message.program != "sudo":
         return concerns_network(message.text)
-    is_by_person = message.program == "sudo"
-    may_matter = is_by_person or trouble.timed_out or not trouble.resource or message.text.startswith("Stopping ")
+    is_shell = message.program == "sudo"
+    may_matter = is_shell or trouble.timed_out or not trouble.resource or message.text.startswith("Stopping ")
     return may_matter and not baseline(data).has_seen(message)
 
 

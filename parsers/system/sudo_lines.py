@@ -18,7 +18,9 @@ from parsers.text.plain_text import without_terminal_codes
 MAX_COMMANDS = 2000  # commands of one file; some services run sudo every second
 MAX_LINE_LENGTH = 2000  # characters of a line
 Lines = list[tuple[int, str]]  # with their numbers
-_COMMAND_ENTRY = lazy_compile(r"(?P<user>[^\s:;]+) : +(?:HOST|TTY|CHROOT|PWD)=.*? ; COMMAND=(?P<command>\S.*)")
+_COMMAND_ENTRY = lazy_compile(
+    r"(?P<user>[^\s:;]+) : +(?P<fields>(?:HOST|TTY|CHROOT|PWD)=.*?) ; COMMAND=(?P<command>\S.*)"
+)
 
 
 def limit_lines(lines: Lines) -> Lines:
@@ -42,5 +44,13 @@ def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Ite
     for number, text in lines:
         line = reader.read(without_terminal_codes(text))
         if line.program in ("sudo", "sudo-rs") and (entry := _COMMAND_ENTRY.match(line.message)):
-            command = entry["command"]
-            yield line.host, SudoCommand(time.instant(line.stamp), entry["user"], command, Source(file, number))
+            fields = dict(field.partition("=")[::2] for field in entry["fields"].split(" ; "))
+            command = SudoCommand(
+                time_us=time.instant(line.stamp),
+                user=entry["user"],
+                command=entry["command"],
+                source=Source(file, number),
+                has_terminal=fields.get("TTY", "unknown") != "unknown",
+                account=fields.get("USER"),
+            )
+            yield line.host, command

@@ -112,6 +112,8 @@ class SudoCommand(NamedTuple):
     user: str
     command: str  # "/usr/bin/systemctl stop nginx"; mostly only paths are kept: "/usr/bin/sed ... /etc/hosts"
     source: Source
+    has_terminal: bool = False  # a command that is passed to ssh has none, although a person typed it
+    account: str | None = None  # as which it ran
 
 
 class Denial(NamedTuple):

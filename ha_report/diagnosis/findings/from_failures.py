@@ -234,7 +234,7 @@ def _finding_of(
     trigger = next(iter(triggers_of(data, decision)), None)
     title = title_of_failures(data, failures, decision, trigger)
     gist = gist_of_failures(data, failures, decision, trigger)
-    frame, with_textbook = _frame(data, failures, decision.cause), not (trigger and trigger.is_tied)
+    frame, with_textbook = _frame(data, failures, decision.cause), not (trigger and trigger.outranks_textbook)
     finding = completed(data, draft, decision, frame, title, peers, gist=gist, with_textbook=with_textbook)
     if trigger:
         finding = finding._replace(steps=with_trigger_step(data, finding.steps, trigger, decision))

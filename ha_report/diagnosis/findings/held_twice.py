@@ -17,14 +17,19 @@ from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import locate, networking
 from ha_report.diagnosis.advice.nodes import remove_stray_address
 from ha_report.diagnosis.advice.own_addresses import own_address_clause, steps_to_leave_own_address
+from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.causes.triggers.of_client_paths import adding_command
+from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.evidence.peoples_commands import commands_before
 from ha_report.evidence.troubles.from_states import trouble_of_state
+from ha_report.evidence.troubles.model import Trouble
 from ha_report.history.client_path.network import check_alone, holders_of
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
-from ha_report.results.claim import Claim, StateAtEnd
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.results.claim import Basis, Claim, StateAtEnd
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, Steps
 
@@ -75,16 +80,11 @@ def _own_address_finding(
 
 def _up_twice_finding(data: ClusterData, resource: ConfiguredResource, address: str, check: Check) -> Finding:
     holders = [(network, held) for network, held in holders_of(data, address) if network.node in check.nodes]
-    nodes = listed(check.nodes)
-    trouble = trouble_of_state(resource=resource.id, node=holders[0][0].node, time_us=holders[0][0].time_us)
-    offer = state_cause(
-        Phrase("{address} of {resource} is up on {nodes} at once", address=address, resource=resource.id, nodes=nodes),
-        CAUSE_UNKNOWN,
-        Phrase(
-            "Both nodes answer for it, so connections may reach either one. The cluster runs it on one node. The other"
-            " node has it from a failed stop, or from its own network configuration."
-        ),
-    )
+    running = present_state(data).location(resource.id).running
+    stray = next((network for network, _ in holders if network.node not in running), holders[0][0])
+    trouble = trouble_of_state(resource=resource.id, node=stray.node, time_us=stray.time_us)
+    words = {"address": address, "resource": resource.id, "nodes": listed(check.nodes)}
+    offer = _up_twice_cause(data, trouble, address, Phrase("{address} of {resource} is up on {nodes} at once", **words))
     draft = Finding(
         evidence=quotes(data, check.sources),
         claim=Claim(at_end=StateAtEnd(is_live_warning=True)),
@@ -109,6 +109,22 @@ def _up_twice_finding(data: ClusterData, resource: ConfiguredResource, address: 
         checks=one_holder_check(address),
     )
     return decided_finding(data, trouble, draft, offer)
+
+
+def _up_twice_cause(data: ClusterData, trouble: Trouble, address: str, title: str) -> Cause:
+    """Return who gave the node of `trouble` the address.  The usual causes are listed only if nobody did anything there."""
+    details = Phrase("Both nodes answer for it, so connections may reach either one.")
+    if command := adding_command(data, trouble.resource, address, str(trouble.node)):
+        title = Phrase("{title}, as {user} added it on {node}", title=title, user=command.user, node=command.node)
+        cause = state_cause(title, CERTAIN, details, basis=Basis.CONFIRMED)
+        return cause._replace(parts=(triggering_change_part(data, command),))
+    if not commands_before(data, trouble):
+        usual_causes = Phrase(
+            "The cluster runs it on one node. The other may have it from a command, a failed stop or its own network"
+            " configuration."
+        )
+        details = Phrase.joined([details, usual_causes])
+    return state_cause(title, CAUSE_UNKNOWN, details)
 
 
 def _announcing_steps(

@@ -11,9 +11,11 @@ from ha_report.cluster.cluster_data import ClusterData, Window
 from ha_report.cluster.config.lookups import collected_nodes, multi_node_resources, resource_of
 from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.changes import Change
 from ha_report.cluster.model.client_path import Check, Path, Question
-from ha_report.cluster.model.core import Evidence
+from ha_report.cluster.model.core import Evidence, Source
 from ha_report.cluster.nodes.node_network import base_interface_name
+from ha_report.cluster.time_tolerances import ROUNDING
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import TimeWord
@@ -28,11 +30,14 @@ from ha_report.diagnosis.advice.client_path import (
 )
 from ha_report.diagnosis.advice.resources import restart
 from ha_report.diagnosis.cause import Cause
+from ha_report.diagnosis.causes.triggers.of_client_paths import blocking_command, link_down_command, removes_address
+from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
 from ha_report.diagnosis.findings.moving_away import move_for
 from ha_report.diagnosis.findings.trouble_context import lasting_outages
 from ha_report.diagnosis.probes.spares.client_path import no_route_clause
+from ha_report.evidence.activities import changes_on_node
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.facts.model import FactKind
 from ha_report.history.client_path.node_look import network_now, rows_by_resource
@@ -199,8 +204,7 @@ def _removal_parts(data: ClusterData, path: Path) -> Iterator[Part]:
     """Yield the line on the removal of an address, or else on the last stop of the network since it was started."""
     begin, source = onset_of(data, path, Question.HELD)
     if source and begin.time_us:
-        sentence = Phrase("The address was removed at {time}.", time=TimeWord(begin.time_us))
-        yield Part(Aspect.CHANGED, sentence, quotes(data, [source]), is_trigger=True)
+        yield _removal_part(data, path, begin.time_us, source)
         return
     period = Window(start_of(data, path), path.time_us)
     messages = log_reader(data).messages(period, [path.node], near_words=("stopp",), backwards=True)
@@ -208,6 +212,15 @@ def _removal_parts(data: ClusterData, path: Path) -> Iterator[Part]:
         words = {"node": path.node, "time": TimeWord(stop.time_us)}
         sentence = Phrase("The networking service of {node} was stopped or restarted at {time}, which can remove addresses.", **words)  # fmt: skip
         yield Part(Aspect.CHANGED, sentence, stop.lines[:1], is_trigger=True)
+
+
+def _removal_part(data: ClusterData, path: Path, time_us: int, source: Source) -> Part:
+    """Return who removed the address of `path` at `time_us`, or else only what the line `source` shows."""
+    for change in changes_on_node(data, path.node):
+        if abs(change.time_us - time_us) <= ROUNDING and removes_address(change, path.address):
+            return triggering_change_part(data, change)
+    sentence = Phrase("The address was removed at {time}.", time=TimeWord(time_us))
+    return Part(Aspect.CHANGED, sentence, quotes(data, [source]), is_trigger=True)
 
 
 def _refused_as_duplicate(fault: _Fault) -> Cause:
@@ -229,8 +242,10 @@ def _refused_as_duplicate(fault: _Fault) -> Cause:
 def _no_link(fault: _Fault) -> Cause:
     interface = fault.path.interface
     words = {"nic": base_interface_name(interface.name) if interface else "", **fault.words}
+    command = None
     if interface and interface.up is False:
         title = Phrase("{nic} of {node} is down", **words)
+        command = link_down_command(fault.data, fault.path.node, words["nic"])
     else:
         title = Phrase("{nic} of {node} has no carrier", **words)
     if fault.check.cuts:
@@ -251,9 +266,14 @@ def _no_link(fault: _Fault) -> Cause:
     )
     return state_cause(title, CERTAIN, details)._replace(
         evidence=(*quotes(fault.data, fault.check.sources[:1]), *_status_lines(fault)),
+        parts=_command_parts(fault, command),
         fix=(*_repair_or_move(fault, link_step(fault.data, fault.path)), Step(prevention, purpose=Purpose.PREVENT)),
         verify=(verify,),
     )
+
+
+def _command_parts(fault: _Fault, command: Change | None) -> tuple[Part, ...]:
+    return (triggering_change_part(fault.data, command),) if command else ()
 
 
 def _no_route(fault: _Fault) -> Cause:
@@ -321,7 +341,9 @@ def _blocked(fault: _Fault) -> Cause:
         else ""
     )
     steps = _repair_or_move(fault, *firewall_steps(fault.data, fault.path, check))
-    return state_cause(title, CERTAIN if check.cuts else POSSIBLE, details)._replace(fix=steps)
+    commands = (blocking_command(fault.data, fault.path.node, port.number) for port in check.ports)
+    parts = _command_parts(fault, next(filter(None, commands), None))
+    return state_cause(title, CERTAIN if check.cuts else POSSIBLE, details)._replace(fix=steps, parts=parts)
 
 
 _CAUSES: dict[Question, Callable[[_Fault], Cause]] = {

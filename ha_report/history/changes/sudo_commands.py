@@ -55,7 +55,7 @@ def sudo_commands(data: ClusterData) -> list[Change]:
 def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
     """Yield a change for each command in `facts` that was run with sudo, except commands that only read."""
     for entry in facts.sudo_commands:
-        path, blank, arguments = _unwrapped(entry.command).partition(" ")
+        path, blank, arguments = unwrapped(entry.command).partition(" ")
         program = path.rpartition("/")[2]
         command = f"{program}{blank}{arguments}"
         if entry.time_us is not None and path != _WATCH_SCRIPT and not _READ_ONLY_COMMAND.match(command):
@@ -81,7 +81,7 @@ def _is_regular(runs: Sequence[Change]) -> bool:
     return usual_s * SECOND > QUICK_COMMAND and jitter_s <= max(1, usual_s * _POLL_JITTER)
 
 
-def _unwrapped(command: str) -> str:
+def unwrapped(command: str) -> str:
     """Return the command that wrappers or a shell's -c run; Ansible's scripts begin with an echo that tells nothing."""
     command = _WRAPPERS.sub("", command)
     shell = SHELL_CALL.match(command)

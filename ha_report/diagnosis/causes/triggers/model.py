@@ -37,3 +37,10 @@ class Trigger(NamedTuple):
     edited_file: str | None = None  # that file
     other_edits: tuple[Change, ...] = ()  # of that file by the same person, on nodes that had not started with it
     later_line: Evidence | None = None  # a later line that may show what it did
+
+    @property
+    def outranks_textbook(self) -> bool:
+        """Whether it says more than a list of the usual causes: it is tied to the failure, or a user touched the object."""
+        change = self.activity.change
+        is_by_user = change is not None and change.user is not None and not self.is_setting
+        return self.is_tied or (is_by_user and self.touched_object)

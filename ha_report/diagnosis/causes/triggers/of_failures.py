@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import START_OF_TIME
-from ha_report.cluster.model.changes import PACKAGE
+from ha_report.cluster.model.changes import PACKAGE, Change
 from ha_report.cluster.model.core import OcfRc, has_name
 from ha_report.cluster.nodes.node_lookups import listener_on
 from ha_report.cluster.nodes.node_paths import has_fixed_content, is_below, status_of
@@ -28,11 +28,15 @@ from ha_report.diagnosis.causes.triggers.own_files import init_script_triggers, 
 from ha_report.diagnosis.messages.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.diagnosis.probes.paths import missing_link_target
 from ha_report.diagnosis.symptom_match import classify_message, error_class_symptom, subjects_of
-from ha_report.evidence.activities import Activity, edits_accounts, is_file_change, was_running
+from ha_report.evidence.activities import Activity, activity_of_change, edits_accounts, is_file_change, was_running
 from ha_report.evidence.on_trouble import evidence_on
+from ha_report.evidence.peoples_commands import commands_before, is_by_person, is_site_script
 from ha_report.evidence.troubles.model import Trouble
+from ha_report.evidence.used_things import used_things
+from ha_report.evidence.voice import voice_of
 from ha_report.facts.runs_before_logs import ends_of_earlier_runs
 from ha_report.history.failure_onset import onset_of
+from ha_report.history.last_state import cluster_nodes
 from ha_report.history.operations.failed_and_healthy_periods import last_good_start
 from ha_report.history.run_intervals import run_intervals_of
 from ha_report.knowledge.model import Symptom
@@ -74,6 +78,23 @@ def by_criterion(data: ClusterData, decision: Decision) -> Iterator[list[Trigger
             yield init_script_triggers(data, trouble)
     if suspects and not cause.basis.names_cause:
         yield [_setting_trigger(suspects, trouble)]
+    if trouble.failure and (cause.open_question or not cause.basis.names_cause):
+        yield _script_naming_service(data, trouble)
+
+
+def _script_naming_service(data: ClusterData, trouble: Trouble) -> list[Trigger]:
+    """Return the one script of the site that a person ran with the service, or one of its files, as an argument."""
+    if trouble.time_us is None:
+        return []
+    used = used_things(data, voice_of(data, trouble))
+    used = used._replace(names=used.names - {node.lower() for node in cluster_nodes(data)})
+    onset_us = onset_of(data, trouble.resource, trouble.time_us)
+    scripts = {
+        command.subject: command
+        for command in commands_before(data, trouble)
+        if command.time_us <= onset_us and is_site_script(data, command) and used.is_named_in(command.command_text)
+    }
+    return [Trigger(activity_of_change(script)) for script in scripts.values() if len(scripts) == 1]
 
 
 def _setting_trigger(suspects: SuspectedChanges, trouble: Trouble) -> Trigger:
@@ -290,8 +311,13 @@ def _find_typical_changes(search: _Search) -> Iterator[Trigger]:
 def _may_write(search: _Search, trigger: Trigger) -> bool:
     """Say whether a text indicates a change. For a full disk or a held lock, any use counts."""
     is_caused_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
-    is_package = trigger.activity.change is not None and trigger.activity.change.kind == PACKAGE
-    return is_caused_by_use or is_package or _WRITES.search(trigger.words) is not None
+    change = trigger.activity.change
+    may_do_anything = change is not None and (change.kind == PACKAGE or _is_persons_script(search.data, change))
+    return is_caused_by_use or may_do_anything or _WRITES.search(trigger.words) is not None
+
+
+def _is_persons_script(data: ClusterData, change: Change) -> bool:
+    return is_site_script(data, change) and is_by_person(data, change)
 
 
 def _sole_activity_at(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:

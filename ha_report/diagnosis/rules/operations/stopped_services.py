@@ -23,6 +23,7 @@ from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.cause import WHO_STOPPED_IT, WHY_IT_CRASHED, Cause, CauseKind
 from ha_report.diagnosis.causes.address_attempts import attempt_of, start_without_nic
+from ha_report.diagnosis.causes.triggers.of_client_paths import removes_address
 from ha_report.diagnosis.causes.triggers.wording import triggering_change_part
 from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import finding_from, findings_on, related_failures
@@ -65,7 +66,6 @@ _NETWORK_STOPPED = lazy_compile(r"Stopp(?:ing|ed) network(?:ing)?\.service")
 
 _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
 _SHORTENED_CONTROL_COMMAND = lazy_compile(r"\S*(?:ctl|ctlcluster|admin) (?:.* )?\.\.\.(?!\S)")
-_ADDRESS_REMOVAL = lazy_compile(r"ip (?:-\w+ )*a\w* d\w* (?:dev \S+ )?(?:local )?(?P<address>[^\s/]+)")
 _ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
 # How a service ended, and the question that this leaves open.
@@ -152,7 +152,6 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     node = listed(failure.node or Phrase("its node") for failure in failures)
     doubts = [*_alternative_explanations(data, first, address, node)]
     was_removed = last is not None and not (doubts or is_address_shared)
-    is_shown = bool(missing or _removal_command(data, first))  # "not running" does not mention the address
     if was_removed:
         removed = Phrase("An administrator or another program on {node} removed it.", node=node)
     else:
@@ -162,7 +161,7 @@ def _address_conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     return Cause(
         kind=CauseKind.STATE,
         basis=Basis.STATED,
-        confidence=CERTAIN if was_removed and is_shown else LIKELY,
+        confidence=CERTAIN if was_removed and missing else LIKELY,  # "not running" does not mention the address
         clause=Phrase("{address} was gone", address=subject),
         needs_node=True,
         details=Phrase.joined([no_stop_sentence(last) if last else "", removed, *doubts, *quotations]),
@@ -205,6 +204,7 @@ def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion
         return conclusion
     return conclusion._replace(
         basis=Basis.CONFIRMED,
+        confidence=CERTAIN,
         details="",
         parts=(triggering_change_part(data, commands[0]),),
         fix=tuple(_manual_stop_steps(data, failures)),
@@ -213,10 +213,7 @@ def _with_removal_by_hand(data: ClusterData, failures: list[Failure], conclusion
 
 def _removal_command(data: ClusterData, failure: Failure) -> Change | None:
     address = (parameters_at(data, failure.resource, failure.time_us) or {}).get("ip")
-    for change in evidence_on_failure(data, failure).commands:
-        if (removal := _ADDRESS_REMOVAL.match(change.command_text)) and removal["address"] == address:
-            return change
-    return None
+    return next((each for each in evidence_on_failure(data, failure).commands if removes_address(each, address)), None)
 
 
 def _alternative_explanations(data: ClusterData, failure: Failure, address: str | None, node: str) -> Iterator[str]:
