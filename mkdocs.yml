@@ -76,6 +76,7 @@ nav:
           - reference/unnoticed.md
           - reference/client-path.md
           - reference/plans.md
+          - reference/undo.md
           - reference/replication.md
       - What ha-report knows:
           - reference/checks.md

@@ -77,8 +77,14 @@ class Verb(Enum):
     ADD_ORDER = "add order"  # resource starts after name; value: "start" or "promote"
     ADD_COLOCATION = "add colocation"  # resource runs with name; value: "Promoted" for that role
     MOVE_IN_GROUP = "move in group"  # resource comes before name
+    JOIN_GROUP = "join group"  # resource; name: the group; value: the member that it follows, or None to be the first
+    LEAVE_GROUP = "leave group"  # resource: None for all members; name: the group
+    RESTORE_RESOURCE = "restore resource"  # name; value: its XML
+    RESTORE_CONSTRAINT = "restore constraint"  # likewise
 
     SET_PROPERTY = "set property"  # name, value
+    SET_RESOURCE_DEFAULT = "set resource default"  # name, value; without a value it is deleted
+    SET_OPERATION_DEFAULT = "set operation default"  # likewise
     SET_NODE_ATTRIBUTE = "set node attribute"  # node, name, value: a permanent one; without a value it is deleted
     SET_TRANSIENT_ATTRIBUTE = "set transient attribute"  # node, name, value: until the node's cluster stops
     DELETE_TRANSIENT_ATTRIBUTE = "delete transient attribute"  # node, name
@@ -110,9 +116,14 @@ _RELEASING_VERBS = (
     Verb.DELETE_TRANSIENT_ATTRIBUTE,
     Verb.FENCE,
     Verb.GRANT_TICKET,
+    Verb.JOIN_GROUP,
+    Verb.LEAVE_GROUP,
     Verb.REMOVE_CONSTRAINT,
     Verb.RESTART,
+    Verb.RESTORE_CONSTRAINT,
+    Verb.RESTORE_RESOURCE,
     Verb.SET_CONSTRAINT_NODE,
+    Verb.SET_RESOURCE_DEFAULT,
     Verb.SET_UTILIZATION,
     Verb.SITE_COMMAND,
 )

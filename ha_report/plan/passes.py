@@ -28,8 +28,13 @@ from ha_report.plan.request import PlanRequest
 from ha_report.plan.several_nodes import once_for_all_nodes
 from ha_report.plan.spares import with_reopening_marked
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves
+from ha_report.plan.undo import with_undo
 from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.step import Purpose, Step, Steps
+
+
+def _offer_undo(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return with_undo(request, steps)
 
 
 def _mark_spares(request: PlanRequest, draft: Draft, steps: Steps) -> Iterable[Step]:
@@ -111,6 +116,7 @@ def _add_check(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[St
 
 
 PASSES: dict[str, Callable[[PlanRequest, Draft, Steps], Iterable[Step]]] = {
+    "offer to undo the change": _offer_undo,
     "mark the clean-ups that get a spare back": _mark_spares,
     "remove what moves have left": _remove_leftovers_of_moves,
     "offer to run without dead nodes": _offer_way_without_dead_nodes,

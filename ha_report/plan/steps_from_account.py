@@ -1,24 +1,22 @@
 """The steps that come from an account rather than from a finding: undoing its trigger, and settling a fence race.
 
 The trigger is a change that the files tie to the incident (a `TiedChange`), such as a new constraint or an edited
-parameter. A fence race is two nodes fencing each other.
+file. A fence race is two nodes fencing each other.
 """
 
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
-from ha_report.cluster.config.lookups import configurations, parameters_of
-from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE, SETTING, Change
+from ha_report.cluster.config.lookups import configurations
+from ha_report.cluster.model.changes import ADDED, CONSTRAINT, FILE, PACKAGE
 from ha_report.diagnosis import advice
 from ha_report.facts.all_facts import fact_with_id
-from ha_report.files.masked_values import MASKED
 from ha_report.incidents.account.attribution import tied_changes
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService
 from ha_report.knowledge.actions import Verb
 from ha_report.plan.procedures import resumes
-from ha_report.results.command import Command
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps, commands_in
 from ha_report.wording.attributions import TiedChange, undo_by_hand_instruction, undo_instruction
@@ -32,7 +30,7 @@ def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequenc
     changed.update(word for word in named if word.startswith("/"))  # the files whose edits a step undoes by hand
     steps: list[Step] = []
     for change in tied_changes(data, account):
-        if (_parameter_of(change) or change.subject) not in changed:
+        if change.subject not in changed:
             steps += _undoing_step(data, change, is_uncorrected=account.is_uncorrected)
     return tuple(steps)
 
@@ -43,7 +41,7 @@ def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> S
     If no operation failed, the undoing simply comes first. Otherwise:
     - A new constraint is not undone, as it has only uncovered a fault.
     - If `steps` repair a known cause, a change is not worth undoing by hand.
-    - A single undoing step becomes an alternative to the first repair, and is the first choice if it has commands.
+    - A single undoing step becomes an alternative to the first repair.
     - In any other case, the undoing comes first.
     """
     failed = [finding for finding in findings if finding.claim.failures]
@@ -53,48 +51,25 @@ def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> S
     fixes = {step for finding in failed for step in finding.steps if step.kind is StepKind.TASK and not resumes(step)}
     fix = next((step for step in steps if step in fixes), None)
     if fix and all(finding.basis.names_cause for finding in failed):
-        undoing = tuple(step for step in undoing if step.commands)
+        return steps
     if fix and len(undoing) == 1:
-        undo = undoing[0]
-        choice = undo.or_else(fix) if undo.commands else fix.or_else(undo)
-        return tuple(choice if step is fix else step for step in steps)
+        return tuple(fix.or_else(*undoing) if step is fix else step for step in steps)
     return *undoing, *steps
 
 
 def _undoing_step(data: ClusterData, change: TiedChange, *, is_uncorrected: bool) -> Iterator[Step]:
-    """Yield the step that reverses `change`, if there is one.
+    """Yield the step that reverses `change`, if the search for a way has to know it.
 
-    No command reverses a change to a file or package. The user is asked to do that by hand only if the fault
-    `is_uncorrected`.
+    That is the removal of a new constraint, which would otherwise count as intended. `undo.py` reverses all other
+    edits of the configuration. No command reverses a change to a file or package: the user is asked to do that by
+    hand, but only if the fault `is_uncorrected`.
     """
-    if commands := _undoing_commands(data, change):
-        yield Step.run(undo_instruction(change), *commands)
-    elif change.kind in (FILE, PACKAGE) and is_uncorrected:
-        yield Step(undo_by_hand_instruction(change))
-
-
-def _undoing_commands(data: ClusterData, change: Change) -> tuple[Command, ...]:
-    """Return the commands that reverse the configuration `change`; none if somebody has changed the value again."""
     if (change.kind, change.effect) == (CONSTRAINT, ADDED):
         configuration = next(configurations(data), None)
-        exists = configuration and any(each.id == change.subject for each in configuration.constraints)
-        return advice.remove_constraint(data, change.subject) if exists else ()
-    name, parameters = _parameter_of(change), parameters_of(data, change.subject)
-    if name is None or parameters is None:
-        return ()
-    if parameters.get(name) != change.after:  # somebody has changed it again since
-        return ()
-    if change.effect == ADDED:
-        return advice.delete_parameter(data, change.subject, name)
-    if change.before is None or MASKED.search(change.before):
-        return ()
-    return advice.set_parameter(data, change.subject, name, change.before)
-
-
-def _parameter_of(change: Change) -> str | None:
-    """Return the name of the resource parameter that `change` sets, as "ip" for "params ip"; else None."""
-    section, _, name = change.name_text.partition(" ")
-    return name if change.kind == SETTING and section == "params" else None
+        if configuration and any(each.id == change.subject for each in configuration.constraints):
+            yield Step.run(undo_instruction(change), *advice.remove_constraint(data, change.subject))
+    elif change.kind in (FILE, PACKAGE) and is_uncorrected:
+        yield Step(undo_by_hand_instruction(change))
 
 
 def steps_after_moves(

@@ -52,12 +52,11 @@ def set_timeout(
     interval_s: int | None,
     seconds: int,
     *,
-    is_former: bool = False,
     pause_s: int | None = None,
 ) -> Iterator[Step]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known.
 
-    `is_former`: the operation had that timeout until somebody cut it.  `pause_s`: it is known to pause for that long.
+    `pause_s`: the operation is known to pause for that long.
     """
     if bundle_implying(data, resource):
         yield from default_timeout_steps(resource, operation, seconds)
@@ -77,11 +76,7 @@ def set_timeout(
         resource=resource,
         seconds=seconds,
     )
-    if is_former:
-        sentence = Phrase(
-            "Give the {operation} of {resource} its earlier timeout of {seconds} s again:", **sentence.words
-        )
-    elif pause_s:
+    if pause_s:
         sentence = Phrase(
             "Raise the {operation} timeout of {resource} to {seconds} s, or shorten its pause of {pause} s on every node."
             " Otherwise the next {operation} fails, too:",

@@ -1,6 +1,5 @@
 """The steps that undo or correct a setting which somebody entered just before an operation failed."""
 
-import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -13,27 +12,27 @@ from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice import delete_parameter, repairs, set_parameter, set_timeout
+from ha_report.diagnosis.advice import repairs, set_parameter, set_timeout
+from ha_report.diagnosis.advice.undo.inverse import inverse_of
 from ha_report.diagnosis.cause import Decision
 from ha_report.diagnosis.causes.changed_settings import (
     SuspectedChanges,
     is_faulty_everywhere,
     still_holds,
     suspected_changes,
-    timeout_ms_of,
 )
 from ha_report.evidence.entered_settings import parameter_of
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble
-from ha_report.files.masked_values import MASKED
 from ha_report.history.last_state import cluster_nodes
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.actions import Place, Verb
-from ha_report.results.command import Blank, Command, Guess
+from ha_report.results.command import Blank, Guess
 from ha_report.results.step import Purpose, Step, StepKind, Steps, without_void
 
 _BLANKS = {"ip": "ADDRESS", "gateway": "ADDRESS", "nic": "INTERFACE"}
 _USUAL_TIMEOUT_S = 60
+_UNDO = "undo operation"  # the name of that step
 
 
 def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> Steps:
@@ -42,6 +41,8 @@ def with_entered_values(data: ClusterData, decision: Decision, steps: Steps) -> 
     corrections = without_void(_corrections(data, decision, suspects))
     if not corrections:
         return steps
+    if _UNDO in corrections[0].name and any(map(_edits_operation, steps)):  # no need to guess a timeout
+        return tuple(corrections[0] if _edits_operation(step) else step for step in steps)
     if _is_settled_by(steps, corrections):
         return _with_undo_as_choice(steps, corrections[0]) if suspects else steps
     if suspects and suspects.is_tied:  # other changes, such as a shorter timeout, are then beside the point
@@ -152,15 +153,19 @@ def _was_just_added(data: ClusterData, trouble: Trouble) -> bool:
 
 def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change]) -> Iterator[Step]:
     """Yield one step for all `changes`.  If an earlier value is not known, its first command looks that up."""
-    if not changes:
+    if not changes or (changes[0].name is None and _is_over(data, trouble, changes[0].subject)):
         return
     resource, names = changes[0].subject, [*filter(None, map(parameter_of, changes))]
+    inverse = inverse_of(data, changes)
+    if inverse is None:
+        if trouble.timed_out and not names:
+            yield from _steps_for_more_time(data, trouble)
+        return
+    commands = [*inverse.commands]
     if changes[0].name and not names:
-        yield from _steps_for_timeout(data, trouble, changes[0])
+        sentence = Phrase("Undo the change: {clauses}:", clauses=listed(inverse.clauses))
+        yield Step.run(sentence, *commands).named(_UNDO, resource, changes[0].name)
         return
-    if not names and (trouble.lasts is False or present_state(data).location(resource).runs):
-        return
-    commands = [*_commands_to_undo(data, change) for change in changes]
     words = {"names": listed(names) or None, "subject": resource, "resource": trouble.resource}
     sentence = Phrase("Undo the change to {names|the parameters} of {subject}", **words)
     if any(change.before is None and change.effect != ADDED for change in changes):
@@ -175,24 +180,15 @@ def _steps_to_undo(data: ClusterData, trouble: Trouble, changes: Sequence[Change
     yield Step.run(sentence, *commands).with_purpose(Purpose.PREVENT)
 
 
-def _commands_to_undo(data: ClusterData, change: Change) -> tuple[Command, ...]:
-    resource, name = change.subject, parameter_of(change) or Blank("NAME")
-    if change.before is not None and not MASKED.search(change.before):
-        return set_parameter(data, resource, name, change.before)
-    if change.before is None and change.effect == ADDED:
-        return delete_parameter(data, resource, name)
-    return set_parameter(data, resource, name, Blank("VALUE"))
+def _is_over(data: ClusterData, trouble: Trouble, resource: str) -> bool:
+    return trouble.lasts is False or present_state(data).location(resource).runs
 
 
-def _steps_for_timeout(data: ClusterData, trouble: Trouble, change: Change) -> Iterator[Step]:
-    """Yield the steps that give an operation the timeout that it had before `change`, or else a usual one."""
-    before_ms = timeout_ms_of(change.before)
-    seconds = math.ceil(before_ms / 1000) if before_ms else _USUAL_TIMEOUT_S
+def _steps_for_more_time(data: ClusterData, trouble: Trouble) -> Iterator[Step]:
+    """Yield the steps that give an operation a usual timeout, where its earlier options are not known."""
     interval_ms = trouble.failure.first.interval_ms if trouble.failure else None
     interval_s = 0 if trouble.operation != "monitor" else interval_ms and interval_ms // 1000
-    yield from set_timeout(
-        data, trouble.resource, trouble.operation or "", interval_s, seconds, is_former=bool(before_ms)
-    )
+    yield from set_timeout(data, trouble.resource, trouble.operation or "", interval_s, _USUAL_TIMEOUT_S)
 
 
 def _step_to_correct(data: ClusterData, resource: str, name: str, value: str) -> Step:

@@ -17,6 +17,7 @@ from ha_report.placement.cib.resources import KINDS
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Role
+from ha_report.placement.rehearsal.structure_edits import has_resource, join_group, leave_group, restore_element
 from ha_report.placement.settings import (
     NODE_FIELDS,
     PairChange,
@@ -46,9 +47,9 @@ def edited(root: Element, cluster: ClusterModel, action: Action) -> Element | No
     """Return the CIB after an action; None if its consequences cannot be told."""
     if action.verb in _VERBS_WITHOUT_PLACEMENT:
         return root
-    names_unknown_object = (action.resource and not resource_named(cluster, action.resource)) or (
-        action.node and not cluster.node(action.node)
-    )
+    name = action.resource
+    names_unknown_resource = name and not (resource_named(cluster, name) or has_resource(root, name))
+    names_unknown_object = names_unknown_resource or (action.node and not cluster.node(action.node))
     edit = _EDITS.get(action.verb)
     return edit(root, cluster, action) if edit and not names_unknown_object else None
 
@@ -262,6 +263,11 @@ def _set_property(root: Element, _cluster: ClusterModel, action: Action) -> Elem
     return copy_with_change_at(root, path, lambda old: _with_setting(old, "cluster_property_set", action))
 
 
+def _set_resource_default(root: Element, _cluster: ClusterModel, action: Action) -> Element:
+    path = ("configuration", "rsc_defaults")
+    return copy_with_change_at(root, path, lambda old: _with_setting(old, "meta_attributes", action))
+
+
 def _set_node_attribute(root: Element, cluster: ClusterModel, action: Action) -> Element:
     if action.value is not None:  # its commands delete a transient value, which would take precedence
         root = _delete_transient_attribute(root, cluster, action)
@@ -315,7 +321,13 @@ def _declare_off(root: Element, cluster: ClusterModel, action: Action) -> Elemen
 
 
 # A changed parameter restarts its resource where it is, and the command warns of that itself.
-_VERBS_WITHOUT_PLACEMENT = (Verb.CHANGE_MACHINE, Verb.SET_PARAMETER, Verb.EDIT_OPERATION, Verb.RESTART)
+_VERBS_WITHOUT_PLACEMENT = (
+    Verb.CHANGE_MACHINE,
+    Verb.SET_PARAMETER,
+    Verb.EDIT_OPERATION,
+    Verb.SET_OPERATION_DEFAULT,
+    Verb.RESTART,
+)
 _EDITS: dict[Verb, _Edit] = {
     Verb.ACTIVATE_TICKET: _set_ticket,
     Verb.ADD_COLOCATION: _add_constraint,
@@ -327,12 +339,17 @@ _EDITS: dict[Verb, _Edit] = {
     Verb.DELETE_TRANSIENT_ATTRIBUTE: _delete_transient_attribute,
     Verb.FENCE: _declare_off,
     Verb.GRANT_TICKET: _set_ticket,
+    Verb.JOIN_GROUP: join_group,
+    Verb.LEAVE_GROUP: leave_group,
     Verb.MOVE_IN_GROUP: _move_in_group,
     Verb.REMOVE_CONSTRAINT: _remove_constraint,
+    Verb.RESTORE_CONSTRAINT: restore_element,
+    Verb.RESTORE_RESOURCE: restore_element,
     Verb.SET_CONSTRAINT_NODE: _set_constraint_node,
     Verb.SET_META: _set_meta,
     Verb.SET_NODE_ATTRIBUTE: _set_node_attribute,
     Verb.SET_PROPERTY: _set_property,
+    Verb.SET_RESOURCE_DEFAULT: _set_resource_default,
     Verb.SET_UTILIZATION: _set_utilization,
     Verb.START_NODE: _start_node,
     Verb.STOP_NODE: _stop_node,

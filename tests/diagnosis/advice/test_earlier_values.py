@@ -38,7 +38,7 @@ def with_memory(second, epoch, needed, offered):
 def test_a_timeout_that_was_cut_is_set_back(tmp_path, before, is_restored):
     log = start(0) + controller(30, "red", "Result of stop operation for web on red: Timed Out after 5s")
     text = report(tmp_path, log, with_stop_timeout(1, 5, before), with_stop_timeout(10, 6, "5s"))
-    assert ("its earlier timeout of 120 s again" in text) == is_restored
+    assert ("Undo the change: restore the stop operation of web" in text) == is_restored
     assert ("timeout=120s" in text) == is_restored
 
 

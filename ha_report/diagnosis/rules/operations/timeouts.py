@@ -103,9 +103,7 @@ def _conclusion(data: ClusterData, failures: list[Failure]) -> Cause:
     advised_s = max(2 * _longest_s(data, failures, limit), _SHORTEST_ADVISED_S)
     former_ms = None if is_hung else timeout_before_cut(data, trouble, limit)
     seconds = math.ceil(former_ms / 1000) if former_ms else advised_s
-    timeout_steps = set_timeout(
-        data, first.resource, first.operation, _interval_s(data, first), seconds, is_former=bool(former_ms)
-    )
+    timeout_steps = set_timeout(data, first.resource, first.operation, _interval_s(data, first), seconds)
     last_messages = _last_messages_sentence(agent_lines) if agent_lines or not has_clue else ""
     parts = [*_load_parts(load), *simultaneous_failure_parts(data, first)]
     remedy: list[Step] = []

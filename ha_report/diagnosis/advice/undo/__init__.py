@@ -1,0 +1,1 @@
+"""The commands that reverse an edit of the configuration.  `inverse.py` puts them together."""

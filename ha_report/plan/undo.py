@@ -1,0 +1,119 @@
+"""Offers to undo the edit of the configuration after which a service went down, as the quickest way back."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import islice
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.changes import Change
+from ha_report.common.phrases import listed
+from ha_report.common.translation import Phrase
+from ha_report.copies.replicated import replicated_resources
+from ha_report.copies.states import only_current_copy
+from ha_report.diagnosis.advice.undo.inverse import Inverse, inverse_of
+from ha_report.incidents.client_services import service_of
+from ha_report.incidents.present_state import present_state
+from ha_report.incidents.suspect_edits import edits_behind_failures, edits_behind_stop, resources_affected_by
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.placement.rehearsal.settled_cluster import SettledCluster
+from ha_report.plan.outcomes import operations_between
+from ha_report.plan.procedures import resumes
+from ha_report.plan.request import PlanRequest
+from ha_report.plan.starting_state import certain_state, down_services
+from ha_report.results.finding import Finding
+from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
+
+_MAX_TRIED_EDITS = 3  # each is rehearsed
+
+
+def with_undo(request: PlanRequest, steps: Steps) -> Steps:
+    """Return `steps` with the undo of the edit that keeps a service down, unless they have it already."""
+    data = request.data
+    down = [name for service in down_services(data) for name in service.resources]
+    down = [name for name in down if request.only is None or name in request.only]
+    is_for_audit = request.account is None and request.only is not None
+    if is_for_audit or not down:
+        return steps
+    failed = [finding for finding in request.own if finding.claim.failures and finding.is_current]
+    if failed:
+        suspects = edits_behind_failures(data, request.account, failed)
+    else:
+        suspects = edits_behind_stop(data, request.account, down, can_rehearse=certain_state(data) is not None)
+    for edit, is_first_choice in islice(suspects, _MAX_TRIED_EDITS):
+        inverse = inverse_of(data, edit)
+        if inverse is None or any(command.blanks for command in inverse.commands):
+            continue
+        step = _undo_step(edit, inverse)
+        if _has_same_work(steps, step):
+            return steps
+        waiting = [name for name in down if name not in inverse.added]
+        if restored := _restored_by(data, step, edit, waiting, failed):
+            return _placed(data, steps, step, restored, is_first_choice=is_first_choice)
+    return steps
+
+
+def _undo_step(edit: Sequence[Change], inverse: Inverse) -> Step:
+    users = {change.user for change in edit}
+    clauses = listed(inverse.clauses, most=len(inverse.clauses))
+    if len(users) == 1 and (user := users.pop()):
+        sentence = Phrase("Undo {user}'s change, the quickest way back: {clauses}:", user=user, clauses=clauses)
+    else:
+        sentence = Phrase("Undo the change, the quickest way back: {clauses}:", clauses=clauses)
+    return Step.run(sentence, *inverse.commands)
+
+
+def _has_same_work(steps: Steps, undo: Step) -> bool:
+    """Say whether `steps` already reverse the change, or the part of it that a finding blames."""
+    return any(command.action in undo.actions for command in commands_in(steps))
+
+
+def _restored_by(
+    data: ClusterData, undo: Step, edit: Sequence[Change], down: Sequence[str], failed: Sequence[Finding]
+) -> list[str]:
+    """Return those of the `down` resources that `undo` brings back, with a clean-up of the `failed` ones.
+
+    Without a rehearsal, they are the ones that `edit` has affected.
+    """
+    state = certain_state(data)
+    clean_ups = [Action(Verb.CLEAR_FAILURES, finding.resource) for finding in failed if finding.resource]
+    after = state.after([*undo.actions, *clean_ups]) if state else None
+    if state and after:
+        return [] if _promotes_older_data(data, state, after) else [name for name in down if after.serves(name)]
+    return resources_affected_by(data, edit, down)
+
+
+def _promotes_older_data(data: ClusterData, before: SettledCluster, after: SettledCluster) -> bool:
+    for task, resource, node in operations_between(before, after):
+        if task == "promote" and resource in replicated_resources(data):
+            current = only_current_copy(data, resource) or present_state(data).last_promoted_node(resource)
+            if current not in (None, node):
+                return True
+    return False
+
+
+def _placed(data: ClusterData, steps: Steps, undo: Step, restored: Sequence[str], *, is_first_choice: bool) -> Steps:
+    """Return `steps` with `undo` beside the repair of the `restored` resources.
+
+    It shares one step with a single repair. Several repairs follow it, each with the condition that the change stays.
+    """
+    own = [step for step in steps if step.purpose is Purpose.RESTORE and not set(step.restores).isdisjoint(restored)]
+    if not own:
+        services = dict.fromkeys(service.name for name in restored if (service := service_of(data, name)))
+        return replace(undo, purpose=Purpose.RESTORE, subject=listed(services), restores=tuple(restored)), *steps
+    undo = undo.in_place_of(own[0])
+    tasks = [step for step in own if step.kind is StepKind.TASK and not step.is_clean_up]
+    has_failures = any(step.is_clean_up for step in own)
+    repairs = [step for step in tasks if not (has_failures and resumes(step))]
+    if len(repairs) == 1 or (repairs and not is_first_choice):
+        choice = undo.or_else(repairs[0]) if is_first_choice else repairs[0].or_else(undo)
+        return tuple(choice if step is repairs[0] else step for step in steps)
+    plan = []
+    for step in steps:
+        if step is own[0]:
+            plan.append(undo)
+        plan.append(_if_change_stays(step) if step in repairs else step)
+    return tuple(plan)
+
+
+def _if_change_stays(step: Step) -> Step:
+    return replace(step, sentence=Phrase("Only if you keep the change: {step}", step=step.sentence))
