@@ -15,6 +15,7 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import words_in
+from ha_report.diagnosis.messages.service_endings import was_stopped_on_request
 from ha_report.evidence.last_lines import empty_search_for
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -50,6 +51,8 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
         if not evidence:
             continue
         judged = _with_bystanders(finding, evidence, objects_of_cause(data, finding))
+        if not finding.basis.names_cause and was_stopped_on_request(*as_decided(data, finding, trouble)):
+            judged = _without_faults_of_service(judged)
         observed = _with_places(finding, data.series.citing_kept_files(judged))
         if _has_found_nothing(finding, evidence):
             observed = observed._replace(empty_search=empty_search_for(data, trouble))
@@ -92,6 +95,16 @@ def _with_bystanders(finding: Finding, evidence: TroubleEvidence, objects: Cause
     def judged(section: str, clues: Sequence[Clue]) -> Iterable[Clue]:
         for clue in clues:
             yield clue if objects.shares_clue(section, clue) else clue._replace(is_bystander=True)
+
+    return _map_sections(evidence, judged)
+
+
+def _without_faults_of_service(evidence: TroubleEvidence) -> TroubleEvidence:
+    """Mark the complaints and the differing files of a service as bystanders: it ran until it was told to stop."""
+
+    def judged(section: str, clues: Sequence[Clue]) -> Iterable[Clue]:
+        for clue in clues:
+            yield clue._replace(is_bystander=True) if section in ("said", "differs") else clue
 
     return _map_sections(evidence, judged)
 

@@ -92,6 +92,12 @@ def was_ended_from_outside(data: ClusterData, trouble: Trouble) -> bool:
     return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
 
 
+def was_stopped_on_request(data: ClusterData, trouble: Trouble) -> bool:
+    """Say whether something other than the cluster asked a running service to shut down."""
+    end = service_end(data, trouble) if trouble.operation == "monitor" else None
+    return end is not None and end.by is EndedBy.REQUEST
+
+
 def signal_cause(data: ClusterData, trouble: Trouble) -> Cause | None:
     """Return the ending of a service which logged, since its last good monitor, that a signal killed one of its processes."""
     if trouble.operation != "monitor" or trouble.timed_out or was_ended_from_outside(data, trouble):

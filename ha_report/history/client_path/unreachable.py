@@ -21,6 +21,7 @@ from ha_report.history.client_path.paths import present_paths
 from ha_report.history.client_path.ties import runs_everywhere
 from ha_report.history.final_resources import final_resources
 from ha_report.history.periods import history_of
+from ha_report.history.run_intervals import run_intervals_of
 from ha_report.logs.reader.merged_logs import log_reader
 
 # How avahi-daemon, ntpd and sudo (for `ip addr del`) log the removal of an address.
@@ -78,12 +79,15 @@ def resources_behind(path: Path, check: Check) -> tuple[str, ...]:
 def onset_of(data: ClusterData, path: Path, question: Question) -> tuple[Bounds, Source | None]:
     """Return when the fault under `question` began to cut `path`, and the line that shows the time.
 
-    Without such a line, the fault began between the start of the address on that node and the collection.
+    Without such a line, the fault began between the start of the address on that node and the collection.  A service
+    that does not listen on the address may have failed its clients on an earlier node, too.
     """
     started_us = start_of(data, path)
     dated = {Question.CARRIER: _lost_link, Question.HELD: _removal, Question.ALONE: _addition}.get(question)
     for time_us, source in dated(data, path) if dated else ():
         return at(last_of(time_us, started_us)), source
+    if question is Question.LISTENER and (runs := run_intervals_of(data, path.resource)):
+        started_us = runs[0].begin_us if runs[0].first.is_exact else None
     return Bounds(started_us if path.time_us else None, path.time_us), None
 
 

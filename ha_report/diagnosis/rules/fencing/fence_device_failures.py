@@ -50,6 +50,7 @@ from ha_report.history.operations.failure_wording import return_code_text
 from ha_report.history.operations.folded_failures import failures
 from ha_report.history.operations.model import Failure
 from ha_report.incidents.present_state import present_state
+from ha_report.knowledge.actions import Place
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.results.claim import Basis, Claim
 from ha_report.results.command import Blank
@@ -136,11 +137,11 @@ def _broken_device_cause(data: ClusterData, failures: list[Failure]) -> Cause:
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     remedy: list[Step] = []
     if slow_disk:
-        remedy += _sbd_disk_steps(data, first)
+        remedy += _sbd_disk_steps(data, first.resource, first.node, first.time_us)
     else:
         remedy += device_repair_steps(data, first.resource)
     if first.timed_out and not first.agent:
-        remedy += _sbd_disk_steps(data, first)
+        remedy += _sbd_disk_steps(data, first.resource, first.node, first.time_us)
     return Cause(
         kind=CauseKind.RULE,
         basis=Basis.QUOTED if words else Basis.NONE,
@@ -162,24 +163,25 @@ def _may_be_broken(data: ClusterData, failures: list[Failure]) -> bool:
 
 
 # external/sbd of cluster-glue and fence_sbd read the header of each disk with `sbd -d ... list` or `dump`.
+_SBD_AGENTS = ("external/sbd", "fence_sbd")
 _SBD_DISK_UNRESPONSIVE = Phrase(
     "The check reads every SBD disk, so it fails if even one does not respond: its path or its storage has failed or"
     " is slow. The sbd daemon itself keeps running as long as it can reach a majority of them."
 )
 
 
-def _sbd_disk_steps(data: ClusterData, failure: Failure) -> Iterator[Step]:
+def _sbd_disk_steps(data: ClusterData, device: str, node: str | None, time_us: int | None) -> Iterator[Step]:
     """Yield the steps to find the disk of SBD that does not answer."""
-    parameters = parameters_at(data, failure.resource, failure.time_us) or {}
+    parameters = parameters_at(data, device, time_us) or {}
     yield Step.run(
         Phrase(
             "With SBD, check on {node} that each disk responds immediately, and check the paths to it:",
-            node=failure.node or Phrase("the node"),
+            node=node or Phrase("each node"),
         ),
         *of_devices.SBD_SLOTS.for_each_disk({"devices": Blank("DEVICES"), **parameters}),
         system.ISCSI_SESSIONS,
         system.DISK_PATHS,
-    ).by_default_on(failure.node)
+    ).by_default_on(node or Place.EACH_NODE)
 
 
 def standalone_error_findings(data: ClusterData) -> Iterator[Finding]:
@@ -361,6 +363,8 @@ def device_repair_steps(data: ClusterData, device: str | None, target: str | Non
             "Check the address and credentials of the fence device, and the network to it. List the devices:"
         )
         return (Step.run(first, fence_devices_now(data)),)
+    if agent_type(agent_of(data, device)) in _SBD_AGENTS:  # these have no address and no login
+        return tuple(_sbd_disk_steps(data, device, None, None))
     first = Phrase(
         "Check the address and credentials of the fence device {device}, and the network to it.", device=device
     )

@@ -11,6 +11,7 @@ from ha_report.cluster.event_lookups import quotes
 from ha_report.cluster.model.configuration import SbdSlot
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import cluster_daemons, fence_devices, lost_node_steps, start_cluster, system
+from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
@@ -49,33 +50,39 @@ def slot_not_clear(data: ClusterData) -> Iterator[Finding]:
 def _finding(data: ClusterData, node: str, slots: list[SbdSlot]) -> Finding:
     settings = sbd_settings(data, node)
     sbd_refuses = sbd_refuses_to_start(data, node)
-    if sbd_refuses:
-        title = Phrase(
-            "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
-            node=node,
-            message=slots[0].message,
-        )
-    else:
-        title = Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=node)
-    if sbd_refuses is False:
-        mode = Phrase("sbd clears the slot when it starts, so it has not started there since.")
-    else:
-        mode = Phrase(
-            "With SBD_STARTMODE=clean, neither sbd nor the cluster starts on a node whose slot holds a message. An"
-            " administrator must check the node first."
-        )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
     trouble = trouble_of_state(TroubleKind.FENCING, node=node, context=ids_of(lasting_absence(data, node)))
-    offer = state_cause(
-        title, LIKELY, Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode])
-    )
     draft = Finding(
         claim=Claim(stated=trouble.context),
         evidence=quotes(data, [*(slot.source for slot in slots), *modes]),
         steps=tuple(_remedy(data, node, slots[0].sender, sbd_refuses=sbd_refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
-    return decided_finding(data, trouble, draft, offer)
+    return decided_finding(data, trouble, draft, _cause_of(slots[0], sbd_refuses=sbd_refuses))
+
+
+def _cause_of(slot: SbdSlot, *, sbd_refuses: bool | None) -> Cause:
+    """Blame the message in `slot`, unless sbd would clear it: then it shows only the fencing."""
+    words = {"node": slot.node, "sender": slot.sender}
+    if sbd_refuses is False:
+        return state_cause(
+            Phrase("{node} was fenced by {sender|another node}, and has not rejoined", **words),
+            CAUSE_UNKNOWN,
+            Phrase("Its slot on the sbd disk still holds that message, which sbd clears when it starts."),
+        )
+    if sbd_refuses:
+        title = Phrase(
+            "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
+            node=slot.node,
+            message=slot.message,
+        )
+    else:
+        title = Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=slot.node)
+    mode = Phrase(
+        "With SBD_STARTMODE=clean, neither sbd nor the cluster starts on a node whose slot holds a message. An"
+        " administrator must check the node first."
+    )
+    return state_cause(title, LIKELY, Phrase.joined([Phrase("{sender|Another node} fenced it.", **words), mode]))
 
 
 def _remedy(data: ClusterData, node: str, sender: str | None, *, sbd_refuses: bool | None) -> Iterator[Step]:

@@ -252,6 +252,18 @@ def _steps_to_end_standbys(data: ClusterData, nodes: list[NodeState]) -> Iterato
     yield from (clean_up_to_end_standby(data, node.name) for node in nodes if node.is_on_fail_standby)
 
 
+def _standbys_clause(data: ClusterData, nodes: list[NodeState]) -> Phrase:
+    """Say that `nodes` are in standby, and which of them are there because of a failure."""
+    requested = [node.name for node in nodes if not node.is_on_fail_standby]
+    failed = [node.name for node in nodes if node.is_on_fail_standby]
+    if not failed:
+        return standby_clause(data, requested)
+    by_failure = Phrase("a failure has put {nodes} in standby (on-fail=standby)", nodes=listed(failed))
+    if not requested:
+        return by_failure
+    return Phrase("{standby}, and {failure}", standby=standby_clause(data, requested), failure=by_failure)
+
+
 def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Finding]:
     """Report that all nodes that are up are in standby, while resources are down."""
     up = [node for node in data.nodes if node.is_active]
@@ -260,7 +272,7 @@ def all_standby_findings(data: ClusterData, stopped: list[str]) -> Iterator[Find
     standby = [node.name for node in up]
     offline_nodes = [node.name for node in data.nodes if node not in up and node.is_offline]
     outside = [node for node in offline_nodes if outside_cluster(data, node)]
-    why = standby_clause(data, standby)
+    why = _standbys_clause(data, up)
     if offline_nodes:
         offline = offline_clause(data, offline_nodes)
         why = Phrase("{standby} and {offline}", standby=why, offline=offline)

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import outermost_resource
+from ha_report.cluster.model.core import Evidence
 from ha_report.common.phrases import listed, shortened
 from ha_report.common.reasons import with_reason
 from ha_report.common.times import utc
@@ -262,8 +263,16 @@ def _setting_too_low(instance: _Instance) -> Cause:
             Phrase("Restart {resource} on {node} alone. That interrupts its readers, and may delay commits:", **words),
             *restart(instance.data, outermost_resource(instance.data, instance.resource), instance.node),
         ),
-        details=Phrase("This standby applies no more changes, and would shut down if it were promoted."),
-    )
+        details=Phrase(
+            "The standby on {node} applies no more changes, and would shut down if it were promoted.", **words
+        ),
+    )._replace(parts=(_quotation_of(fault.proof[0]),))
+
+
+def _quotation_of(line: Evidence) -> Part:
+    """Return the part that quotes the details of a message of PostgreSQL."""
+    words = line.text.rpartition("DETAIL:")[2].strip().removesuffix(".")
+    return Part(Aspect.SAID, Phrase("The message: {words}.", words=words), (line,), "postgres", words)
 
 
 def _replay_paused(instance: _Instance) -> Cause:

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
@@ -13,6 +14,7 @@ from ha_report.cluster.time_tolerances import NEW_MEMBERSHIP, ROUNDING
 from ha_report.common.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.common.phrases import join_escaped_lines, listed
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.sentence_case import begins_with_pronoun, capitalised
 from ha_report.common.times import utc
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.cause import Cause, CauseKind
@@ -450,6 +452,13 @@ def _error_count_parts(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
         yield Part(Aspect.CAUSE, sentence)
 
 
+def _reported_problem(line: PastedLine, fault: str) -> str:
+    """Return `fault` after the writer of `line`, or alone if that is unknown and `fault` has its own subject."""
+    if not (line.writer or line.node or begins_with_pronoun(fault)):
+        return capitalised(fault)
+    return Phrase("{writer} reports a problem: {fault}", writer=_writer_label(line, Phrase("A service")), fault=fault)
+
+
 def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding for an error that matches an agent's symptom, although no failed operation is known."""
     offer = Cause(kind=CauseKind.RULE, basis=Basis.NONE, confidence=LIKELY, clause="")
@@ -459,8 +468,7 @@ def _symptom_finding(data: ClusterData, symptom_match: FoundSymptom, line: Paste
         doubt = Phrase("This is only output of the agent. The operation may well have succeeded.")
         draft = draft._replace(severity="warning")
         draft = draft.reworded(parts=(Part(Aspect.MEANING, doubt),))
-    writer = _writer_label(line, Phrase("A service"))
-    frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
+    frame = FindingFrame(partial(_reported_problem, line))
     time_us = line.event.time_us if line.event else None
     match = symptom_match._replace(agent_known=False)
     trouble = Trouble(TroubleKind.MESSAGE, NO_RESOURCE, line.node, time_us=time_us, facts=facts)

@@ -44,6 +44,7 @@ from ha_report.history.nodes.idle_nodes import is_idle_outsider
 from ha_report.history.nodes.node_views import unjoined_nodes
 from ha_report.history.nodes.own_views import awaits_first_election, has_unjoined_view
 from ha_report.history.nodes.pending_fencing import fencing_under_way
+from ha_report.history.nodes.sbd_slots import uncleared_slots
 from ha_report.history.remaining_effects import outside_cluster
 from ha_report.history.transcripts import change_by, departure_command, is_fencing_off_at_end, present_departure
 from ha_report.history.unlogged_operations import lone_starter_missing
@@ -343,6 +344,8 @@ def _steps_after_loss(data: ClusterData, name: str) -> Steps:
             name=name,
         )
         return Step.caution(caution), Step(look_at_node, kind=StepKind.SEARCH)
+    if name in uncleared_slots(data):  # its slot on the sbd disk shows the fencing
+        return (Step(look_at_node, kind=StepKind.SEARCH),)
     ask_fencer = Step.search(Phrase("Check whether {node} was fenced:", node=name), fencing_history(data))
     return Step(look_at_node, kind=StepKind.SEARCH), ask_fencer
 
