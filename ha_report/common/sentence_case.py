@@ -7,7 +7,7 @@ from ha_report.common.translation import SUBJECT_FORMS, Phrase, with_default, wi
 # A clause may also begin with the name of a program or a parameter, which keeps its case.
 _ORDINARY_WORDS = frozenset(
     "a all an another both each every neither no none not nothing one only several some somebody someone something the"
-    " there this too two as from day fencing live replication".split()
+    " there this too two as from day fencing link live replication".split()
 )
 _PRONOUNS = ("it", "its")
 

@@ -47,6 +47,7 @@ class Part(NamedTuple):
     states_hold: bool = False  # it says what keeps the resource off another node
     lacks_spare: bool = False  # it says that the resource has no node left to fail over to
     change: DatedChange | None = None  # what it states, if that is one
+    occasion: str | None = None  # of a job or a firewall change that set the trouble off: its words after "down after"
 
 
 class Gist(NamedTuple):

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
-from ha_report.incidents.chain.model import ChainLink, ChainRole
+from ha_report.incidents.chain.model import DOUBTS, ChainLink, ChainRole
 from reports.findings.labelled_parts import short_title
 
 WHY_IT_LASTED = Phrase("Why it lasted")
@@ -19,7 +19,7 @@ def doubt_about(link: ChainLink) -> str | None:
     """Return the screen's word for the cause in `link`, unless that is certain or the link only says what happened."""
     if link.claim is None and link.role is not ChainRole.FAULT:
         return None
-    return {"likely": Phrase("likely"), "possible": Phrase("unconfirmed")}.get(link.confidence or "")
+    return DOUBTS.get(link.confidence or "")
 
 
 def labelled_texts(links: Iterable[ChainLink], *, lasts: bool) -> list[tuple[str, str]]:

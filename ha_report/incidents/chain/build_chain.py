@@ -7,8 +7,10 @@ from ha_report.common.phrases import listed
 from ha_report.common.sentence_case import as_clause, capitalised
 from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.model import FactKind
+from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.incidents.account.circumstances import Circumstances, FaultyChange
-from ha_report.incidents.account.model import IncidentAccount, LinkRole
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole
 from ha_report.incidents.chain.after_the_fault import later_links
 from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole, stated_link
 from ha_report.incidents.chain.of_findings import finding_link, links_on_changes
@@ -30,24 +32,29 @@ def chain_of(data: ClusterData, incident: Incident, account: IncidentAccount) ->
     chain = Chain(_each_once(links), _lost_node(account.fault.finding))
     change = circumstances.change
     if change is None or change.broke_restart:
-        return chain
+        return chain._replace(change_texts=_occasions(account.fault.finding))
     if fault.is_explained:
         return chain
-    is_corrected = change.correction is not None or _is_undone_after_error(account, change)
-    return chain._replace(change_texts=tuple(_change_texts(change)), is_corrected=is_corrected)
+    return chain._replace(
+        change_texts=tuple(_change_texts(change)),
+        blames_change=change.correction is not None or _is_pointed_to(data, account.fault.finding, change),
+        has_suspect=change.is_named_in(fault.text),
+    )
 
 
-def _is_undone_after_error(account: IncidentAccount, change: FaultyChange) -> bool:
-    """Say whether the program gave its reason after `change`, and the repairs in `account` include undoing that change.
+def _occasions(fault: Finding | None) -> tuple[str, ...]:
+    """Return the job or firewall change that says more than `fault`, which has no cause or only blames the network."""
+    if fault is None or (fault.is_explained and fault.claim.topic is not Topic.NETWORK):
+        return ()
+    return tuple(part.occasion for part in fault.wording.parts if part.occasion)[-1:]
 
-    The undo need not be what ended the outage: people first bring the service back on another node.
-    """
-    fault = account.fault.finding
-    has_reason = fault is not None and fault.basis is Basis.QUOTED
-    if change.successor is None or not has_reason:
+
+def _is_pointed_to(data: ClusterData, fault: Finding | None, change: FaultyChange) -> bool:
+    """Say whether `change` cut the timeout that then ran out, or set off a `fault` whose reason the program gave."""
+    if fault is None or set(fault.claim.reasoning.triggers).isdisjoint(change.made.statement.facts):
         return False
-    repairs = (link for link in account.links if link.role is LinkRole.REPAIR)
-    return any(link.statement.facts == change.successor.statement.facts for link in repairs)
+    made = change_of(data, fact_with_id(data, change.made.statement.facts[0]))
+    return fault.basis is Basis.QUOTED or made.name_text.startswith("op ")
 
 
 def _change_texts(change: FaultyChange) -> Iterator[str]:
@@ -79,14 +86,24 @@ def _fault_link(data: ClusterData, incident: Incident, account: IncidentAccount)
         link = finding_link(ChainRole.FAULT, finding)
     else:
         link = stated_link(ChainRole.FAULT, opening_statement(account, orderly_stop_text(data, account)))
-        link = link._replace(short_texts=(link.text,))
+        link = link._replace(short_texts=(link.text,), lone_texts=(link.text,))
     if event.statement.facts and not event.is_outage:
-        first = describe_start([fact_with_id(data, event.statement.facts[0])], None).text
-        link = link._replace(short_texts=(*link.short_texts, first))
+        texts = _event_texts(data, event)
+        link = link._replace(short_texts=(*link.short_texts, *texts), lone_texts=(*link.lone_texts, *texts))
     if incident.may_be_requested:
         text = Phrase("{what}; the files do not show whether that was meant to stop it, too", what=link.text)
         return link._replace(text=text)
     return link
+
+
+def _event_texts(data: ClusterData, event: AccountLink) -> list[str]:
+    """Return what happened in `event`, without a cause: a failure on all its nodes, and then only the first fact."""
+    facts = [fact_with_id(data, each) for each in event.statement.facts]
+    texts: list[str] = [describe_start(facts[:1], None).text]
+    first_on_nodes = {fact.node: fact for fact in reversed(facts) if fact.resource == facts[0].resource}
+    if len(first_on_nodes) > 1 and all(fact.kind is FactKind.FAILED for fact in facts):
+        texts.insert(0, describe_start([fact for fact in facts if fact in first_on_nodes.values()], None).text)
+    return texts
 
 
 def _missing_spare_link(circumstances: Circumstances) -> ChainLink:
@@ -95,7 +112,8 @@ def _missing_spare_link(circumstances: Circumstances) -> ChainLink:
     clauses = listed([each.clause for each in states])
     text = Phrase("{state} when {stop}", state=capitalised(clauses), stop=circumstances.planned_stop)
     facts = tuple(fact for each in states for fact in each.facts)
-    return ChainLink(ChainRole.FAULT, text, facts, confidence="certain", short_texts=(text, clauses, states[0].clause))
+    texts = text, clauses, states[0].clause
+    return ChainLink(ChainRole.FAULT, text, facts, confidence="certain", short_texts=texts, lone_texts=texts)
 
 
 def _each_once(links: Iterable[ChainLink]) -> tuple[ChainLink, ...]:

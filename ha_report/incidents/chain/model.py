@@ -4,7 +4,10 @@ from enum import Enum
 from typing import NamedTuple
 
 from ha_report.cluster.model.core import Evidence, Source
+from ha_report.common.translation import Phrase
 from ha_report.wording.statements import Statement
+
+DOUBTS = {"likely": Phrase("likely"), "possible": Phrase("unconfirmed")}  # the screen's words, by confidence
 
 
 class ChainRole(Enum):
@@ -28,6 +31,7 @@ class ChainLink(NamedTuple):
     confidence: str | None = None  # in the cause that it names; None if it only says what happened
     detail: str | None = None  # the cause, if `text` does not have it
     short_texts: tuple[str, ...] = ()  # for a title that has already said what is down, the fullest first
+    lone_texts: tuple[str, ...] = ()  # for any other title
 
     @property
     def is_explained(self) -> bool:
@@ -47,7 +51,8 @@ class Chain(NamedTuple):
     lost_node: str | None = None  # whose loss is the fault
     # For a title, the change behind a fault that says too little by itself; the fullest wording first.
     change_texts: tuple[str, ...] = ()
-    is_corrected: bool = False  # the repair was to correct that change
+    blames_change: bool = False  # the fault points to that change, or the repair was to correct it
+    has_suspect: bool = False  # the fault names a change that only its time connects with it
 
     def of_role(self, *roles: ChainRole) -> list[ChainLink]:
         """Return the links that have one of `roles`."""
@@ -61,7 +66,16 @@ class Chain(NamedTuple):
     @property
     def is_explained(self) -> bool:
         """Whether it says what somebody would have to do differently."""
-        return self.fault.is_explained or self.is_corrected
+        return self.fault.is_explained or self.blames_change
+
+    @property
+    def question(self) -> str:
+        """What the files leave open about the cause; empty if nothing."""
+        if self.is_explained:
+            return ""
+        if self.lost_node:
+            return Phrase("Why did {node} fail?", node=self.lost_node)
+        return Phrase("Did that change cause it?") if self.has_suspect else Phrase("What was the underlying cause?")
 
     @property
     def claims(self) -> set[int]:

@@ -1,11 +1,15 @@
 """Makes a link of a finding, with the finding's own proof and confidence."""
 
+from collections.abc import Iterator
+
 from ha_report.cluster.model.core import Source
-from ha_report.common.sentence_case import begins_with_pronoun, capitalised, with_subject
-from ha_report.incidents.chain.model import ChainLink, ChainRole
+from ha_report.common.reasons import with_reason
+from ha_report.common.sentence_case import as_clause, begins_with_pronoun, capitalised, with_subject
+from ha_report.common.translation import Phrase, values_in
+from ha_report.incidents.chain.model import DOUBTS, ChainLink, ChainRole
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect
+from ha_report.results.finding_wording import Aspect, Gist
 
 _LONGEST_QUOTING_TEXT = 220  # characters; a longer one is no short sentence
 
@@ -21,6 +25,7 @@ def finding_link(role: ChainRole, finding: Finding) -> ChainLink:
         confidence=finding.confidence if finding.basis.names_cause else None,
         detail=_detail(finding),
         short_texts=_short_texts(finding),
+        lone_texts=tuple(_lone_texts(finding)),
     )
 
 
@@ -36,8 +41,17 @@ def links_on_changes(finding: Finding) -> list[ChainLink]:
 
 def _text(finding: Finding) -> str:
     if finding.basis is Basis.QUOTED and len(finding.title) <= _LONGEST_QUOTING_TEXT:
-        return finding.title
+        return _with_speaker(finding)
     return finding.wording.gist.with_failure or finding.headline
+
+
+def _with_speaker(finding: Finding) -> str:
+    """Return the title of `finding`, in which the words of an agent must not pass for our reason."""
+    gist = finding.wording.gist
+    if gist.quotation is None or finding.title != with_reason(gist.headline, gist.quotation.words):
+        return finding.title
+    words = {"what": gist.headline, "speaker": gist.quotation.speaker, "words": gist.quotation.words}
+    return Phrase("{what}; {speaker|its agent} said “{words}”", **words)
 
 
 def _detail(finding: Finding) -> str | None:
@@ -45,8 +59,7 @@ def _detail(finding: Finding) -> str | None:
     gist = finding.wording.gist
     if not finding.is_explained:
         return None
-    is_about_change = gist.has_effects and gist.with_failure is None
-    if gist.failure and is_about_change:
+    if gist.failure and _is_about_change(gist):
         return capitalised(gist.failure)
     if finding.claim.topic is not Topic.NETWORK:
         return None
@@ -58,11 +71,38 @@ def _short_texts(finding: Finding) -> tuple[str, ...]:
     """Return the cause alone; without one, the program's words or what became of its process."""
     claim, gist = finding.claim, finding.wording.gist
     if claim.topic is Topic.HELD_BACK and claim.outages:  # its headline begins with what is down
-        return *(clause for clause in claim.chosen_clauses if not begins_with_pronoun(clause)), finding.headline
+        clauses = [clause for clause in claim.chosen_clauses if not begins_with_pronoun(clause)]
+        return tuple(_with_doubt(finding, text) for text in (*clauses, finding.headline))
     if finding.basis is Basis.QUOTED:
         return (_text(finding),) if claim.failures else (_text(finding), finding.headline)
     is_bare_failure = finding.basis is Basis.NONE and bool(claim.failures)
     if is_bare_failure and finding.resource:
         clauses = [each.clause for each in claim.reasoning.tested if each.is_chosen and each.kind != "rule"]
         return tuple(filter(None, (with_subject(clause, finding.resource) for clause in clauses)))
-    return tuple(text for text in (finding.headline, gist.failure) if text)
+    if _is_about_change(gist):
+        return tuple(filter(None, (finding.headline, gist.failure and _with_doubt(finding, gist.failure))))
+    return tuple(filter(None, (_with_doubt(finding, finding.headline), gist.failure)))
+
+
+def _lone_texts(finding: Finding) -> Iterator[str]:
+    """Yield what failed where and why, ever shorter."""
+    gist = finding.wording.gist
+    yield _with_doubt(finding, _text(finding))
+    if finding.resource and gist.with_failure:
+        is_named = finding.resource in set(values_in(finding.headline))
+        where = Phrase("{resource} on {node}", resource=finding.resource, node=finding.node)
+        if not is_named and finding.node and not finding.claim.nodes and len(finding.claim.failures) == 1:
+            yield _with_doubt(finding, with_reason(where, as_clause(finding.headline)))
+        elif not is_named:
+            yield _with_doubt(finding, with_reason(finding.resource, as_clause(finding.headline)))
+    yield from _short_texts(finding)
+
+
+def _with_doubt(finding: Finding, cause: str) -> str:
+    """Return a wording of the `cause` in `finding` that is no surer than the finding."""
+    doubt = DOUBTS.get(finding.confidence) if finding.basis.names_cause else None
+    return Phrase("{title} ({outcome})", title=cause, outcome=doubt) if doubt else cause
+
+
+def _is_about_change(gist: Gist) -> bool:
+    return gist.has_effects and gist.with_failure is None

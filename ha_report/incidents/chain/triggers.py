@@ -3,6 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ROUNDING
+from ha_report.common.time_bounds import is_later
+from ha_report.common.times import microseconds
 from ha_report.common.translation import Phrase, values_in
 from ha_report.facts.all_facts import fact_with_id, facts_during
 from ha_report.facts.model import Fact, FactKind, order_of
@@ -10,6 +13,7 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.facts.specifics import Operation
 from ha_report.incidents.account.circumstances import FaultyChange
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie
+from ha_report.incidents.cause_objects import objects_of_cause
 from ha_report.incidents.chain.model import ChainLink, ChainRole, stated_link
 from ha_report.incidents.chain.of_findings import links_on_changes
 from ha_report.incidents.holds.all_holds import HOLDING_FACTS, hold_of
@@ -17,7 +21,8 @@ from ha_report.incidents.holds.changes_behind import change_that_began
 from ha_report.incidents.holds.model import Hold, HoldKind
 from ha_report.incidents.model import Incident
 from ha_report.results.claim import Topic
-from ha_report.wording.statements import statement_of
+from ha_report.results.finding import Finding
+from ha_report.wording.statements import describe_start, statement_of
 
 
 def trigger_links(data: ClusterData, incident: Incident, account: IncidentAccount, fault: ChainLink) -> list[ChainLink]:
@@ -37,7 +42,35 @@ def trigger_links(data: ClusterData, incident: Incident, account: IncidentAccoun
     if finding and not change:
         known = {*link.statement.sources for link in account.links}
         links += (link for link in links_on_changes(finding) if known.isdisjoint(link.sources))
-    return [*links, *_request_links(data, incident, requests), *_failure_before_restart(incident, account)]
+    later = [link for link in requests if _follows_fault(link, account)]
+    requests = [link for link in requests if link not in later]
+    if finding and not links and not change and _restart_link(data, incident):
+        links += _edit_before_restart(data, incident, finding)
+    links += *_request_links(data, incident, requests), *_failure_before_restart(incident, account)
+    return [*links, *(stated_link(ChainRole.SEQUEL, link.statement) for link in later)]
+
+
+def _follows_fault(request: AccountLink, account: IncidentAccount) -> bool:
+    """Say whether `request` came when the fault was already there, as a standby may after the spare's reboot."""
+    event, finding = account.fault
+    fault_us = event.time.latest_us
+    if event.is_outage and finding and finding.time and finding.claim.topic is not Topic.HELD_BACK:
+        fault_us = microseconds(finding.time)
+    return fault_us is not None and is_later(request.time.earliest_us, fault_us + ROUNDING)
+
+
+def _edit_before_restart(data: ClusterData, incident: Incident, fault: Finding) -> Iterator[ChainLink]:
+    """Yield the last change that the person who asked for a restart had just made to an object of `fault`."""
+    stop, objects = incident.request, objects_of_cause(data, fault)
+    if stop is None or objects is None:
+        return
+    user = change_of(data, stop).user
+    for fact in reversed(facts_during(data, (order_of(stop) - CAUSE_TO_EFFECT, order_of(stop)), FactKind.CHANGED)):
+        edit = change_of(data, fact)
+        is_own_edit = user is not None and edit.user == user and bool(edit.written_paths)
+        if is_own_edit and fact.node == fault.node and objects.shares_change(edit):
+            yield stated_link(ChainRole.TRIGGER, describe_start([fact], None))
+            return
 
 
 def _failure_before_restart(incident: Incident, account: IncidentAccount) -> Iterator[ChainLink]:

@@ -41,7 +41,9 @@ def _impact(review: Review) -> FormRow:
     elif not texts and review.incident and has_unseen_interruption(review.data, review.incident):
         texts.append(Phrase("The records do not show for how long the service was down"))
     texts[1:1] = review.report.answer.data_warnings  # right after the first sentence, as a long row is cut off
-    texts += (link.statement.text for link in review.account if link.kind is FactKind.RAN_TWICE)
+    # A double run that lasts is in the account twice, and the later link tells that it does.
+    double_runs = [link.statement for link in review.account if link.kind is FactKind.RAN_TWICE]
+    texts += {statement.facts[:1]: statement.text for statement in double_runs}.values()
     has_new_primary = any(link.kind is FactKind.PROMOTED and link.time.time_us for link in review.account)
     return FormRow(Phrase("Impact"), paragraph(texts), Phrase("Were any writes lost?") if has_new_primary else "")
 
@@ -103,12 +105,7 @@ def _cause(review: Review) -> FormRow:
     """Return the chain.  It ends in a question unless its cause is known."""
     chain = review.chain
     texts = [text for link in chain.links for text in _link_texts(link)]
-    question = ""
-    if not chain.is_explained:
-        question = Phrase("What was the underlying cause?")
-        if chain.lost_node:
-            question = Phrase("Why did {node} fail?", node=chain.lost_node)
-    return FormRow(Phrase("Cause"), paragraph(texts), question)
+    return FormRow(Phrase("Cause"), paragraph(texts), chain.question)
 
 
 def _link_texts(link: ChainLink) -> list[str]:

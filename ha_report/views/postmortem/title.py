@@ -1,15 +1,18 @@
 """Makes the title of a postmortem: the services, the duration, and one link of the chain."""
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import PurePosixPath
 
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.time_tolerances import QUICK_RECOVERY
 from ha_report.common.phrases import duration_text, listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.sentence_case import as_clause, capitalised
 from ha_report.common.time_bounds import Bounds
 from ha_report.common.times import SECOND
-from ha_report.common.translation import Phrase
+from ha_report.common.translation import Phrase, with_words
+from ha_report.incidents.chain.model import ChainRole
 from ha_report.incidents.model import ServiceOutage
 from ha_report.views.postmortem.downtimes import shared_length
 from ha_report.views.postmortem.internal_details import without_user_names
@@ -19,6 +22,7 @@ from ha_report.wording.times import enclosing_bounds, for_how_long, is_vague, le
 
 LONGEST_TITLE = 100  # characters
 _MAX_SERVICES = 3  # that a title names
+_FILE_PATH = lazy_compile(r"/[\w./@+-]{1,300}/[\w-]+\.[A-Za-z]{2,8}")
 
 
 def title_of(review: Review) -> str:
@@ -28,21 +32,44 @@ def title_of(review: Review) -> str:
 
 
 def _titles(review: Review) -> Iterator[str]:
-    """Yield the possible titles, the fullest first.  Names of services give way before the cause does."""
-    chain, downtimes = review.chain, review.certain_downtimes
+    """Yield the possible titles, the fullest first.  Names of services and directories give way before the cause does."""
     if not (review.main and review.main.is_certain):
-        label = Phrase("Planned work") if review.main is None and review.is_planned_work else Phrase("Incident report")
-        for text in (chain.fault.text, *chain.fault.short_texts):
-            yield from (labelled(label, text), capitalised(text))
+        yield from _titles_without_outage(review)
         return
-    names, length = _services_and_length(review, downtimes)
+    chain = review.chain
+    names, length = _services_and_length(review, review.certain_downtimes)
     outages = [_outage_text(each, length) for each in names]
     outages.append(_outage_text(names[-1], ""))  # the first row has the length
     for change in chain.change_texts:
         yield from (Phrase("{what} after {change}", what=outage, change=change) for outage in outages)
-    for text in chain.fault.short_texts:
+    for text in _with_short_paths(chain.fault.short_texts):
         yield from (labelled(outage, as_clause(text)) for outage in outages)
+    for trigger in chain.of_role(ChainRole.TRIGGER)[-1:]:
+        yield from (Phrase("{what} after {change}", what=outage, change=as_clause(trigger.text)) for outage in outages)
     yield from outages
+
+
+def _titles_without_outage(review: Review) -> Iterator[str]:
+    """Yield the titles of a trouble in which no service is known to have been down."""
+    fault = review.chain.fault
+    if review.main and review.chain.lost_node:  # that fault names no service
+        outage = Phrase("{service} possibly down", service=review.main.name)
+        yield from (labelled(outage, as_clause(text)) for text in fault.short_texts)
+    label = Phrase("Planned work") if review.main is None and review.is_planned_work else Phrase("Incident report")
+    for text in _with_short_paths(fault.lone_texts or (fault.text,)):
+        yield from (labelled(label, text), capitalised(text))
+    if review.fault and (subject := review.fault.resource or review.fault.node):
+        yield Phrase("Incident report on {subject}", subject=subject)
+
+
+def _with_short_paths(texts: Iterable[str]) -> Iterator[str]:
+    """Yield each of `texts`, and then the same with the bare names of its files."""
+    for text in texts:
+        yield from (text, with_words(text, _file_name))
+
+
+def _file_name(word: str) -> str:
+    return PurePosixPath(word).name if _FILE_PATH.fullmatch(word) else word
 
 
 def _outage_text(names: str, length: str) -> str:

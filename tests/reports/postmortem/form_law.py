@@ -27,8 +27,16 @@ def differences_from_list(report):
     for answer, entry in ((report.answer, report.main_incident), *((tab.answer, tab.entry) for tab in report.tabs)):
         if entry:
             yield from differences_from_headline(answer.from_first_fault.headline, entry.chain.fault)
+    yield from unproved_certainties(report)
     if not report.main_incident:
         yield from differences_from_unnoticed(report)
+
+
+def unproved_certainties(report):
+    """A cause is called certain only if it has a line of the files as its proof."""
+    for link in (link for entry in report.incidents for link in entry.chain.links):
+        if link.claim is not None and link.confidence == "certain" and not link.proof:
+            yield f"certain, although no line shows it: {link.text}"
 
 
 def differences_from_headline(headline, fault):

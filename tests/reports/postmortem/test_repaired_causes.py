@@ -65,18 +65,17 @@ def test_a_monitor_with_another_complaint_has_not_missed_the_process(tmp_path):
     assert "had ended" not in text
 
 
-@pytest.mark.parametrize("later", [SETTINGS, "/etc/motd"])
-def test_an_undo_after_the_return_on_another_node_settles_the_cause(tmp_path, later):
+@pytest.mark.parametrize("complaints", [[f"{SETTINGS}: the plug-in tills is incompatible"], []])
+def test_an_edit_is_the_cause_only_if_the_next_start_gives_a_reason(tmp_path, complaints):
     log = [
         sudo(900, f"vi {SETTINGS}", "node01"),
         *failed_restart(1000),
-        agent(1002.5, f"{SETTINGS}: the plug-in tills is incompatible"),
+        *(agent(1002.5, words) for words in complaints),
         sudo(1198, "pcs node unstandby node02"),
         *operation(1200, "start", "node02"),
-        sudo(1205, f"vi {later}", "node01"),
     ]
     row = form_row(postmortem(bundle(tmp_path, *log)), "Cause")
-    assert ("underlying cause" in row) == (later != SETTINGS)
+    assert ("To be completed" in row) == ("Did that change cause it?" in row) == (not complaints)
 
 
 @pytest.mark.parametrize(

@@ -71,7 +71,8 @@ def _trigger_part(data: ClusterData, trigger: Trigger, trouble: Trouble) -> Part
         )
         what = Phrase("{label}: {text}", label=what, text=trigger.words)
     row = DatedChange(activity.begin_us, what)
-    return Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True, change=row)
+    part = Part(Aspect.CHANGED, sentence, quotes(data, (first, trigger.source)), is_trigger=True, change=row)
+    return part._replace(occasion=activity.clause) if trigger.touched_object else part
 
 
 def triggering_change_part(data: ClusterData, change: Change) -> Part:
@@ -138,7 +139,10 @@ def loss_parts(data: ClusterData, triggers: Sequence[Trigger], *, is_in_headline
         addition = Phrase("That change was made {when}.", when=when) if is_in_headline and position == 0 else None
         proof = quotes(data, change.sources)
         row = None if addition else DatedChange(change.time_us, change.sentence)
-        yield Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), proof, addition=addition, change=row)
+        part = Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), proof, addition=addition, change=row)
+        if _FIREWALL.search(change.command or change.subject) and change.node:
+            part = part._replace(occasion=Phrase("a firewall change on {node}", node=change.node))
+        yield part
     for line in filter(None, (trigger.later_line for trigger in triggers)):
         yield Part(Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,))
 

@@ -1,0 +1,135 @@
+"""A title and a Cause say what the files show, no more surely than the screen, and name the service."""
+
+import re
+import shutil
+from datetime import UTC
+from typing import NamedTuple
+
+import pytest
+
+from ha_report.cluster.model.client_path import Question
+from ha_report.history.client_path.unreachable import onset_of, start_of
+from ha_report.incidents.chain.model import ChainRole
+from ha_report.incidents.lapses import lapses_of
+from tests.evidence.unnoticed import database_bundles
+from tests.incidents.chain.test_chain import chain_in
+from tests.reports.postmortem.shop_cluster import (
+    bundle,
+    cause,
+    failed_restart,
+    logged,
+    operation,
+    power_loss,
+    sudo,
+    title,
+)
+from tests.reports.postmortem.test_repaired_causes import agent
+from tests.support.all_cases import FIELD
+from tests.support.cluster_data import data_of
+from tests.support.timed_logs import write
+
+STATUS = """Cluster Summary:
+  * Stack: corosync
+  * Current DC: ash (version 2.1.5) - partition with quorum
+  * Last updated: Tue Mar 10 10:00:00 2026
+
+Node List:
+  * Node ash: standby (on-fail)
+  * Node elm: {elm}
+
+Full List of Resources:
+  * Resource Group: shop:
+    * vip\t(ocf:heartbeat:IPaddr2):\t Stopped
+    * web\t(ocf:heartbeat:apache):\t Stopped
+
+Failed Resource Actions:
+  * web 10s-interval monitor on ash returned 'not running' at Tue Mar 10 09:58:00 2026"""
+FAILED_SAVE = (
+    "# Failed opening the temp RDB file temp-9.rdb (in server root dir /srv/redis) for saving: Permission denied"
+)
+
+
+@pytest.mark.parametrize(
+    ("elm", "words"),
+    [
+        ("standby", "elm is in standby, and a failure has put ash in standby (on-fail=standby)"),
+        ("standby (on-fail)", "started: a failure has put ash and elm in standby (on-fail=standby)"),
+    ],
+)
+def test_a_standby_that_a_failure_caused_is_told_as_such(tmp_path, elm, words):
+    assert words in cause(write(tmp_path, {"status.txt": [STATUS.format(elm=elm)]}))
+
+
+def test_a_fault_without_a_known_writer_stands_alone(tmp_path):
+    text = title(write(tmp_path, {"paste.txt": ["ERROR: cannot create /srv/run/shop (does not start with /var/run)"]}))
+    assert "/srv/run/shop is missing" in text
+    assert "reports a problem" not in text
+    assert text.endswith("(likely)")
+
+
+def test_the_words_of_an_agent_do_not_pass_for_our_reason(tmp_path):
+    folder = bundle(tmp_path, agent(1002.5, "node01 must force a new ledger"), *failed_restart(1000))
+    assert "on node01; Dummy said “node01 must force a new ledger”" in cause(folder)
+
+
+def test_a_failure_on_two_nodes_has_both_in_the_title(tmp_path):
+    text = title(bundle(tmp_path, *failed_restart(1000), *operation(1006, "start", "node02", "error")))
+    assert "node01" in text
+    assert "node02" in text
+
+
+def test_a_lost_node_comes_with_the_service_that_may_be_down(tmp_path):
+    assert title(bundle(tmp_path, *power_loss(1000)[:2])).startswith("# shop possibly down: node01 ")
+
+
+@pytest.mark.parametrize(
+    ("command", "is_named"), [("nft -f /etc/baseline.nft", True), ("ip link set eth1 down", False)]
+)
+def test_a_firewall_change_before_a_loss_is_in_the_title(tmp_path, command, is_named):
+    folder = bundle(tmp_path, sudo(999, command, "node01"), *power_loss(1000), *operation(1007, "start", "node02"))
+    assert title(folder).endswith("after a firewall change on node01") is is_named
+
+
+def test_a_title_names_the_resource_although_nothing_else_fits(tmp_path):
+    name = "switch-" + "of-the-second-rack-" * 3 + "in-hall-7"
+    folder = bundle(tmp_path, operation(990, "monitor", "node02", "error", resource=name)[1])
+    assert title(folder) == f"# Incident report on {name}"
+
+
+@pytest.mark.parametrize(("user", "is_link"), [("mara", True), ("ines", False)])
+def test_the_edit_before_a_restart_is_a_link_if_one_person_made_both(tmp_path, user, is_link):
+    shutil.unpack_archive(FIELD["field/services/gunicorn-new-variable"] / "bundle.tar.xz", tmp_path)
+    for log in tmp_path.rglob("*.log"):
+        log.write_bytes(re.sub(rb"mara(?= : .*releases/42)", user.encode(), log.read_bytes()))
+    triggers = chain_in(tmp_path).of_role(ChainRole.TRIGGER)
+    assert any("to restart enrol" in link.text for link in triggers)
+    assert any("releases/42" in link.text for link in triggers) is is_link
+
+
+class Address(NamedTuple):
+    resource: str
+    node: str
+    time_us: int
+
+
+def test_a_wrong_listener_may_be_older_than_the_last_move_of_its_address(tmp_path):
+    moved = *operation(1000, "stop", "node01"), *operation(1002, "start", "node02"), logged(1100, "Ended")
+    with data_of(bundle(tmp_path, *moved), UTC) as data:
+        path = Address(resource="shop", node="node02", time_us=data.window_us[1])
+        assert onset_of(data, path, Question.LISTENER)[0].earliest_us < start_of(data, path)
+        assert onset_of(data, path, Question.FIREWALL)[0].earliest_us == start_of(data, path)
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "begins"),
+    [(900, 1000, [(900, 900)]), (50, 1000, [(102, 102)]), (900, 930, [])],
+    ids=["since a time", "since before the start", "over"],
+)
+def test_a_redis_that_keeps_failing_to_save_may_be_down(tmp_path, first, last, begins):
+    log = [(110, "* Ready to accept connections"), *((second, FAILED_SAVE) for second in range(first, last, 5))]
+    with database_bundles.reading(
+        database_bundles.bundle(tmp_path, 1000 if begins else 3000, log, agent="redis")
+    ) as data:
+        lapses = lapses_of(data)
+        assert [database_bundles.seconds_of(lapse.begin) for lapse in lapses] == begins
+        assert not any(lapse.is_certain for lapse in lapses)
