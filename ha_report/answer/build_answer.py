@@ -8,11 +8,12 @@ from collections.abc import Sequence
 
 from ha_report.answer import data_at_risk
 from ha_report.answer.alike_troubles import alike_troubles
+from ha_report.answer.background import ToldIncident, incident_behind, unnoticed_of
 from ha_report.answer.blocks import blocks_of
 from ha_report.answer.causes import Causes, causes_of
 from ha_report.answer.deadline_lines import deadline_lines
 from ha_report.answer.double_promotions import double_promotion_warnings
-from ha_report.answer.events import chronicle_for, omission_notes
+from ha_report.answer.events import Beside, chronicle_for, omission_notes
 from ha_report.answer.file_gaps import gaps_for
 from ha_report.answer.healthy_headline import has_logs
 from ha_report.answer.maintenance import maintenance_sentence
@@ -22,20 +23,19 @@ from ha_report.answer.state_lines import state_lines_of
 from ha_report.answer.subject import Choice, Subject
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.service_state import ServiceState
-from ha_report.common.translation import Phrase
 from ha_report.copies.data_warnings import DataWarning
 from ha_report.copies.replicated import replicated_resources
 from ha_report.incidents.account.build_account import account_of
 from ha_report.incidents.account.fault import explanatory_findings
 from ha_report.incidents.account.model import AccountLink, IncidentAccount
 from ha_report.incidents.chain.build_chain import chain_of
-from ha_report.incidents.chain.model import ChainRole
+from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
 from ha_report.incidents.course import course_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
 from ha_report.plan.request import PlanRequest
 from ha_report.results.finding import Finding
-from reports.findings.chain_texts import labelled_texts
+from reports.findings.chain_texts import prolonging_links
 from reports.incident_list.entry_texts import recovery_notes
 from reports.summary.answer_data import Answer, StateLine
 lazy from ha_report.plan.planner import plan_of
@@ -67,12 +67,15 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
     risk_lines = _risk_lines(data, choice, causes, state)
     plan = plan_of(request)
     blocks, omits_outages = blocks_of(data, choice, causes, state, plan)
-    chronicle = chronicle_for(data, choice, causes, account, state_lines, blocks)
+    told = _told_incident(data, incident, account, causes, findings)
+    unnoticed = unnoticed_of(data, told.incident if told else None, causes.fault.finding)
+    chain = chain_of(data, told.incident, told.account) if told else Chain()
+    noted = _noted_links(incident, account, chain, causes) if incident and account else []
+    told_beside = Beside(told, unnoticed, chain, noted, state_lines, blocks)
+    chronicle = chronicle_for(data, choice, causes, told_beside)
     events = [link for link in chronicle.for_screen if not link.is_from_finding]
     news = other_news_of(data, choice, findings, state, Told(causes, state_lines, blocks, events))
-    notes = _notes(account, causes, warnings, events) if account else ()
-    if account and incident:
-        notes = _with_chain(data, incident, account, notes, chronicle.for_screen)
+    notes = _notes(account, noted, causes, warnings, chronicle.for_screen) if account else ()
     is_anything_bad = bool(data_warnings) or any(line.kind == "bad" for line in (*state_lines, *risk_lines))
     has_other_causes = bool(causes.related_troubles) or len(blocks) > 1
     is_only_trouble = not (is_anything_bad or has_other_causes)
@@ -87,6 +90,8 @@ def whole_answer(data: ClusterData, choice: Choice, findings: Sequence[Finding],
         data_loss=causes.data_loss,
         survived=causes.survived,
         data_warnings=data_warnings,
+        background=told.incident.number if told and not incident else None,
+        unnoticed=unnoticed,
         chronicle=chronicle,
         events=chronicle.for_screen,
         undated_failures=chronicle.undated_failures,
@@ -184,34 +189,44 @@ def _findings_with_steps(causes: Causes, subject: Subject) -> list[Finding]:
     return list(by_number.values())
 
 
+def _told_incident(
+    data: ClusterData,
+    incident: Incident | None,
+    account: IncidentAccount | None,
+    causes: Causes,
+    findings: Sequence[Finding],
+) -> ToldIncident | None:
+    if incident and account:
+        return ToldIncident(incident, account)
+    return incident_behind(data, causes.fault.finding, findings) if causes.fault.finding else None
+
+
+def _noted_links(incident: Incident, account: IncidentAccount, chain: Chain, causes: Causes) -> list[ChainLink]:
+    """Return the links of `chain` that stand below the events: the change behind a past incident, and what made it last.
+
+    Those whose findings stand above the events are left out.
+    """
+    changes = [] if incident.lasts else [link for link in chain.of_role(ChainRole.TRIGGER) if link.confidence]
+    shown = {finding.number for finding in causes.findings}
+    obstacles = prolonging_links(chain, account.course, lasts=incident.lasts)
+    return [*changes, *(link for link in obstacles if link.claim is None or link.claim not in shown)]
+
+
 def _notes(
-    account: IncidentAccount, causes: Causes, warnings: Sequence[DataWarning], events: Sequence[AccountLink]
+    account: IncidentAccount,
+    noted: Sequence[ChainLink],
+    causes: Causes,
+    warnings: Sequence[DataWarning],
+    events: Sequence[AccountLink],
 ) -> tuple[tuple[str, str], ...]:
-    """Return notes on what delayed the recovery and, unless a warning or finding says so, how the replicas fared."""
+    """Return the `noted` links and, unless a warning or finding says so, how the replicas fared.
+
+    A change that one of the `events` tells is left out.
+    """
     course = account.course
     has_finding_on_replicas = any(finding.claim.scope.is_about_replicas for finding in causes.findings)
     if has_finding_on_replicas or data_at_risk.warns_of_lost_writes([*warnings]):
         course = course._replace(replication=())
-    return recovery_notes(course, events)
-
-
-def _with_chain(
-    data: ClusterData,
-    incident: Incident,
-    account: IncidentAccount,
-    notes: tuple[tuple[str, str], ...],
-    events: Sequence[AccountLink],
-) -> tuple[tuple[str, str], ...]:
-    """Add to the `notes` on a past incident the change behind it, unless an event tells that, and what closed its spares."""
-    if incident.lasts:  # the lines on the nodes have the holds
-        return notes
-    chain = chain_of(data, incident, account)
     told = {*link.statement.facts for link in events}
-    changes = [link for link in chain.of_role(ChainRole.TRIGGER) if link.confidence and told.isdisjoint(link.facts)]
-    states = {each.facts for each in account.circumstances.hindrances if not each.followed_fault}
-    holds = [link for link in chain.of_role(ChainRole.OBSTACLE) if link.facts in states]
-    added = labelled_texts([*changes, *holds], lasts=False)
-    texts = {label: Phrase("{sentence}.", sentence=text) for label, text in added}
-    for label, text in notes:
-        texts[label] = Phrase.joined([texts.get(label, ""), text])
-    return tuple(texts.items())
+    untold = [link for link in noted if link.role is not ChainRole.TRIGGER or told.isdisjoint(link.facts)]
+    return recovery_notes(course, untold, events)

@@ -1,6 +1,6 @@
 """Chooses the failed operations that must have a row in an answer, as people look for them first."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
@@ -8,8 +8,11 @@ from ha_report.cluster.time_tolerances import RECENT_PAST
 from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.specifics import FailureMode, Operation
+from ha_report.incidents.client_services import has_configuration, service_name, service_of
 from ha_report.incidents.failure_records import failure_record, failure_records
+from ha_report.incidents.service_records import ServiceRecord
 from ha_report.knowledge.actions import Verb
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step
 
 
@@ -44,3 +47,31 @@ def recent_failures_on_record(data: ClusterData) -> list[Fact]:
         if record and record.is_unattended:
             facts.append(fact)
     return facts
+
+
+def split_by_service(
+    data: ClusterData,
+    failures: Sequence[Fact],
+    services: Sequence[ServiceRecord],
+    findings: Sequence[Finding],
+    *,
+    is_chosen: bool,
+) -> tuple[list[Fact], list[Fact]]:
+    """Return the `failures` that may bear on the `services` and `findings` of an answer, and those of other services.
+
+    Only a configuration shows that two services are apart.  An incident that `is_chosen` ignores all other services.
+    """
+    resources = {*record.service.resources for record in services}
+    if is_chosen:
+        return [fact for fact in failures if fact.resource in resources], []
+    if not (resources and has_configuration(data)):
+        return list(failures), []
+    named = (name for finding in findings for name in (finding.resource, *finding.claim.resources) if name)
+    mentioned = {service_name(data, name) for name in (*resources, *named)}
+    own: list[Fact] = []
+    others: list[Fact] = []
+    for fact in failures:
+        service = service_of(data, fact.resource) if fact.resource and fact.node and fact.time_us else None
+        is_of_other_service = service is not None and service.name not in mentioned
+        (others if is_of_other_service else own).append(fact)
+    return own, others

@@ -53,7 +53,19 @@ def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]
     facts: list[Fact] = []
     for outage in outages:
         facts += outage.facts
-    yield StateLine("plain", label, _text(data, outages, incidents[0]), ids_of(*facts))
+    text = _text(data, outages, incidents[0])
+    if doubted := _doubted_main_outage(incidents, outages):
+        text = Phrase("{what}; {service} may have been down, too", what=text, service=doubted.name)
+        facts += doubted.facts
+    yield StateLine("plain", label, text, ids_of(*facts))
+
+
+def _doubted_main_outage(incidents: Sequence[Incident], proven: Sequence[ServiceOutage]) -> ServiceOutage | None:
+    """Return the past outage with which the list's row on a single incident begins, if that is a mere doubt."""
+    main = incidents[0].main_outage if len(incidents) == 1 else None
+    if main is None or main.is_certain or main.end is None:
+        return None
+    return None if any(outage.service == main.service for outage in proven) else main
 
 
 def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:

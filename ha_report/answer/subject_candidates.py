@@ -25,7 +25,7 @@ from ha_report.incidents.node_records import node_record
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.story.outdated import is_older_than_logs, is_outdated
 from ha_report.incidents.their_findings import findings_by_number, incidents_about
-from ha_report.incidents.unseen_interruptions import has_unseen_interruption
+from ha_report.incidents.unseen_interruptions import services_interrupted_unseen
 from ha_report.results.claim import Depth, Topic
 from ha_report.results.finding import Finding
 from ha_report.results.step import LOCK_NOTICE, Purpose
@@ -354,7 +354,7 @@ def was_disruptive(data: ClusterData, incident: Incident) -> bool:
         return was_long and not incident.may_be_planned
     if incident.outages:
         return True
-    return any(map(_is_loss, incident.troubles)) or has_unseen_interruption(data, incident)
+    return any(map(_is_loss, incident.troubles)) or bool(services_interrupted_unseen(data, incident))
 
 
 def _harms_service(finding: Finding) -> bool:

@@ -23,7 +23,7 @@ from ha_report.incidents.account.fault import is_harmless_hold
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.their_findings import findings_by_number
+from ha_report.incidents.their_findings import finding_in_place_of, findings_by_number
 from ha_report.results.finding import Finding
 
 
@@ -32,6 +32,8 @@ def choice_of_incident(
 ) -> Choice:
     """Return the choice for an `incident` that the user named.  `by_number` groups `findings` by incident."""
     subject = Subject(incident, by_number.get(incident.number, ()))
+    if stand_in := finding_in_place_of(incident, by_number):
+        subject = Subject(None, [stand_in])
     return Choice(subject, considered=findings if incident.lasts else (), is_chosen=True)
 
 

@@ -156,7 +156,8 @@ def _listing(data: ClusterData, asked: Window) -> IncidentList:
     gaps = gaps_in_window(data)
     gap_troubles = {trouble_of_gap(data, gap).id for gap in gaps}
     on_gaps = [finding for finding in findings if finding.claim.reasoning.trouble_id in gap_troubles]
-    notes = [finding.title for finding in others if not _has_row(finding, on_gaps)]
+    told = {*entry.chain.claims for entry in incidents}
+    notes = [finding.title for finding in others if finding.number not in told and not _has_row(finding, on_gaps)]
     if incidents:
         notes = [Phrase("{label}: {text}", label=Phrase("Also found"), text=title) for title in notes]
     return IncidentList(

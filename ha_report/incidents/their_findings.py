@@ -1,9 +1,10 @@
 """Looks up the incidents of a finding, and the findings of an incident."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.common.times import microseconds
+from ha_report.facts.specifics import FailureMode
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident, facts_of_outages
 from ha_report.results.claim import Topic
@@ -59,6 +60,20 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
     return by_number
 
 
+def finding_in_place_of(incident: Incident, by_number: Mapping[int | None, Sequence[Finding]]) -> Finding | None:
+    """Return the error outside any incident with which an answer leads, if `incident` is only an agent's bare report.
+
+    Such a report has neither a resource nor a time, as when somebody ran the agent by hand.
+    """
+    if by_number.get(incident.number) or incident.outages or not incident.troubles:
+        return None
+    for fact in incident.troubles:
+        if fact.failure_mode is not FailureMode.REPORTED or fact.resource or fact.time_us:
+            return None
+    outside = by_number.get(None, ())
+    return next((finding for finding in outside if finding.severity == "error" and finding.is_current), None)
+
+
 def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None, Finding]:
     """Map the number of an incident to the repeat of `finding` there, if the finding is about a recurring fault."""
     repeats = {}
@@ -87,7 +102,9 @@ def _outside_causes(findings: Sequence[Finding]) -> list[int]:
 
 def findings_in(data: ClusterData, findings: Sequence[Finding], incident: Incident) -> list[Finding]:
     """Return the findings of one incident, followed by the risks and the gaps in the data."""
-    own = findings_by_number(data, findings).get(incident.number, [])
+    by_number = findings_by_number(data, findings)
+    stand_in = finding_in_place_of(incident, by_number)
+    own = [stand_in] if stand_in else by_number.get(incident.number, [])
     general = []
     for finding in findings:
         is_general = finding.claim.is_about_future or finding.claim.topic is Topic.MISSING_DATA

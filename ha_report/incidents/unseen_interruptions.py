@@ -5,13 +5,16 @@ from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.facts.all_facts import facts_of_resource
 from ha_report.facts.model import Fact, FactKind, order_of
 from ha_report.facts.specifics import Operation
-from ha_report.incidents.client_services import service_of
+from ha_report.incidents.client_services import service_name, service_of
 from ha_report.incidents.model import Incident
 
 
-def has_unseen_interruption(data: ClusterData, incident: Incident) -> bool:
-    """Say whether a service was down in `incident`, although the files show neither end of an outage."""
-    return not incident.outages and any(_is_failed_restart(data, trouble) for trouble in incident.troubles)
+def services_interrupted_unseen(data: ClusterData, incident: Incident) -> list[str]:
+    """Return the services that were down in `incident`, although the files show neither end of an outage."""
+    if incident.outages:
+        return []
+    failed = (str(trouble.resource) for trouble in incident.troubles if _is_failed_restart(data, trouble))
+    return list(dict.fromkeys(service_name(data, name) for name in failed))
 
 
 def _is_failed_restart(data: ClusterData, trouble: Fact) -> bool:

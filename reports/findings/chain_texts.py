@@ -4,7 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
-from ha_report.incidents.chain.model import DOUBTS, ChainLink, ChainRole
+from ha_report.incidents.chain.model import DOUBTS, Chain, ChainLink, ChainRole
+from ha_report.incidents.course_model import RecoveryCourse
 from reports.findings.labelled_parts import short_title
 
 WHY_IT_LASTED = Phrase("Why it lasted")
@@ -26,6 +27,13 @@ def labelled_texts(links: Iterable[ChainLink], *, lasts: bool) -> list[tuple[str
     """Return `links` by their labels, as they stand below the fault of an incident that `lasts` or is over."""
     by_label = grouped(links, lambda link: _label_of(link, lasts=lasts))
     return [(label, as_sentences([link_text(link) for link in same])) for label, same in by_label.items()]
+
+
+def prolonging_links(chain: Chain, course: RecoveryCourse, *, lasts: bool) -> list[ChainLink]:
+    """Return the links on what made an outage last.  If it still `lasts`, the lines on the nodes have all but the waits."""
+    obstacles = chain.of_role(ChainRole.OBSTACLE)
+    waits = {delay.facts for delay in course.delays}
+    return [link for link in obstacles if link.claim is None and link.facts in waits] if lasts else obstacles
 
 
 def _label_of(link: ChainLink, *, lasts: bool) -> str:

@@ -6,9 +6,10 @@ from ha_report.common.time_bounds import Bounds
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
 from ha_report.incidents.account.model import AccountLink
+from ha_report.incidents.chain.model import ChainLink
 from ha_report.incidents.course_model import RecoveryCourse
 from ha_report.wording.times import for_how_long, length_text
-from reports.findings.chain_texts import WHY_IT_LASTED
+from reports.findings.chain_texts import labelled_texts
 from reports.incident_list.model import IncidentEntry
 
 
@@ -52,15 +53,18 @@ def recovery_text(entry: IncidentEntry) -> str:
     return Phrase("{label}: {text}", label=recovery.label, text=recovery.text) if recovery else ""
 
 
-def recovery_notes(course: RecoveryCourse, events: Sequence[AccountLink] = ()) -> tuple[tuple[str, str], ...]:
-    """Return labels and texts on why an outage lasted, on a fence race, and on the replicas.
+def recovery_notes(
+    course: RecoveryCourse, links: Sequence[ChainLink], events: Sequence[AccountLink] = ()
+) -> tuple[tuple[str, str], ...]:
+    """Return labels and texts for the `links` of a chain, on a fence race, and on the replicas.
 
     A wait is left out if the race, or the fencing among the `events`, tells it.
     """
     fencings = (link.statement for link in events if link.kind is FactKind.FENCED)
     told = {*statement.sources for statement in (*course.race, *fencings)}
-    delays = tuple(delay for delay in course.delays if not (delay.sources and told.issuperset(delay.sources)))
-    notes = (WHY_IT_LASTED, delays), (Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)
-    return tuple(
-        (label, Phrase.joined(each.sentence for each in statements)) for label, statements in notes if statements
-    )
+    untold = [link for link in links if not (link.sources and told.issuperset(link.sources))]
+    notes = [(label, Phrase("{sentence}.", sentence=text)) for label, text in labelled_texts(untold, lasts=False)]
+    for label, statements in ((Phrase("Fence race"), course.race), (Phrase("Replication"), course.replication)):
+        if statements:
+            notes.append((label, Phrase.joined(each.sentence for each in statements)))
+    return tuple(notes)

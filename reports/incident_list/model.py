@@ -51,6 +51,7 @@ class IncidentEntry(NamedTuple):
     is_maintenance: bool = False  # the cluster would not have seen an outage
     continued_by: int | None = None  # of a planned stop: the incident in which the service did not come back
     recovery: Recovery | None = None  # of the first service; None if it is still down, or no record tells
+    repairs: tuple[AccountLink, ...] = ()  # what people did that removed the fault or an obstacle
     failed_services: tuple[str, ...] = ()  # if the files show no outage: those of the resources that failed
     circumstances: Circumstances = Circumstances()
     is_uncorrected: bool = False  # nothing that could remove the cause was changed afterwards

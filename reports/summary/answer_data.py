@@ -6,6 +6,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 from ha_report.incidents.account.model import AccountLink
 from ha_report.incidents.chronicle.model import Chronicle
+from ha_report.incidents.model import ServiceOutage
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from ha_report.results.step import Steps
@@ -161,6 +162,8 @@ class Answer(NamedTuple):
     survived: frozenset[int | None] = frozenset()  # the numbers of the findings whose services have run since
     # A monitoring plugin needs none of the following.
     data_warnings: tuple[str, ...] = ()
+    background: int | None = None  # without an incident: the one that its trouble began with, or prolonged
+    unnoticed: tuple[ServiceOutage, ...] = ()  # the outages of its subject that the cluster did not notice
     chronicle: Chronicle = Chronicle()
     events: tuple[AccountLink, ...] = ()  # the best of the chronicle; a link keeps its `title` only to print it
     undated_failures: tuple[AccountLink, ...] = ()  # the events of the failures that have no time

@@ -8,6 +8,7 @@ from ha_report.common.translation import Phrase
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.content.story_parts import shortened_story
+from reports.findings.chain_texts import prolonging_links
 from reports.findings.remedy_steps import numbered
 from reports.incident_list.account_rows import event_rows
 from reports.incident_list.entry_texts import recovery_notes
@@ -63,7 +64,10 @@ def lines(
     With `arguments`, another command reads the same files.
     """
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width, is_live=is_live)
-    notes = recovery_notes(report.main_incident.course) if report.main_incident else ()
+    entry = report.main_incident
+    notes = (
+        recovery_notes(entry.course, prolonging_links(entry.chain, entry.course, lasts=entry.lasts)) if entry else ()
+    )
     plan = numbered(report.answer.plan)
     return [
         *state_lines(report, terminal, is_whole=True),

@@ -31,10 +31,10 @@ def story(folder, fenced_at):
 
 
 @pytest.mark.parametrize(("fenced_at", "is_named"), [(130, True), (102, False)])
-def test_a_long_wait_for_the_fencing_is_named_beside_the_wait_for_a_node(tmp_path, fenced_at, is_named):
+def test_a_long_wait_for_the_fencing_is_named_beside_the_failed_start(tmp_path, fenced_at, is_named):
     with story(tmp_path, fenced_at) as data:
         text = screen(Diagnosed(tmp_path, data))
-    assert "no node could take mail" in text
+    assert "mail could not start on red" in text.partition("Why it lasted")[2]
     assert ("The cluster took at least 30 s to declare blue lost and fence it" in text) is is_named
 
 

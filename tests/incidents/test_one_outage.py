@@ -10,7 +10,10 @@ from ha_report.views.postmortem.review import review_of
 from ha_report.wording.times import for_how_long
 from reports.incident_list.entry_texts import downtime_text, services_text
 from tests.support.all_cases import FOLDERS, OWN, STAGED, Diagnosed, each_case
+from tests.support.cluster_data import data_of
 from tests.support.excerpts import result, row, start, status, stop
+from tests.support.outputs import printed
+from tests.support.paths import SHARED
 
 pytestmark = pytest.mark.bulk
 
@@ -107,3 +110,30 @@ def test_a_member_of_a_group_that_only_a_status_shows_is_named_by_the_group(read
     case = Diagnosed(tmp_path, read(start(0, "vip"), start(1), *failure, files=files))
     assert services_text(case.report.main_incident) == "shop"
     assert case.report.answer.state_lines[0].names == ("part of shop (web)",)
+    assert "part of shop (web)" in case.report.postmortem.form[-1].contents
+
+
+@pytest.mark.field
+@pytest.mark.parametrize("name", ["tnf-redfish", "qa-paf-best-candidate"])
+def test_a_service_that_may_be_down_is_an_open_point_of_the_postmortem(name):
+    folder = SHARED / "field/incidents" / name / "in"
+    with data_of(folder) as data:
+        report = Diagnosed(folder, data).report
+    assert report.answer.state_lines[0].full_text in report.postmortem.form[-1].contents
+
+
+@pytest.mark.field
+def test_the_screen_names_the_doubt_with_which_the_list_begins():
+    screen = printed("show", SHARED / "field/excused/galera-one-member/in")
+    assert "galera may have been down" in " ".join(screen.split())
+
+
+def test_the_list_leads_with_the_cause_of_an_agent_that_was_run_by_hand(tmp_path):
+    (tmp_path / "paste.txt").write_text(
+        "ERROR: cannot create /srv/run/web (does not start with /var/run)\n"
+        "ocf-exit-reason:environment is invalid, resource considered stopped\n"
+    )
+    listing = printed("list", tmp_path)
+    assert listing.count("/srv/run/web") == 1
+    assert "Also found" not in listing
+    assert "mkdir -p /srv/run/web" in printed("show", "--incident", "1", tmp_path)

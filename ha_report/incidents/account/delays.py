@@ -140,5 +140,6 @@ def _obstacle_clause(alike: Sequence[Fact]) -> str:
         return Phrase.counted("{nodes} was offline", "{nodes} were offline", len(alike), nodes=nodes)
     banned_from = nodes if first.node else None
     if first.ban_cause is BanCause.CONSTRAINT:
-        return Phrase("a constraint banned it from {nodes|all nodes}", nodes=banned_from)
-    return Phrase("its failures kept it off {nodes|all nodes}", nodes=banned_from)
+        return Phrase("a constraint ruled out {nodes|all nodes}", nodes=banned_from)
+    failed = abbreviated_list(sorted({str(fact.resource) for fact in alike}))
+    return Phrase("the failures of {resources} ruled out {nodes|all nodes}", resources=failed, nodes=banned_from)

@@ -1,8 +1,9 @@
 """Finds the links that follow the fault: what ended the service's run, and what made the outage last."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.model.state_causes import BanCause
 from ha_report.cluster.nodes.fence_devices import fence_devices
 from ha_report.common.sentence_case import capitalised
 from ha_report.common.translation import Phrase
@@ -31,12 +32,28 @@ def later_links(data: ClusterData, incident: Incident, account: IncidentAccount)
     # Each of these says why no node was left.
     is_lack_of_nodes_told = obstacles or setbacks or account.circumstances.planned_stop
     if is_lack_of_nodes_told:
-        delays = [delay for delay in delays if not _is_wait_for_node(data, delay)]
+        told = [*obstacles, *setbacks]
+        delays = [
+            delay
+            for delay in delays
+            if not _is_wait_for_node(data, delay) or _adds_setting(data, incident, account, delay, told)
+        ]
     return [*_endings_of_run(incident, account), *obstacles, *delays, *setbacks]
 
 
 def _is_wait_for_node(data: ClusterData, delay: ChainLink) -> bool:
     return any(fact_with_id(data, each).kind in (FactKind.BANNED, FactKind.STANDBY) for each in delay.facts)
+
+
+def _adds_setting(
+    data: ClusterData, incident: Incident, account: IncidentAccount, wait: ChainLink, told: Sequence[ChainLink]
+) -> bool:
+    """Say whether only `wait` names a ban or a standby that somebody had set, and that prolonged a past outage."""
+    if incident.lasts or account.circumstances.planned_stop:
+        return False
+    told_facts = {*link.facts for link in told}
+    untold = (fact_with_id(data, each) for each in wait.facts if each not in told_facts)
+    return any(fact.kind is FactKind.STANDBY or fact.ban_cause is BanCause.CONSTRAINT for fact in untold)
 
 
 def _link_of(role: ChainRole, explained: ExplainedLink) -> ChainLink:

@@ -4,11 +4,11 @@ The subject is usually an incident.  If the input is a pasted terminal session, 
 place of the main links.  These are the session's "steps", as opposed to the steps of a plan.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.facts.model import Fact, FactKind, order_of
-from ha_report.incidents.account.model import AccountLink, LinkRole
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole
 from ha_report.incidents.account.of_transcripts import main_session_links, session_links
 from ha_report.incidents.account.trouble_links import links_for_failures
 from ha_report.incidents.chronicle.actors import actor_of
@@ -41,13 +41,27 @@ def chronicle_of(data: ClusterData, focus: Focus) -> Chronicle:
         chronicle = _around(data, focus, main)
     services = _own_services(data, focus)
     chronicle = chronicle._replace(events=tuple(_completed(data, event, services) for event in chronicle.events))
-    if focus.account:
-        chronicle = with_account(data, chronicle, focus.account.links, focus.account.circumstances)
+    if account := focus.account or focus.background:
+        chronicle = with_account(data, chronicle, account.links, account.circumstances)
+        chronicle = _with_untold_causes(chronicle, account, focus.told_causes)
     if focus.finding:
         chronicle = with_changes_behind(data, chronicle, focus.finding, is_headline=True)
     if focus.account and focus.account.fault.finding:
         chronicle = with_changes_behind(data, chronicle, focus.account.fault.finding, is_headline=False)
     return chronicle
+
+
+def _with_untold_causes(chronicle: Chronicle, account: IncidentAccount, told: Collection[str]) -> Chronicle:
+    """Return `chronicle` with the cause of each later fault of `account` whose headline is not `told`."""
+    findings = {link.claim: finding for link, finding in account.explained_links if finding}
+    events = list(chronicle.events)
+    for position, event in enumerate(events):
+        finding = findings.get(event.link.claim)
+        if finding is None or finding.headline in told:
+            continue
+        if finding.is_explained or event.link.kind is FactKind.FENCING_FAILED:
+            events[position] = event._replace(untold_cause=finding.wording.gist.with_failure or finding.headline)
+    return chronicle._replace(events=tuple(events))
 
 
 def _own_services(data: ClusterData, focus: Focus) -> set[str]:

@@ -15,6 +15,7 @@ class Focus(NamedTuple):
 
     incident: Incident | None
     account: IncidentAccount | None  # of the incident
+    background: IncidentAccount | None  # without an incident: of the outage behind the finding
     finding: Finding | None  # of the headline
     is_error: bool  # the headline is one, so planned work is beside the point
     services: Sequence[ServiceRecord]  # whose present state matters
@@ -24,6 +25,8 @@ class Focus(NamedTuple):
     recorded_failures: Sequence[Fact]
     failures_with_steps: Sequence[Fact]  # that the plan cleans up
     shown_findings: Sequence[Finding]
+    claims_in_notes: Collection[int]  # the numbers of the findings whose causes stand below the screen's table
+    told_causes: Collection[str]  # the headlines of the findings in the chain, and of those above the table
     facts_in_state: Collection[str]  # the ids of those that the lines on what is down state
     facts_in_node_lines: Collection[str]
 

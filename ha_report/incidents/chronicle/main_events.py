@@ -51,7 +51,7 @@ def _incident_events(data: ClusterData, account: IncidentAccount, focus: Focus) 
         if _is_said_above(explained, stated, shown_numbers):
             continue
         link, finding = explained
-        if not _adds_cause(link, finding, shown_numbers):
+        if link.claim in focus.claims_in_notes or not _adds_cause(link, finding, shown_numbers):
             link = link._replace(title=None)
         links.append(link)
     return () if is_lone_vague_fault(links) else tuple(main_links(links, MAX_EVENTS))

@@ -3,6 +3,7 @@
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
+from ha_report.facts.model import Fact
 from ha_report.incidents.account.model import AccountLink
 
 
@@ -34,6 +35,7 @@ class ChronicleEvent(NamedTuple):
     actor: Actor | None = None  # None: nobody acted, as in a failure, or the files do not show who did
     is_of_other_service: bool = False  # than those of the incident
     restates_origin: bool = False  # it is an obstacle, and another event tells how and when that arose
+    untold_cause: str | None = None  # of a later fault that neither the chain nor the headline has: what failed and why
 
 
 class Chronicle(NamedTuple):
@@ -41,6 +43,7 @@ class Chronicle(NamedTuple):
 
     events: tuple[ChronicleEvent, ...] = ()  # in order of time, and then the states that hold now
     undated_failures: tuple[AccountLink, ...] = ()  # unless the findings that are shown cover them all
+    failures_elsewhere: tuple[Fact, ...] = ()  # on record, of services that the configuration shows to be unrelated
 
     @property
     def for_screen(self) -> tuple[AccountLink, ...]:

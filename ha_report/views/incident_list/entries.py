@@ -10,10 +10,11 @@ from ha_report.facts.model import FactKind, ids_of
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.facts.specifics import FailureMode, OperationFailure
 from ha_report.incidents.account.build_account import account_of
+from ha_report.incidents.account.effective_repairs import effective_repairs
 from ha_report.incidents.account.interventions import was_carrying_out
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.all_incidents import incidents_of, planned_work_of
-from ha_report.incidents.chain.build_chain import chain_of
+from ha_report.incidents.chain.build_chain import chain_of, chain_of_finding
 from ha_report.incidents.chain.model import Chain
 from ha_report.incidents.course import course_of, other_courses_of
 from ha_report.incidents.course_model import RecoveryCourse
@@ -21,7 +22,7 @@ from ha_report.incidents.model import Incident
 from ha_report.incidents.period_record import period_record
 from ha_report.incidents.planned_work import unmanaged_services
 from ha_report.incidents.service_downtime import services_without_downtime
-from ha_report.incidents.their_findings import findings_by_number
+from ha_report.incidents.their_findings import finding_in_place_of, findings_by_number
 from ha_report.results.finding import Finding
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.wording.statements import describe_start, group_similar
@@ -52,9 +53,12 @@ def incident_entries(
         course = course_of(data, incident) if has_course else RecoveryCourse()
         own_findings = by_number.get(incident.number, ())
         account = account_of(data, incident, own_findings, course)
-        leading = next((finding for _, finding in account.explained_links if finding), None)
+        stand_in = finding_in_place_of(incident, by_number)
+        leading = next((finding for _, finding in account.explained_links if finding), stand_in)
         position = positions.get(leading.number) if leading else None
         entry = _incident_entry(data, incident, account)._replace(finding=position)
+        if stand_in:
+            entry = entry._replace(chain=chain_of_finding(stand_in), full_title=stand_in.title)
         if is_in_headline:
             entry = entry._replace(other_courses=other_courses_of(data, incident))
         entries.append(entry)
@@ -117,6 +121,7 @@ def _incident_entry(data: ClusterData, incident: Incident, account: IncidentAcco
         circumstances=account.circumstances,
         is_uncorrected=account.is_uncorrected,
         recovery=account.recovery,
+        repairs=effective_repairs(data, incident, account),
         other_failures=_other_failures(incident, account, chain),
         failed_services=tuple(failed_services(data, incident)),
         has_logs=period_record(data, data.asked).has_logs,

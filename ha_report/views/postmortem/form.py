@@ -3,15 +3,14 @@
 from collections.abc import Iterator
 
 from ha_report.answer.overall_lines import UNKNOWN_STATE
-from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.common.phrases import abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.facts.model import FactKind
-from ha_report.incidents.account.model import AccountLink, LinkRole, Tie
+from ha_report.incidents.account.model import LinkRole
 from ha_report.incidents.chain.model import ChainLink, ChainRole
 from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.service_downtime import with_planned_stop
-from ha_report.incidents.unseen_interruptions import has_unseen_interruption
+from ha_report.incidents.unseen_interruptions import services_interrupted_unseen
 from ha_report.results.claim import Topic
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
@@ -38,8 +37,9 @@ def _impact(review: Review) -> FormRow:
     texts = [*_downtime_texts(review), *_other_outage_texts(review)]
     if review.entry is None:
         texts += _effects_without_incident(review)
-    elif not texts and review.incident and has_unseen_interruption(review.data, review.incident):
-        texts.append(Phrase("The records do not show for how long the service was down"))
+    elif not texts and review.incident:
+        services = services_interrupted_unseen(review.data, review.incident)
+        texts += (Phrase("{service} was down {length|}", service=name, length="") for name in services)
     texts[1:1] = review.report.answer.data_warnings  # right after the first sentence, as a long row is cut off
     # A double run that lasts is in the account twice, and the later link tells that it does.
     double_runs = [link.statement for link in review.account if link.kind is FactKind.RAN_TWICE]
@@ -118,36 +118,17 @@ def _link_texts(link: ChainLink) -> list[str]:
 
 
 def _repair(review: Review) -> FormRow:
-    """Return what people did, where more than its time connects it with the incident."""
-    links = [link for link in review.links(LinkRole.REPAIR) if link.is_decisive or link.tie is not Tie.TIME]
-    done = {
-        link.statement.facts: (link.time, link.statement.text, link.states_time)
-        for link in links
-        if not (link.was_in_vain or _only_tidied_up(review, link))
-    }
-    change = review.circumstances.change
-    if change and (correction := change.correction):
-        done.setdefault(correction.statement.facts, (correction.time, correction.statement.text, False))
+    """Return what people did to some effect."""
     texts = []
-    for time, text, states_time in sorted(done.values(), key=lambda each: each[0].time_us or END_OF_TIME):
-        texts.append(Phrase("{what} {when|}", what=text, when="" if states_time else when_phrase(time, review.clock)))
+    for link in review.entry.repairs if review.entry else ():
+        when = "" if link.states_time else when_phrase(link.time, review.clock)
+        texts.append(Phrase("{what} {when|}", what=link.statement.text, when=when))
     return FormRow(Phrase("Repair"), paragraph(texts))
 
 
-def _only_tidied_up(review: Review, link: AccountLink) -> bool:
-    """Say whether `link` cleared failures that had closed no node, when the services were already back."""
-    if link.kind is not FactKind.CLEANED_UP or link.is_decisive or not review.downtimes:
-        return False
-    if any(each.kind is FactKind.BANNED for each in review.account):
-        return False
-    ends = (downtime.end and downtime.end.latest_us for downtime in review.downtimes)
-    return all(end_us and end_us < (link.time.earliest_us or 0) for end_us in ends)
-
-
 def _still_open(review: Review) -> FormRow:
-    """Return what is wrong at the end of the files, besides the outages."""
-    is_down = review.entry is None or any(downtime.end is None for downtime in review.downtimes)
-    lines = [line for line in _bad_news(review) if not (line.trouble and is_down)]
+    """Return what is wrong at the end of the files, unless the impact tells it."""
+    lines = [line for line in _bad_news(review) if not _is_in_impact(review, line)]
     texts = [line.full_text for line in lines]
     texts += _hold_texts(review, {*line.facts for line in lines})
     texts += map(_open_trouble, _current_troubles(review))
@@ -155,9 +136,28 @@ def _still_open(review: Review) -> FormRow:
     return FormRow(label, paragraph(texts))
 
 
+def _is_in_impact(review: Review, line: StateLine) -> bool:
+    """Say whether the impact has all that a state line says.  It has neither a present doubt, nor which part is down."""
+    if not line.trouble or review.entry is None:
+        return bool(line.trouble)
+    lasting = [downtime for downtime in review.downtimes if downtime.end is None]
+    if not lasting:
+        return False
+    if line.trouble not in ("down", "unsure"):
+        return True
+    lasting += (downtime for _, downtime in review.other_downtimes if downtime.end is None)
+    return {downtime.name for downtime in lasting if downtime.is_certain}.issuperset(line.names)
+
+
 def _bad_news(review: Review) -> list[StateLine]:
-    lines = review.report.answer.news if review.is_about_present else ()
+    """Return the lines on what is wrong now.  After a later incident, only a doubt about the same services counts."""
+    own = {downtime.name for downtime in review.downtimes if not downtime.is_certain}
+    lines = (line for line in review.report.answer.news if review.is_about_present or _doubts(line, own))
     return [line for line in lines if line.kind in ("bad", "doubtful") and line.label != UNKNOWN_STATE]
+
+
+def _doubts(line: StateLine, services: set[str]) -> bool:
+    return line.trouble == "unsure" and not services.isdisjoint(line.names)
 
 
 def _hold_texts(review: Review, told: set[str]) -> Iterator[str]:

@@ -8,7 +8,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.event_lookups import END_OF_TIME
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.time_order import known_times
-from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.times import TimeWord, instant, microseconds
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
@@ -20,7 +19,7 @@ from ha_report.incidents.chain.build_chain import chain_of_finding
 from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
 from ha_report.incidents.model import Incident, ServiceOutage
 from ha_report.incidents.service_downtime import unmeasured_outage
-from ha_report.incidents.unnoticed_outages import rests_on, services_named_by, with_other_faults
+from ha_report.incidents.unnoticed_outages import with_other_faults
 from ha_report.results.finding import Finding
 from ha_report.wording.times import time_formatter
 from reports.content.report_data import Report
@@ -40,21 +39,10 @@ class Review:
         """The incident of the entry."""
         return incidents_of(self.data)[self.entry.number - 1] if self.entry and self.entry.number else None
 
-    @cached_property
-    def unnoticed(self) -> list[ServiceOutage]:
+    @property
+    def unnoticed(self) -> tuple[ServiceOutage, ...]:
         """The list's rows on the outages during this trouble that the cluster did not notice."""
-        rows = self.report.overview.unnoticed
-        if self.incident:
-            begin_us, end_us = self.incident.span
-            begun = (row for row in rows if (row.begin.time_us or 0) <= end_us)
-            return [row for row in begun if row.end is None or begin_us <= (row.end.time_us or 0)]
-        if self.fault is None:
-            return []
-        services, lasts = services_named_by(self.data, self.fault), self.fault.claim.over_us is None
-        matching = [row for row in rows if rests_on(self.fault, row.sources)]
-        if not matching:  # fall back on the outages of its services that, like the fault, last or are over
-            matching = [row for row in rows if row.service in services and (row.end is None) == lasts]
-        return matching[-1:]
+        return self.report.answer.unnoticed
 
     @property
     def account(self) -> tuple[AccountLink, ...]:
@@ -202,27 +190,5 @@ class Review:
 def review_of(data: ClusterData, report: Report) -> Review:
     """Return the subject of the postmortem on a report."""
     report = replace(report, answer=report.answer.from_first_fault)
-    entry, trouble = report.main_incident, report.headline.finding
-    if trouble and not entry:
-        entry = _outage_just_before(report, trouble) or _outage_prolonged_by(report, trouble)
-    return Review(data, report, entry)
-
-
-def _outage_just_before(report: Report, trouble: Finding) -> IncidentEntry | None:
-    """Return the outage that began on the node of a lasting trouble, and had only just ended when that appeared."""
-    if trouble.time is None or trouble.node is None:
-        return None
-    for entry in reversed(report.incidents):
-        if not (entry.downtimes and entry.end_us and 0 <= microseconds(trouble.time) - entry.end_us <= SETTLED):
-            continue
-        if any(link.role is LinkRole.FAULT and link.node == trouble.node for link in entry.account):
-            return entry
-    return None
-
-
-def _outage_prolonged_by(report: Report, trouble: Finding) -> IncidentEntry | None:
-    """Return the latest incident of `report`, if `trouble` is what kept the cluster from failing over in it."""
-    for entry in report.incidents[-1:]:
-        if any(fact in trouble.claim.facts for each in entry.circumstances.hindrances for fact in each.facts):
-            return entry
-    return None
+    number = report.answer.incident or report.answer.background
+    return Review(data, report, next((entry for entry in report.incidents if entry.number == number), None))

@@ -62,7 +62,8 @@ def test_a_forgotten_ban_is_on_the_screen_and_once_in_the_postmortem():
         case = Diagnosed(None, data)
         for text in (screen(case), form_row(postmortem(case), "Cause")):
             assert "A leftover ban kept g_shop off node02" in text
-        assert "no node could take g_shop: a constraint banned it from node02" in screen(case)
+            assert text.count("leftover ban") == 1
+            assert "no node could take" not in text
         assert postmortem(case).count("leftover ban") == 1
 
 
@@ -70,7 +71,7 @@ def test_a_forgotten_ban_is_on_the_screen_and_once_in_the_postmortem():
     ("case", "words"),
     [
         case_parameter("incidents/fence-device-left-stopped", "fencing of node02 held up the recovery for 1.8 min"),
-        case_parameter("incidents/port-taken-then-freed", "node01 was in standby; its failures kept it off node02"),
+        case_parameter("incidents/port-taken-then-freed", "node01 was in standby; the failures of"),
     ],
     indirect=["case"],
 )
@@ -79,10 +80,11 @@ def test_a_recorded_obstacle_is_on_the_screen_and_once_in_the_postmortem(case, w
     assert postmortem(case).count(words) == 1
 
 
-def test_a_lost_node_is_named_beside_the_standby_of_its_spare(tmp_path):
+def test_the_standby_of_a_spare_is_why_the_loss_of_a_node_lasted(tmp_path):
     loss = [*lost(600, "blue", "red"), fenced(602, "blue", "red")]
     case = diagnosed(tmp_path, *standby(100, "red"), *loss, *standby(700, "red", "off"), *failover(701))
-    assert "red was in standby; blue was offline" in screen(case)
+    assert "Why it lasted: red was still in standby" in screen(case)
+    assert "blue" in case.report.headline.text
 
 
 @pytest.mark.parametrize(("message", "words"), [(WATCHDOG, "40 s for the watchdog"), (DELAY, "40 s before fencing")])

@@ -108,3 +108,25 @@ def test_the_mere_time_of_an_inode_is_no_event(name):
         timeline = Diagnosed(folder, data).report.postmortem.timeline
     assert timeline
     assert not [row for row in timeline if "was replaced or moved" in row.what]
+
+
+def test_a_recorded_failure_of_a_service_that_is_known_to_be_apart_gets_a_note_instead_of_a_row(tmp_path):
+    (tmp_path / "crm_configure.txt").write_text(
+        "primitive db ocf:heartbeat:pgsql\nprimitive web ocf:heartbeat:apache\n"
+    )
+    log = start(0, "db") + start(0, "web") + result(100, "monitor", 7, "db") + stop(101, "db") + start(102, "db")
+    log += result(5000, "monitor", 7, "web") + stop(5001, "web") + result(5002, "start", 1, "web")
+    answer = report_on(tmp_path, log).answer
+    assert not any("db" in link.statement.text for link in answer.events)
+    assert dict(answer.notes)["Failures of other services on record"].startswith("db on ")
+
+
+@pytest.mark.long
+@pytest.mark.field
+def test_work_on_another_service_before_a_reboot_is_no_event():
+    folder = SHARED / "field/week/06-standby-library/in"
+    with data_of(folder) as data:
+        texts = " ".join(link.statement.text for link in Diagnosed(folder, data).report.answer.events)
+    assert "postgresql.conf" in texts
+    assert "reports.crm" not in texts
+    assert "app-pool" not in texts

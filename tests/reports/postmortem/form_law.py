@@ -4,8 +4,10 @@ import re
 
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
+from ha_report.incidents.chain.model import ChainRole
 from ha_report.views.postmortem.title import LONGEST_TITLE
 from ha_report.wording.times import for_how_long
+from reports.findings.chain_texts import WHY_IT_LASTED, link_text
 
 SECONDS = {"s": 1, "min": 60, "h": 3600, "days": 86400}
 MAX_ROUNDING = 1.4  # the figures may differ by a quarter, and their middle is rounded to whole minutes
@@ -27,6 +29,7 @@ def differences_from_list(report):
     for answer, entry in ((report.answer, report.main_incident), *((tab.answer, tab.entry) for tab in report.tabs)):
         if entry:
             yield from differences_from_headline(answer.from_first_fault.headline, entry.chain.fault)
+            yield from differences_from_notes(answer, entry)
     yield from unproved_certainties(report)
     if not report.main_incident:
         yield from differences_from_unnoticed(report)
@@ -48,6 +51,19 @@ def differences_from_headline(headline, fault):
         is_same = fault.text.startswith(headline.text)
     if not is_same:
         yield f"the screen has {headline.text!r}, the chain {fault.text!r}"
+
+
+def differences_from_notes(answer, entry):
+    """Under "Why it lasted", the screen has nothing but obstacles of the chain, and of a past incident all findings."""
+    note = dict(answer.notes).get(WHY_IT_LASTED, "")
+    shown = {finding.number for finding in answer.findings}
+    for link in sorted(entry.chain.of_role(ChainRole.OBSTACLE), key=lambda link: -len(link.text)):
+        if link_text(link) in note:
+            note = note.replace(link_text(link), "")
+        elif not (entry.lasts or link.claim is None or link.claim in shown):
+            yield f"the screen lacks {link.text!r}"
+    if note.strip(". "):
+        yield f"only the screen has {note!r}"
 
 
 def differences_from_unnoticed(report):

@@ -30,4 +30,4 @@ def files(folder, *, has_run_before):
 def test_a_failed_takeover_outranks_an_earlier_outage(tmp_path, has_run_before):
     text = postmortem(files(tmp_path, has_run_before=has_run_before))
     assert ("shop" in text.splitlines()[0]) is has_run_before
-    assert ("do not show for how long the service was down" in form_row(text, "Impact")) is has_run_before
+    assert ("shop was down." in form_row(text, "Impact")) is has_run_before

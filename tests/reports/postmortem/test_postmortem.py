@@ -6,7 +6,9 @@ from dataclasses import replace
 import pytest
 
 from ha_report import demo
-from ha_report.answer.headline import headline_on
+from ha_report.answer import background
+from ha_report.answer.build_answer import whole_answer
+from ha_report.answer.subject import Choice, Subject
 from ha_report.common.time_bounds import Bounds, at
 from ha_report.common.times import SECOND, instant
 from ha_report.common.translation import Phrase
@@ -320,6 +322,12 @@ def test_maintenance_has_no_downtime_but_is_not_monitored(nic):
     assert downtime_text(entry) == "not monitored"
 
 
+def postmortem_on(data, report, trouble):
+    """Return the postmortem of the answer on a `trouble` outside all incidents."""
+    answer = whole_answer(data, Choice(Subject(None, [trouble])), report.findings, report.state)
+    return postmortem_of(data, replace(report, answer=answer))
+
+
 def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_path):
     (tmp_path / "messages").write_text("".join(EXPIRED[:4]))
     (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
@@ -329,8 +337,7 @@ def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_
         def on_trouble(node, seconds_later):
             time = instant(report.main_incident.end_us + seconds_later * SECOND)
             trouble = Finding(wording=FindingWording(title="web keeps reporting errors"), node=node, time=time)
-            answer = report.answer._replace(incident=None, headline=headline_on(trouble))
-            return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
+            return text_of(postmortem_on(data, report, trouble), ENGLISH)
 
         text = on_trouble("node01", 15)
         assert "web was down" in form_row(text, "Impact")
@@ -342,7 +349,9 @@ def test_an_outage_just_before_a_lasting_trouble_on_its_node_is_the_subject(tmp_
     ("is_certain", "impact", "event"),
     [(True, "web was down", "web was failing"), (False, "web may have been down", "web may have been failing")],
 )
-def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events(tmp_path, is_certain, impact, event):
+def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events(
+    tmp_path, monkeypatch, is_certain, impact, event
+):
     (tmp_path / "messages").write_text("".join(EXPIRED[:4]))
     (tmp_path / "crm_configure.txt").write_text(CONFIGURATION)
     with data_of(tmp_path) as data:
@@ -351,6 +360,8 @@ def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events
         lapse = Lapse("web", at(begin_us), at(begin_us + 40 * SECOND), is_certain, "web refused its clients")
         row = outage_of_lapse(data, lapse)._replace(length=at(40 * SECOND), elapsed=at(40 * SECOND))
         report = replace(report, overview=report.overview._replace(unnoticed=(row,)))
+        monkeypatch.setattr(background, "unnoticed_outages", lambda _data: [row])
+        monkeypatch.setattr(background, "unnoticed_downtime", lambda _data, _period: (row,))
 
         def on_trouble_of(resource):
             trouble = Finding(
@@ -358,15 +369,15 @@ def test_an_outage_that_the_cluster_did_not_notice_has_its_length_and_its_events
                 resource=resource,
                 claim=Claim(over_us=lapse.end.time_us),
             )
-            answer = report.answer._replace(incident=None, headline=headline_on(trouble), events=())
-            return text_of(postmortem_of(data, replace(report, answer=answer)), ENGLISH)
+            return text_of(postmortem_on(data, report, trouble), ENGLISH)
 
         text = on_trouble_of("web")
         assert f"{impact} for 40 s" in form_row(text, "Impact")
         assert "did not notice" in form_row(text, "Cause")
         assert event in section(text, "Timeline")
         assert "40 s" not in on_trouble_of("mail")
-        assert "Unnoticed by the cluster: web refused" in postmortem_of(data, report).form[0].contents
+        of_incident = build_report(data, findings_of(data), version=VERSION).postmortem
+        assert "Unnoticed by the cluster: web refused" in of_incident.form[0].contents
 
 
 def test_without_logs_the_form_has_only_the_cause():

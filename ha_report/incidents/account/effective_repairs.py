@@ -1,0 +1,33 @@
+"""Chooses among the repairs of an account those that removed its fault or an obstacle."""
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.facts.model import FactKind
+from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole, Tie, position_of
+from ha_report.incidents.model import Incident
+from ha_report.incidents.service_downtime import services_without_downtime
+
+
+def effective_repairs(data: ClusterData, incident: Incident, account: IncidentAccount) -> tuple[AccountLink, ...]:
+    """Return what people did to some effect, in order of time.  More than its time connects each with `incident`."""
+    repairs = {}
+    for link in account.links:
+        is_tied_repair = link.role is LinkRole.REPAIR and (link.is_decisive or link.tie is not Tie.TIME)
+        if is_tied_repair and not (link.was_in_vain or _only_tidied_up(data, incident, account, link)):
+            repairs[link.statement.facts] = link
+    change = account.circumstances.change
+    if change and (correction := change.correction):
+        link = AccountLink(LinkRole.REPAIR, correction.time, correction.statement, tie=Tie.OBJECT)
+        repairs.setdefault(link.statement.facts, link)
+    return tuple(sorted(repairs.values(), key=position_of))
+
+
+def _only_tidied_up(data: ClusterData, incident: Incident, account: IncidentAccount, link: AccountLink) -> bool:
+    """Say whether `link` cleared failures that had closed no node, when the services were already back."""
+    if link.kind is not FactKind.CLEANED_UP or link.is_decisive:
+        return False
+    if not incident.outages or services_without_downtime(data, incident):  # it is not known when they were back
+        return False
+    if any(each.kind is FactKind.BANNED for each in account.links):
+        return False
+    ends_us = (outage.end and outage.end.latest_us for outage in incident.outages)
+    return all(end_us and end_us < (link.time.earliest_us or 0) for end_us in ends_us)
