@@ -42,6 +42,12 @@ controld  [96] (pcmk__execute_graph) \tnotice: Transition {number} (Complete=0, 
 Incomplete=0, Source={input}): Complete
 controld  [96] (do_state_transition) \tnotice: State transition S_TRANSITION_ENGINE -> S_IDLE | input=I_TE_SUCCESS
 """
+SYLLABLES = [consonant + vowel for consonant in "bdfgklmnprstvz" for vowel in "aeiou"]
+MAIL_LINES = (
+    ("smtpd", "{id}: client={host}.{domain}[{address}], sasl_method=PLAIN, sasl_username={user}"),
+    ("qmgr", "{id}: from=<{user}@{domain}>, size=4711, nrcpt=1 (queue active)"),
+    ("smtp", "{id}: to=<{user}@{domain}>, relay={host}.{domain}[{address}]:25, delay=0.4, dsn=2.0.0, status=sent"),
+)
 
 
 class ServiceCluster(Cluster):
@@ -180,6 +186,18 @@ class ServiceCluster(Cluster):
                 for ms, line in enumerate(text.splitlines()):
                     size -= file.write(f"{self.now:%b %d %H:%M:%S}.{ms:03} {self.dc} pacemaker-{line}\n")
 
+    def log_mail(self, size: int) -> None:
+        """Add `size` bytes of a mail server's lines to the syslog, each with people and hosts that no other line has."""
+        while size > 0:
+            self.now += timedelta(seconds=1)
+            first, last, host, domain = ("".join(self.random.choices(SYLLABLES, k=4)) for _ in range(4))
+            address = ".".join(str(self.random.randrange(11, 100)) for _ in range(4))
+            program, text = self.random.choice(MAIL_LINES)
+            queue_id = f"{self.random.getrandbits(40):010X}"
+            text = text.format(id=queue_id, user=f"{first}.{last}", host=host, domain=f"{domain}.com", address=address)
+            self.log(self.dc, f"postfix/{program}[{self.random.randrange(1000, 9999)}]", text)
+            size -= len(self.logs[self.dc][-1])
+
     def cib(self) -> str:
         """Return the CIB as it is now."""
         root = Element("cib", {"validate-with": "pacemaker-3.9", "crm_feature_set": "3.16.1", "admin_epoch": "0"})
@@ -300,6 +318,7 @@ def _pass_days(cluster: ServiceCluster, number: int) -> None:
 # What happens before the last failures, and the usual number of resources.
 KINDS: dict[str, tuple[Callable[[ServiceCluster, int], None], int]] = {
     "dense": (ServiceCluster.write_dense_log, 6),
+    "mail": (ServiceCluster.log_mail, 6),
     "failures": (_crash_each_minute, 6),
     "resources": (_crash_every_fifth, 0),
     "nodes": (_crash_every_fifth, 48),
@@ -326,7 +345,7 @@ def main() -> None:
     """Make one bundle."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("kind", choices=KINDS)
-    parser.add_argument("number", type=int, help="of the dense log, its bytes")
+    parser.add_argument("number", type=int, help="of a log, its bytes")
     parser.add_argument("folder", type=Path)
     parser.add_argument("--nodes", type=int, default=2)
     parser.add_argument("--seed", type=int, default=1, help="chooses names, addresses and pauses")

@@ -197,6 +197,18 @@ def recognise_file(
     return file
 
 
+def open_scheduler_input(file: BundleFile) -> None:
+    """Recognise a `file` that was taken for a scheduler input by its name, and left unopened."""
+    file.input.skipped = _read_head(file, None, None, converts_journals=False)
+    if file.is_scheduler_input:
+        _set_scheduler_input(file)
+    elif file.input.skipped is None and xml_format(file.head) == "cib":  # such as one that is not all ASCII
+        _set_format(file)
+        add_text_clues(file)
+    elif file.input.skipped is None:
+        file.input.skipped = "damaged: it is not a CIB"
+
+
 def _set_scheduler_input(file: BundleFile) -> None:
     """Take all that is needed from the head of `file`, since the heads of thousands would fill the memory."""
     file.input.format, file.has_snapshot = "cib", True

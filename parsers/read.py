@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.cluster.model.configuration import TYPED_COMMANDS, Configuration
-from ha_report.cluster.model.core import OUTSIDE_WINDOW, Event, NoteKind, Snapshot, Source
+from ha_report.cluster.model.core import IDLE_INPUT, OUTSIDE_WINDOW, Event, InputFile, NoteKind, Snapshot, Source
 from ha_report.cluster.model.node_system import SudoCommand, SystemFacts
 from ha_report.common.times import instant
 from ha_report.files.bundle_format import MANIFEST
@@ -46,15 +46,17 @@ from parsers.logs.unpacked_copy import planned_copies
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.pasted_sessions import configuration_in, mark_filtered_status, session_facts
 from parsers.readers_by_format import METRIC_READERS, pasted_outputs
-from parsers.recognise import has_sections
+from parsers.recognise import has_sections, is_routine_input_name
 from parsers.source_files import FoundFile, files_of
 from parsers.system import sudo_lines
 from parsers.system.local_times import NodeTime
 lazy from parsers.documents import add_document, load_document, read_document
+lazy from parsers.idle_inputs import open_needed_inputs, open_newest_inputs
 lazy from parsers.metric_files import metric_file
 lazy from parsers.pasted_files import ha_cf_in, hosts_files_in
 lazy from parsers.scheduler_inputs import inputs_in_logs, read_scheduler_inputs
 
+_FEW_INPUTS = 100  # so many scheduler inputs of a source are all read, which takes less than a second
 _WHOLE_LOG = ReadWindow(None, None, None)
 _NODE_MARKERS = ("RUNNING", "STOPPED")  # hb_report and its successors put one into the directory of each node
 
@@ -69,6 +71,7 @@ class ReadOptions(NamedTuple):
     converts_journals: bool = True  # convert binary journals with journalctl
     sift: Sift | None = None  # looks for secrets in large logs
     trusts_logs: bool = False  # do not work out the state in the scheduler inputs whose transitions the logs have
+    skips_idle_inputs: bool = False  # do not open the scheduler inputs that add nothing to the logs
     encoding: str | None = None  # of the text that is not UTF-8; None: it is guessed
 
 
@@ -152,14 +155,27 @@ def _recognise_files(sources: Sequence[tuple[Path, str]], options: ReadOptions) 
     numbers = count()
 
     def recognise(found: FoundFile) -> BundleFile:
+        if found.name in unopened:
+            return BundleFile(found, InputFile(found.name, skipped=IDLE_INPUT))
         scratch = options.scratch and options.scratch / str(next(numbers))
         return recognise_file(found, scratch, converts_journals=options.converts_journals, encoding=options.encoding)
 
     for source, name in sources:
-        source_files = recognise_files(list(files_of(source, name)), recognise)
+        all_found = list(files_of(source, name))
+        unopened = _inputs_to_open_later(all_found) if options.skips_idle_inputs else set()
+        source_files = recognise_files(all_found, recognise)
+        if unopened:
+            open_newest_inputs(source_files)
         files += source_files
         notes += apply_layout(source_files, name or source.name)
     return files, notes
+
+
+def _inputs_to_open_later(files: Iterable[FoundFile]) -> set[str]:
+    """Return the names of the scheduler inputs among `files` that are opened only if the logs show a need."""
+    readable = (file for file in files if not (file.unreadable or file.same_as))
+    names = {file.name for file in readable if is_routine_input_name(file.path.name)}
+    return names if len(names) > _FEW_INPUTS else set()
 
 
 def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
@@ -197,6 +213,8 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
 
 
 def _read_scheduler_inputs(files: Sequence[DatedFile], options: ReadOptions) -> None:
+    if unopened := [dated.file for dated in files if dated.file.input.skipped == IDLE_INPUT]:
+        open_needed_inputs(unopened, [*dated.events for dated in files])
     if inputs := [dated.file for dated in files if dated.file.is_scheduler_input]:
         events = [*dated.events for dated in files] if options.trusts_logs else []
         read_scheduler_inputs(inputs, settings_only=inputs_in_logs(inputs, events))

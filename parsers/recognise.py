@@ -113,6 +113,7 @@ TEXT_SIGNATURES = (
 HEADING = lazy_compile(r"^#==\[ .* \]=+#$", re.MULTILINE)
 NON_CLUSTER_FORMATS = ("hosts", "html")  # they say nothing of a cluster by themselves
 _JSON = lazy_compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
+_ROUTINE_INPUT = lazy_compile(r"pe-input-\d{1,9}\.bz2")
 _OWN_REPORT = lazy_compile(rb'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '
 OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
@@ -170,6 +171,11 @@ def is_json(head: str) -> bool:
 def is_own_report(head: bytes) -> bool:
     """Return whether this is the report.json or the page of a report of ha-report."""
     return _OWN_PAGE in head or _OWN_REPORT.match(head) is not None
+
+
+def is_routine_input_name(name: str) -> bool:
+    """Say whether `name` is what the scheduler calls an input that caused neither a warning nor an error."""
+    return _ROUTINE_INPUT.fullmatch(name) is not None
 
 
 def is_saved_scheduler_input(name: str, head: bytes) -> bool:

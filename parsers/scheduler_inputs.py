@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ha_report.cluster.model.core import SCHEDULER_INPUT, Event, Snapshot
 from ha_report.common.garbage import frequent_collections
 from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.times import SECOND
 from parsers.configuration import cib_configuration, cib_sections, cib_snapshot
 from parsers.configuration.cib_series import CibSeries, read_settings
 from parsers.documents import ParsedDocument, content_of
@@ -38,24 +39,41 @@ def read_scheduler_inputs(files: Sequence[BundleFile], settings_only: Container[
             _read_run(run, settings_only)
 
 
-def inputs_in_logs(files: Iterable[BundleFile], events: Sequence[Event]) -> set[BundleFile]:
+def inputs_in_logs(files: Sequence[BundleFile], events: Sequence[Event]) -> set[BundleFile]:
     """Return the inputs among `files` whose transitions are among the `events`, so that the logs tell what they show.
 
     The first and the last input of each node are left out, as they show what came before the logs and how all ended.
     If a node has no log, the inputs alone show its results, so none counts.
     """
     writers = {event.writer for event in events}
-    calculated = (event for event in events if event.kind == "transition-calculated")
-    logged = {(event.writer, _input_name(event.text)) for event in calculated}
+    logged = logged_times(files, events)
     in_logs = set()
     for _, in_folder in groupby(_by_time(files) if logged else (), lambda file: file.found.folders):
         inputs = list(in_folder)
-        if writers >= _nodes_in(inputs[0]) | _nodes_in(inputs[-1]):
-            in_logs |= {file for file in inputs[1:-1] if (file.input.node, _input_name(file.found.path.name)) in logged}
+        if writers >= nodes_in(inputs[0]) | nodes_in(inputs[-1]):
+            in_logs |= logged.keys() & inputs[1:-1]
     return in_logs
 
 
-def _nodes_in(file: BundleFile) -> set[str]:
+def logged_times(files: Iterable[BundleFile], events: Iterable[Event]) -> dict[BundleFile, int]:
+    """Return when the scheduler last saved an input under the name of each of `files`, if the `events` tell."""
+    times: dict[tuple[str | None, str | None], int] = {}
+    for event in events:
+        if event.kind == "transition-calculated" and event.time_us:
+            key = event.writer, _input_name(event.text)
+            times[key] = max(event.time_us, times.get(key, 0))
+    keys = ((file, (file.input.node, _input_name(file.found.path.name))) for file in files)
+    return {file: times[key] for file, key in keys if key in times}
+
+
+def execution_us(head: str) -> int | None:
+    """Return when the scheduler ran on the input that begins with `head`."""
+    date = _EXECUTION_DATE.search(head)
+    return int(date[1]) * SECOND if date else None
+
+
+def nodes_in(file: BundleFile) -> set[str]:
+    """Return the nodes that have a state in the input `file`."""
     data, _ = content_of(file.found.path, file.input)
     return set(_NODE_STATE.findall(data.decode(errors="replace")))
 
@@ -66,7 +84,7 @@ def _input_name(text: str) -> str | None:
 
 
 def _by_time(files: Iterable[BundleFile]) -> list[BundleFile]:
-    times = {file: date[1] for file in files if (date := _EXECUTION_DATE.search(file.head))}
+    times = {file: time_us for file in files if (time_us := execution_us(file.head))}
     return sorted(times, key=lambda file: (file.found.folders, times[file], file.found.name))
 
 

@@ -113,7 +113,7 @@ def audit(
         login.with_password() as ready,
         _sources_or_fresh_bundle(sources, ready, try_addresses=try_addresses) as (paths, missing),
         read_cluster_data(
-            paths, zone, lambda _line: None, limits=limits, cluster=cluster, encoding=encoding
+            paths, zone, lambda _line: None, limits=limits, cluster=cluster, skips_idle_inputs=True, encoding=encoding
         ) as (data, unread),
     ):  # fmt: skip
         trials = _query_fence_devices(data, ready) if try_fencing else []

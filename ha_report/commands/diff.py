@@ -1,6 +1,7 @@
 """The command that compares two bundles from the same cluster."""
 
 from datetime import tzinfo
+from functools import partial
 from pathlib import Path
 
 import click
@@ -84,11 +85,12 @@ def _compare_sources(
     before: str, after: str, zone: tzinfo | None, encoding: str | None, secrets: tuple[str, ...], *, redact: bool
 ) -> tuple[ClusterDiff, list[str]]:
     """Return what differs, and what could not be read."""
+    read = partial(read_cluster_data, skips_idle_inputs=True, encoding=encoding)
     with (
         progress_bar() as progress,
-        read_cluster_data([before], zone, progress.opening, on_read=progress.reading, encoding=encoding) as (first, first_problems),
-        read_cluster_data([after], zone, progress.opening, on_read=progress.reading, encoding=encoding) as (second, second_problems),
-    ):  # fmt: skip
+        read([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
+        read([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
+    ):
         sides = (first, findings_of(first)), (second, findings_of(second))
         mask = Mask(first, second, secrets=redact, patterns=secrets)
         # The proofs of the findings can name a secret that a title repeats.

@@ -99,7 +99,8 @@ def list(  # noqa: A001 - a command is found by its name
         else:
             progress = stack.enter_context(progress_bar())
             reading = read_cluster_data(
-                sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading, encoding=encoding
+                sources or (STDIN,), zone, progress.opening, window, limits, jobs,
+                cluster=cluster, on_read=progress.reading, skips_idle_inputs=True, encoding=encoding,
             )  # fmt: skip
             data, problems = stack.enter_context(reading)
         listing = _listing(data, window.for_logs(data.window_us, data.zone))

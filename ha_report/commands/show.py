@@ -186,6 +186,7 @@ def show(
             jobs,
             cluster=cluster,
             on_read=progress.reading,
+            skips_idle_inputs=not everything and form != "markdown",
             encoding=encoding,
         ) as (data, problems),
     ):

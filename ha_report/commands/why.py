@@ -147,6 +147,7 @@ def why(
                 limits=limits,
                 cluster=cluster,
                 on_read=progress.reading,
+                skips_idle_inputs=at is None and choice is None and not moves,  # these may need any input
                 encoding=encoding,
             )
         data, problems = stack.enter_context(reading)

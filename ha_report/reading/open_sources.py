@@ -23,6 +23,7 @@ from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import UNPACKED_AS, InputFile
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
+from parsers.recognise import is_routine_input_name
 from parsers.source_files import MemberChoice, files_of
 lazy from collectors.archives.safe_members import UnpackResult
 lazy from collectors.archives.unpack import unpack
@@ -167,7 +168,7 @@ def _exceeded_limit(count: int, depth: int) -> str | None:
 def _archives_in(container: OpenedSource) -> Iterator[tuple[str, Path | ArchiveParts]]:
     """Yield the archives in a directory; note its unrelated files, and the later parts of split archives."""
     for file in files_of(container.root, "", container.unopened):
-        if file.unreadable or file.same_as or file.name in container.archives:
+        if file.unreadable or file.same_as or file.name in container.archives or is_routine_input_name(file.path.name):
             continue
         if parts := _split_archive_parts(file.path):
             for path in (*parts.paths[1:], *parts.after_gap):

@@ -81,6 +81,7 @@ def read_cluster_data(
     on_open: Callable[[Sequence[tuple[Path, str]]], None] | None = None,
     converts_journals: bool = True,
     trusts_logs: bool = False,
+    skips_idle_inputs: bool = False,
     encoding: str | None = None,
 ) -> Iterator[tuple[ClusterData, list[str]]]:
     """Yield the cluster data in `sources`, and a message for each part that could not be read.
@@ -98,6 +99,7 @@ def read_cluster_data(
     If `on_open` is given, archives are unpacked completely, and it is called with the path and name prefix of each
     source.  If `converts_journals` is false, no external program is run, so binary journals are not read.
     With `trusts_logs`, the scheduler inputs whose transitions are logged give only their settings, which is much faster.
+    With `skips_idle_inputs`, those that add nothing to the logs are not opened, so no output may quote or copy them.
     `encoding` is that of the text which is not UTF-8; by default it is guessed.
     """
     problems: list[str] = []
@@ -119,6 +121,7 @@ def read_cluster_data(
             converts_journals=converts_journals,
             sift=sifting_finder,
             trusts_logs=trusts_logs,
+            skips_idle_inputs=skips_idle_inputs,
             encoding=encoding,
         )
         asked = window

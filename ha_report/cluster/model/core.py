@@ -402,6 +402,7 @@ OUTSIDE_WINDOW = "outside the time that was asked for"
 SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as"
 CONTAINED_IN = "all its lines are in"  # a file of another bundle
 NOT_NEEDED = "the report can do without it"
+IDLE_INPUT = f"the logs show that the cluster was idle; {NOT_NEEDED}"  # of a scheduler input
 HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, WRITTEN_BY_HA_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS, CONTAINED_IN)
 
 
