@@ -433,7 +433,9 @@ class BundleCleaner:
 
     def _copy_compressed(self, read: Read, target: Path, file: str, mtime: float, *, has_secrets: bool) -> Counter[str]:
         with closing(BlockStore(self.scratch)) as store:
-            received = compressed_files.receive(self.redactor, store, file, read, mtime, needs_search=has_secrets)
+            received = compressed_files.receive(
+                self.redactor, store, file, read, mtime, needs_search=has_secrets, learns_digests=not self.pseudonyms
+            )
             if self.is_interim and self.pseudonyms and received.compression == "bzip2" and not self._nested:
                 received.compression = "zstd"
                 self._meant_for_bzip2.add(target)

@@ -40,8 +40,12 @@ def receive(
     mtime: float,
     *,
     needs_search: bool = True,
+    learns_digests: bool = True,
 ) -> ReceivedFile:
-    """Return the file `name`, with the contents that `read` returns.  One that had no secret in `first_pass` needs no search."""
+    """Return the file `name`, with the contents that `read` returns.  One that had no secret in `first_pass` needs no search.
+
+    Digests need not be learnt if pseudonyms replace all of them.
+    """
     head = read(BLOCK)
     contents: Iterator[bytes] = chain([head], iter(lambda: read(BLOCK), b""))
     received = ReceivedFile(name, HeldFile(store, mtime), None, compression_of(head) if redactor else None)
@@ -50,7 +54,9 @@ def receive(
         received.packed.fill(contents)
         contents = _unpacked(received.packed, received.compression, received)
     if redactor and needs_search:
-        contents = redactor.digests.learn_from(name, redactor.first_pass(name, reader(contents), received.redacted))
+        contents = redactor.first_pass(name, reader(contents), received.redacted)
+        if learns_digests:
+            contents = redactor.digests.learn_from(name, contents)
     received.plain.fill(contents)
     return received
 

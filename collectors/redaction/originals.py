@@ -37,7 +37,5 @@ def original_names(pseudonyms: Pseudonyms | None) -> NameSearch | None:
     pseudonym_by_address = pseudonyms.addresses.known
     # A real address that is also the pseudonym of another one may appear in the copy.
     addresses = pseudonym_by_address.keys() - pseudonym_by_address.values()
-    usual_words = []  # those that contain a name, as "mariadb" contains "maria"
-    for name in names:
-        usual_words += [word.encode() for word in keywords_around(name.lower().decode("latin-1"))]
-    return NameSearch(names, addresses, usual_words)
+    usual_words = keywords_around({name.lower().decode("latin-1") for name in names})
+    return NameSearch(names, addresses, map(str.encode, usual_words))

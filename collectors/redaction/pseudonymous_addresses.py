@@ -9,11 +9,11 @@ import hashlib
 import hmac
 import ipaddress
 import itertools
-import random
 import re
+from array import array
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import NamedTuple
 
 from collectors.redaction.address_spellings import AddressSpellings, packed_ipv4
@@ -50,6 +50,7 @@ NETMASK = lazy_compile(rb"ask(?:(?<=\b[Mm]ask)[: ]+|(?<=\bnetmask)[ =\"]+)(255\.
 PRIVATE_PREFIXES = ((0xC0A8, 16), (0xAC1, 12))  # 192.168.0.0/16 and 172.16.0.0/12
 KEPT_IPV4 = lazy_compile(rb"(?:0|127|169\.254|22[4-9]|23\d|255)\.")  # also loopback, link-local, multicast and netmasks
 IPV6_BYTES = 39
+_MAX_CYCLE_BITS = 12  # 4096 values are ranked in a fifth of a millisecond
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
 
@@ -177,13 +178,13 @@ class Addresses:
         highest = (1 << width) - 1
         if part in (0, highest) or highest < 3:  # noqa: PLR2004 - two values, and both stay
             return part
-        shuffled = _permutation(self.key, prefix, width)
-        if shuffled:
-            return shuffled[part - 1] + 1
-        return self._feistel(part, width, prefix)
+        if width > _MAX_CYCLE_BITS:
+            return self._feistel(part, width, prefix)
+        seed = hmac.digest(self.key, repr(prefix).encode(), "sha256")
+        return _next_in_cycle(part - 1, highest - 1, seed) + 1  # so that no value stays
 
     def _feistel(self, part: int, width: int, prefix: tuple[int, int, int]) -> int:
-        """Permute a segment that is too wide for a table, using a Feistel network with cycle walking."""
+        """Permute a segment that is too wide for a cycle, using a Feistel network with cycle walking."""
         half, low = width // 2, width - width // 2
         while True:
             left, right = part >> low, part & ((1 << low) - 1)
@@ -217,18 +218,13 @@ def _macs_in(text: bytes) -> Iterator[re.Match[bytes]]:
     return matches_near(MAC, text, PART_OF_MAC.finditer(text.replace(b"-", b":")), len("00"))
 
 
-@lru_cache(1024)
-def _permutation(key: bytes, prefix: tuple[int, int, int], width: int) -> list[int] | None:
-    """Return a seeded permutation of the 2**width - 2 usable values; None if there are too many."""
-    if width > 12:  # noqa: PLR2004 - 4096 of them are made in a millisecond
-        return None
-    seed = hmac.digest(key, repr(prefix).encode(), "sha256")
-    order = list(range((1 << width) - 2))
-    random.Random(seed).shuffle(order)  # noqa: S311 - the seed is the secret, and only a permutation is wanted
-    if len(order) == 2:  # noqa: PLR2004 - a swap that is certain would hide nothing
-        return order
-    following = dict(itertools.pairwise([*order, order[0]]))  # one cycle, so that no value stays
-    return [following[value] for value in range(len(order))]
+def _next_in_cycle(index: int, count: int, seed: bytes) -> int:
+    """Return what follows `index` when `count` indexes stand in a circle, in an order that only `seed` tells."""
+    ranks = array("Q", hashlib.shake_128(seed).digest(8 * count)).tolist()
+    if count == 2:  # noqa: PLR2004 - a swap that is certain would hide nothing
+        return index ^ (ranks[0] & 1)
+    own = ranks[index]
+    return ranks.index(min([rank for rank in ranks if rank > own] or ranks))
 
 
 def _kept_bits(address: int) -> int:

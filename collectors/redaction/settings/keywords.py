@@ -3,6 +3,8 @@
 Any plain word can be a password, so unlisted words are masked.  Add only technical terms.
 """
 
+from collections.abc import Iterator
+from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
 
 from collectors.redaction.common_words import ALL_WORDS, SYSTEM_USERS
@@ -127,6 +129,12 @@ def _keyword_deletion_variants() -> frozenset[str]:
     )
 
 
-def keywords_around(name: str) -> list[str]:
-    """Return the listed words of which a lower-case name is only a part: mariadb for maria."""
-    return [word for word in vocabulary() if name in word and name != word]
+def keywords_around(names: AbstractSet[str]) -> list[str]:
+    """Return the listed words of which one of the lower-case `names` is only a part: mariadb for maria."""
+    lengths = set(map(len, names))
+
+    def parts_of(word: str) -> Iterator[str]:
+        shorter = (length for length in lengths if length < len(word))
+        return (word[begin : begin + length] for length in shorter for begin in range(len(word) - length + 1))
+
+    return [word for word in vocabulary() if not names.isdisjoint(parts_of(word))]

@@ -4,6 +4,7 @@ Most lines of a log differ only in their digits.  So each line is examined once 
 tokens whose digits matter are looked at again.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from enum import IntEnum, auto
@@ -22,6 +23,8 @@ from ha_report.files.masked_values import STAND_IN
 _AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
 _ESCAPE_WITH_DIGITS = lazy_compile(rb"\\u|&#|#0[0-3]|#(?<!\d#)\d{3}")  # its value says whether it is a letter
 _LIKE_ESCAPE = lazy_compile(rb"\\u|&#|#000")  # the same, with zeros
+# Such as the ID of a mail in its queue.  It is found whatever its letters are, and `parts_of` then looks at them.
+_HEXADECIMAL_ID = lazy_compile(rb" (?=[A-Fa-f]*0)(?=0*[A-Fa-f])(?:[0A-F]{8,64}|[0a-f]{8,64})(?=:?(?: |\Z))")
 _CACHED_LINES, _CACHED_BYTES = 1 << 16, 1000
 _MIN_PERSONAL_DIGITS = 4
 _HEXADECIMAL = lazy_compile(r"(?:0x)?(?:[0-9a-f]{7,}|[0-9A-F]{7,})")
@@ -120,7 +123,8 @@ class WordFinder:
                 for index in indexes:
                     indexes_by_shape[lines[index] if _ESCAPE_WITH_DIGITS.search(lines[index]) else shape].append(index)
         for shape, indexes in indexes_by_shape.items():
-            if finds := self._cached_finds(shape) if len(shape) <= _CACHED_BYTES else self._finds_in_shape(shape):
+            finds_in = self._cached_finds if len(shape) <= _CACHED_BYTES else self._finds_in_shape
+            if finds := finds_in(_HEXADECIMAL_ID.sub(_plain_id, shape)):
                 yield indexes, finds
 
     def _finds_in_shape(self, shape: bytes) -> list[Find]:
@@ -198,6 +202,12 @@ class WordFinder:
                 parts = ((offset, part) for offset, rest in rests if rest for part in self._unknown_parts(rest))
                 return [(offset + begin, offset + end, kind) for offset, (begin, end, kind) in parts]
         return [(0, len(word), None)]
+
+
+def _plain_id(match: re.Match[bytes]) -> bytes:
+    """Return one word for all IDs of the same length and case that begin with a digit, and one for the others."""
+    word = (b" 0c0c" if match[0].startswith(b" 0") else b" c0c0").ljust(len(match[0]), b"0")
+    return word.upper() if match[0].isupper() else word
 
 
 def _places_in_ids(resources: Iterable[str], vocabulary: Vocabulary) -> dict[str, list[tuple[str, int]]]:

@@ -38,9 +38,10 @@ from ha_report.masking.text_fields import encoded
 from ha_report.reporting.sharing.manifest_updates import note_changes
 from ha_report.reporting.sharing.misspellings import misspelt_stand_ins
 from ha_report.reporting.sharing.name_order import resource_prefixes
-from ha_report.reporting.sharing.published_digests import cib_with_digests, has_digests, with_matching_digests
+from ha_report.reporting.sharing.published_digests import MatchingDigests, cib_with_digests, has_digests
 
 _COST_OF_DIGESTS = 4  # of a CIB that has them, compared with a log of its size
+_WORD_OF_PSEUDONYM = lazy_compile(r"[^\W_]+")
 _WORD_JOINED_TO_ADDRESS = lazy_compile(r"[A-Za-z]\d{1,3}(?:[._-]\d{1,3}){3}")
 
 
@@ -94,7 +95,7 @@ def public_names(
     pseudonyms = _pseudonyms_of(cleaner)
     real_resources = sorted(_resources(data))
     resources = cleaner.pseudonymised("\n".join(real_resources)).split("\n")
-    taken = frozenset(words_in(b" ".join(pseudonyms.all_pseudonyms()).decode()))
+    taken = frozenset(_WORD_OF_PSEUDONYM.findall(b" ".join(pseudonyms.all_pseudonyms()).decode()))
     own_names = _own_names(data, pseudonyms, resources)
     ids = set(resources) - _words_of_agents(data)  # an agent must keep its name, even if a resource is called after it
     logins = _logins(pseudonyms)
@@ -189,7 +190,8 @@ def write_public_copy(copy: Path, into: Path, names: PublicNames, originals: Pat
         append(result[0])
         unknown_digests.update(result[1])
 
-    with Workers(partial(_published, names), names.cleaner.jobs, names.cleaner.searched_bytes) as workers:
+    publish = partial(_published, names, MatchingDigests())
+    with Workers(publish, names.cleaner.jobs, names.cleaner.searched_bytes) as workers:
         for path, name in files_of(copy):
             public_name = names.of_path(name)
             target, original = into / public_name, by_public_name.get(public_name)
@@ -209,9 +211,9 @@ def write_public_copy(copy: Path, into: Path, names: PublicNames, originals: Pat
     return sorted(unknown_digests)
 
 
-def _published(names: PublicNames, block: _Block) -> tuple[bytes, set[str]]:
+def _published(names: PublicNames, digests: MatchingDigests, block: _Block) -> tuple[bytes, set[str]]:
     """Return `block` as it is published with the `names`, and the resources whose digests are useless."""
     text, resources = names.applied_to(block.text), set[str]()
     if block.original and (original := cib_with_digests(block.original)):
-        text, resources = with_matching_digests(original, text)
+        text, resources = digests.applied_to(original, text)
     return compressed(text, block.compression), resources

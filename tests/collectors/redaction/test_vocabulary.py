@@ -3,6 +3,7 @@
 import re
 from xml.etree import ElementTree as ET
 
+from collectors.redaction.vocabulary import unknown_words
 from collectors.redaction.vocabulary.compounds import Compounds
 from collectors.redaction.vocabulary.stand_ins import Likenesses, stand_ins_for, words_found_in
 from collectors.redaction.vocabulary.unknown_words import WordFinder
@@ -205,3 +206,15 @@ def test_the_script_takes_the_strings_and_functions_of_a_source_but_no_comments(
 def test_the_script_takes_each_word_that_a_regex_can_match():
     samples = of_ha_report.samples_of(r"[Ff]ail(?:ed|ure)\s+on (?P<node>\S+)")
     assert {sample.split()[0] for sample in samples} == {"Failed", "Failure", "failed", "failure"}
+
+
+def test_lines_that_differ_only_in_a_hexadecimal_id_are_examined_once(monkeypatch):
+    ids = ["3F2A9C41B7", "90BD1E77AC", "1234ABCDEF", "5A5B5C5D5E", "3F2A9C41B7"]
+    examined, tokens_in = [], unknown_words.tokens_in
+    monkeypatch.setattr(unknown_words, "tokens_in", lambda line: examined.append(line) or tokens_in(line))
+    text = published("\n".join(f"queue {each}: removed" for each in ids))
+    stand_ins = re.findall(r"queue (\w{10}): removed", text)
+    assert len(examined) == 1
+    assert set(stand_ins).isdisjoint(ids)
+    assert len(set(stand_ins)) == 4
+    assert stand_ins[0] == stand_ins[4]
