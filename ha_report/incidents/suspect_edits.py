@@ -34,6 +34,8 @@ def edits_behind_failures(
     data: ClusterData, account: IncidentAccount | None, failed: Sequence[Finding]
 ) -> Iterator[SuspectEdit]:
     """Yield the edits that may have caused the operations of the findings `failed` to fail, the likeliest first."""
+    if not failed:
+        return
     for seed, is_first in dict.fromkeys(_suspects_of_failures(data, account, failed)):
         yield SuspectEdit(edit_around(data, [seed]), is_first)
 

@@ -1,6 +1,6 @@
 """Offers to undo the edit of the configuration after which a service went down, as the quickest way back."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -11,9 +11,14 @@ from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.advice.undo.inverse import Inverse, inverse_of
-from ha_report.incidents.client_services import service_of
+from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.suspect_edits import edits_behind_failures, edits_behind_stop, resources_affected_by
+from ha_report.incidents.suspect_edits import (
+    SuspectEdit,
+    edits_behind_failures,
+    edits_behind_stop,
+    resources_affected_by,
+)
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.outcomes import operations_between
@@ -23,22 +28,39 @@ from ha_report.plan.starting_state import certain_state, down_services
 from ha_report.results.finding import Finding
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in
 
-_MAX_TRIED_EDITS = 3  # each is rehearsed
+_MAX_TRIED_EDITS = 8  # each is rehearsed
+_MAX_OTHER_FAILURES = 5  # besides those of the incident
 
 
 def with_undo(request: PlanRequest, steps: Steps) -> Steps:
-    """Return `steps` with the undo of the edit that keeps a service down, unless they have it already."""
-    data = request.data
+    """Return `steps` with the undo of each edit that keeps a service down, unless they have it already."""
+    data, account = request.data, request.account
     down = [name for service in down_services(data) for name in service.resources]
     down = [name for name in down if request.only is None or name in request.only]
-    is_for_audit = request.account is None and request.only is not None
+    is_for_audit = account is None and request.only is not None
     if is_for_audit or not down:
         return steps
-    failed = [finding for finding in request.own if finding.claim.failures and finding.is_current]
-    if failed:
-        suspects = edits_behind_failures(data, request.account, failed)
-    else:
-        suspects = edits_behind_stop(data, request.account, down, can_rehearse=certain_state(data) is not None)
+    own = [*filter(_has_lasting_failure, request.own)]
+    others = [*filter(_has_lasting_failure, request.others)]
+    steps = _with_first_undo(data, steps, edits_behind_failures(data, account, own), down, own)
+    for finding in others[:_MAX_OTHER_FAILURES]:
+        steps = _with_first_undo(data, steps, edits_behind_failures(data, None, [finding]), down, [finding])
+    failing = {family_of(data, finding.resource) for finding in (*own, *others) if finding.resource}
+    if stopped := [name for name in down if family_of(data, name) not in failing]:
+        can_rehearse = certain_state(data) is not None
+        suspects = edits_behind_stop(data, None if own else account, stopped, can_rehearse=can_rehearse)
+        steps = _with_first_undo(data, steps, suspects, stopped, ())
+    return steps
+
+
+def _has_lasting_failure(finding: Finding) -> bool:
+    return bool(finding.claim.failures) and finding.is_current
+
+
+def _with_first_undo(
+    data: ClusterData, steps: Steps, suspects: Iterable[SuspectEdit], down: Sequence[str], failed: Sequence[Finding]
+) -> Steps:
+    """Return `steps` with the undo of the first of `suspects` that brings one of the `down` resources back."""
     for edit, is_first_choice in islice(suspects, _MAX_TRIED_EDITS):
         inverse = inverse_of(data, edit)
         if inverse is None or any(command.blanks for command in inverse.commands):
@@ -75,6 +97,8 @@ def _restored_by(
     Without a rehearsal, they are the ones that `edit` has affected.
     """
     state = certain_state(data)
+    if state:  # what the cluster is about to start is not owed to the undo
+        down = [name for name in down if failed or not state.serves(name)]
     clean_ups = [Action(Verb.CLEAR_FAILURES, finding.resource) for finding in failed if finding.resource]
     after = state.after([*undo.actions, *clean_ups]) if state else None
     if state and after:

@@ -60,9 +60,10 @@ def _typed_addition_stands(data: ClusterData, change: Change) -> bool:
 
 
 def names_in(change: Change) -> set[str]:
-    """Return the objects that `change` concerns, with the members that it adds to a group or takes from it."""
+    """Return the objects that `change` concerns, with the members that a group or clone gains or loses."""
     before, after = members_around(change)
-    return {change.subject, *change.resources, *(set(before) ^ set(after))}
+    cloned = _members_in(change.before or change.after) if change.name in ("clone", "master") else []
+    return {change.subject, *change.resources, *(set(before) ^ set(after)), *cloned}
 
 
 def members_around(change: Change) -> tuple[list[str], list[str]]:

@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice.undo.inverse import inverse_of
 from ha_report.history.changes.edits import configuration_edits, edit_around
 from ha_report.incidents.current_cib import current_cib
 from tests.plan.scheduler.simulated_cluster import SimulatedCluster
-from tests.plan.undo.drawn_changes import draw
+from tests.plan.undo.drawn_changes import NODES, draw
 from tests.support.cluster_data import data_of
 
 BEGIN_S = 1_800_000_000
@@ -58,6 +58,8 @@ def run(cluster, shell, command):
         program, *words = shlex.split(part)
         if program == shell.name:
             shell.run(cluster.path, words)
+        elif "rsc_defaults" in words:  # crm_attribute looks up the local node, although it needs none for these
+            cluster.tool(program, *words, "--node", NODES[0])
         else:
             cluster.tool(program, *words)
 

@@ -3,35 +3,12 @@
 import pytest
 
 from ha_report.knowledge.actions import Verb
-from ha_report.results.step import commands_in
-from tests.history.changes.logged_changes import inputs, saved, sudo
+from ha_report.plan.undo import _placed
+from ha_report.results.step import Purpose, Step, commands_in
+from tests.history.changes.logged_changes import inputs, sudo
+from tests.plan.undo.small_cibs import CLOSED, FENCING_OFF, ON_RED, cib, group, primitive
 from tests.support.cluster_data import planned
 from tests.support.excerpts import agent, result, start, stop
-
-FENCING_OFF = '<nvpair id="f" name="stonith-enabled" value="false"/>'
-ONLINE = 'in_ccm="true" crmd="online" join="member" expected="member"'
-CLOSED = '<nvpair id="s" name="symmetric-cluster" value="false"/>'
-ON_RED = '<rsc_location id="on-red" rsc="web" node="red" score="50"/>'
-
-
-def primitive(name, secret=None):
-    pair = f'<nvpair id="{name}-p-s" name="password" value="{secret}"/>' if secret else ""
-    return (
-        f'<primitive id="{name}" class="ocf" provider="shop" type="tally">'
-        f'<instance_attributes id="{name}-p">{pair}</instance_attributes></primitive>'
-    )
-
-
-def group(*members):
-    return f'<group id="shop">{"".join(each if "<" in each else primitive(each) for each in members)}</group>'
-
-
-def cib(second, resources, *, properties=FENCING_OFF, constraints=""):
-    states = "".join(f'<node_state id="{n}" uname="{name}" {ONLINE}/>' for n, name in enumerate(("red", "blue"), 1))
-    text = saved(second, second, status=states, constraints=constraints).replace("<cib ", '<cib have-quorum="1" ')
-    head, tail = text.partition("<resources>")[0], text.partition("</resources>")[2]
-    settings = f'<crm_config><cluster_property_set id="p">{properties}</cluster_property_set></crm_config>'
-    return f"{head}<resources>{resources}</resources>{tail}".replace("<crm_config/>", settings)
 
 
 def failed(name, said="it sulks"):
@@ -140,3 +117,21 @@ def test_sudo_alone_gives_the_undo_if_the_command_determines_it(plan_after, comm
     package = "crmsh" if shell == "crm" else shell
     typed = "".join(sudo(second, command) for second, command in enumerate(commands, 98))
     assert undo_in(plan_after(start(3) + typed + stop(101) + failed("extra"), shell=package), shell) == undo
+
+
+def test_an_undo_of_several_peoples_changes_names_nobody(plan_after):
+    created = cib(90, group("vip", "web") + primitive("extra"))
+    versions = cib(1, group("vip", "web")), created, cib(100, group("vip", "extra", "web"))
+    plan = plan_after(RAN + failed("extra"), *versions)
+    assert undo_in(plan) == OUT_OF_GROUP
+    assert plan[0].sentence.startswith("Undo the change, the quickest way back")
+
+
+def test_several_repairs_are_needed_only_if_the_change_stays():
+    repairs = tuple(Step(text, purpose=Purpose.RESTORE, restores=("web",)) for text in ("Add a VLAN.", "Add a route."))
+    plan = _placed(None, repairs, Step("Undo it."), ["web"], is_first_choice=True)
+    assert [step.sentence for step in plan] == [
+        "Undo it.",
+        "Only if you keep the change: Add a VLAN.",
+        "Only if you keep the change: Add a route.",
+    ]

@@ -95,7 +95,9 @@ class _Inversion:
 
     def _disablings(self) -> Iterator[Part]:
         for name in (name for name in self._added if name in self.new_resources):
-            if self.new_resources.isdisjoint(parent.id for parent in parents_of(self._data, name)):
+            resource = resource_of(self._data, name)
+            is_disabled = resource is not None and resource.meta.get("target-role", "").lower() == "stopped"
+            if not is_disabled and self.new_resources.isdisjoint(each.id for each in parents_of(self._data, name)):
                 commands = stop(self._data, name)
                 if not present_state(self._data).location(name).running:
                     commands = tuple(command.with_effect("changes") for command in commands)
