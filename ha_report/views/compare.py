@@ -144,7 +144,9 @@ def resource_values(data: ClusterData) -> Values:
     instances: dict[str, list[ResourceState]] = defaultdict(list)
     for resource in data.resources:
         instances[base_name(resource.id)].append(resource)
-    values = {(name, Phrase("state")): ", ".join(sorted(state_words(states))) for name, states in instances.items()}
+    values: Values = {
+        (name, Phrase("state")): ", ".join(sorted(state_words(states))) for name, states in instances.items()
+    }
     values |= {(name, Phrase("agent")): states[0].agent for name, states in instances.items() if states[0].agent}
     values |= {(count.resource, f"{FAIL_COUNT} on {count.node}"): count.value for count in data.fail_counts}
     return dict(sorted(values.items()))

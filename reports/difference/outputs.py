@@ -55,7 +55,7 @@ def change_lines(change: ChangedValue, direction: str | None, terminal: Terminal
         yield f"\x1b[{COLOURS[direction]}m{line}\x1b[0m" if terminal.colour and direction else line
 
 
-def sentence_of(change: ChangedValue, say: Language) -> str:
+def sentence_of(change: ChangedValue, say: Language = ENGLISH) -> str:
     """Return "r_ip parameter nic: eth0 -> eth1"."""
     values = " -> ".join(say.text(value) for value in (change.before, change.after) if value is not None)
     return f"{say.text(change.subject)} {say.text(change.name)}: {values}"
@@ -84,7 +84,7 @@ def markdown(difference: ClusterDiff, say: Language = ENGLISH) -> str:
     return encodable("\n".join(output) + "\n")
 
 
-def change_row(change: ChangedValue, direction: str | None, say: Language) -> str:
+def change_row(change: ChangedValue, direction: str | None, say: Language = ENGLISH) -> str:
     """Return a change as a row of a table."""
     sign = f"{SIGNS[change.kind]} {say.text(LABELS[direction])}" if direction else SIGNS[change.kind]
     values = (code_in_cell(say.text(value or "")) for value in (change.before, change.after))

@@ -7,6 +7,19 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
+from reports.difference.changes import (
+    FAILURES,
+    FINDINGS,
+    NODES,
+    NOWHERE,
+    PLACEMENT,
+    RESOURCES,
+    ChangedValue,
+    ClusterDiff,
+    DiffSection,
+    Side,
+    headline,
+)
 from tests.placement.cibs import cib, primitive, settings
 from tests.support.paths import ROOT
 
@@ -245,3 +258,32 @@ def test_the_numbers_of_masks_count_only_within_one_run(tmp_path, old, new, diff
     for name, value in (("old.xml", old), ("new.xml", new)):
         (tmp_path / name).write_text(cib(primitive("app", settings({"cmdline_options": value}, "instance_attributes"))))
     assert ("Configuration" in changes(tmp_path / "old.xml", tmp_path / "new.xml")) == differs
+
+
+@pytest.mark.parametrize(
+    ("section", "change", "sentence"),
+    [
+        (FINDINGS, ("error", "start-failed", None, "web failed"), "New: web failed"),
+        (FINDINGS, ("error", "start-failed", "web failed", None), "No longer found: web failed"),
+        (PLACEMENT, ("web", "runs on", NOWHERE, "oak"), "web runs again, on oak"),
+        (PLACEMENT, ("web", "runs on", "oak", NOWHERE), "web is not running now; before, it ran on oak"),
+        (PLACEMENT, ("web", "runs on", None, NOWHERE), "web is new, and is not running"),
+        (NODES, ("cluster", "quorum", "yes", "no"), "The cluster lost quorum"),
+        (NODES, ("cluster", "quorum", "no", "yes"), "The cluster has quorum again"),
+        (NODES, ("oak", "state", "online", "offline"), "oak is offline now; before, it was online"),
+        (NODES, ("oak", "state", None, "offline"), "oak is offline now"),
+        (FAILURES, ("web", "start: error", "1 time", "2 times"), "web failed more often: start: error"),
+        (FAILURES, ("web", "start: error", "1 time", None), "web failed less often: start: error"),
+        (RESOURCES, ("web", "fail count on oak", None, "2"), "The fail count on oak of web rose to 2"),
+        (RESOURCES, ("web", "fail count on oak", "2", None), "The fail count on oak of web fell to 0"),
+    ],
+)
+def test_each_kind_of_change_has_a_headline(section, change, sentence):
+    assert headline([DiffSection(section, (ChangedValue(*change),))]) == sentence
+
+
+def test_the_summary_counts_findings_and_warns_of_two_clusters():
+    findings = DiffSection(FINDINGS, (ChangedValue("error", "a", None, "new"), ChangedValue("error", "b", "old", None)))
+    difference = ClusterDiff(Side("a", "shop", ""), Side("b", "mail", ""), (findings,), (), "1")
+    assert difference.sentence == "1 new finding, 1 finding no longer reported."
+    assert difference.notes == ("These are two clusters: mail and shop.",)
