@@ -21,7 +21,7 @@ from ha_report.cluster.model.metrics import MEASURES, Metric
 from ha_report.cluster.nodes.metric_series import all_metrics
 from ha_report.cluster.requested_window import AskedWindow
 from ha_report.common.times import named_zone, utc
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.errors import UserError
 from ha_report.facts.model import Fact
 from ha_report.history.changes.all_changes import changes_of
@@ -275,7 +275,7 @@ def load(
             encoding=codec,
         ) as (data, problems),
     ):
-        findings = findings_of(data)
+        findings = findings_per_resource(data)
         references = PlanReferences(build_summary(data, findings, version=__version__).answer)
         mask = Mask(data, secrets=redact, patterns=patterns, keeps_paths=True)
         rows = tuple(findings), changes_of(data), facts_in_window(data), incident_entries(data, findings)

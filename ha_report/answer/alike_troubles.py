@@ -8,14 +8,11 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
-from ha_report.common.translation import Phrase
+from ha_report.diagnosis.claims.alike import MAX_TOLD_APART, failed_alike_sentence
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
 from reports.summary.answer_data import AlikeTroubles
-
-# Failures with the same ending may still have different causes, so up to this many are reported one by one.
-_MAX_TOLD_APART = 5
 
 
 def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding]) -> Iterator[AlikeTroubles]:
@@ -28,8 +25,7 @@ def alike_troubles(findings: Sequence[Finding], other_troubles: Sequence[Finding
                 repeats.append(finding)
         if repeats:
             names = listed([str(finding.resource) for finding in repeats], len(repeats))
-            sentence = Phrase("{names} failed in the same way as {resource}", names=names, resource=first.resource)
-            yield AlikeTroubles(first, tuple(repeats), sentence)
+            yield AlikeTroubles(first, tuple(repeats), failed_alike_sentence(names, str(first.resource)))
 
 
 def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
@@ -37,7 +33,8 @@ def by_cause(findings: Iterable[Finding]) -> list[list[Finding]]:
     comparable = filter(_is_comparable, findings)
     groups = []
     for group in grouped(comparable, _cause_key).values():
-        if group[0].basis.names_cause or len(group) > _MAX_TOLD_APART:
+        # Failures with the same ending may still have different causes, so a few are reported one by one.
+        if group[0].basis.names_cause or len(group) > MAX_TOLD_APART:
             groups.append(group)
     return groups
 

@@ -6,7 +6,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import primitives_in
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice import constraints_of, for_this_cluster
-from ha_report.diagnosis.engine import diagnosis_of, findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.diagnosis.findings.postponed_failures import failures_apart_from
 from ha_report.incidents.all_incidents import incidents_of
 from ha_report.incidents.claim_subjects import affected_resources
@@ -50,11 +50,11 @@ def _findings_for(data: ClusterData, problems: Sequence[Problem]) -> list[Findin
         if incident.lasts or any(fact.resource in resources for fact in incident.troubles)
     ]
     if related and (postponed := failures_apart_from(data, related)):
-        findings = diagnosis_of(data, postponed=postponed).findings
+        findings = findings_per_resource(data, postponed)
         causes = (cause for problem in problems for cause in _findings_behind(data, problem, findings))
         if all(postponed.isdisjoint(cause.claim.facts) for cause in causes):
             return findings
-    return findings_of(data)
+    return findings_per_resource(data)
 
 
 def _is_left_by_trouble(problem: Problem) -> bool:

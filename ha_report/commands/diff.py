@@ -12,7 +12,7 @@ from ha_report.commands.incomplete_input import exit_with_problems, print_proble
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.commands.screen import print_paged
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, refuse_sources, write_page
 from ha_report.files.reservation import reserved
@@ -91,7 +91,7 @@ def _compare_sources(
         read([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
         read([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
-        sides = (first, findings_of(first)), (second, findings_of(second))
+        sides = (first, findings_per_resource(first)), (second, findings_per_resource(second))
         mask = Mask(first, second, secrets=redact, patterns=secrets)
         # The proofs of the findings can name a secret that a title repeats.
         difference, *_ = mask((compare(*sides, version=__version__), sides[0][1], sides[1][1]))

@@ -12,7 +12,7 @@ from ha_report.commands.status_scope import SCOPE_MARGIN_S, CloseLook, has_absen
 from ha_report.common.time_spans import subtract_spans
 from ha_report.common.times import SECOND, microseconds
 from ha_report.copies.replicated import replicated_resources
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.facts.of_changes_and_jobs import change_facts
 from ha_report.history.changes.machines import node_changes
 from ha_report.incidents.present_state import present_state
@@ -59,7 +59,7 @@ def confirms_every_cause(data: ClusterData, look: CloseLook) -> bool:
     """Say whether the bundle of a close look leaves nothing open that more logs could answer."""
     findings = [
         finding
-        for finding in findings_of(data)
+        for finding in findings_per_resource(data)
         if finding.claim.outages or (finding.claim.failures and base_name(finding.resource or "") == look.resource)
     ]
     explained = {base_name(name or "") for each in findings for name in (each.resource, *each.claim.outages)}

@@ -52,7 +52,7 @@ from ha_report.reading.read_sources import read_cluster_data
 from reports.terminal.style import Terminal
 from reports.text.formatting import time_with_zone
 lazy from ha_report.commands.why_live import running_cluster
-lazy from ha_report.diagnosis.engine import findings_of
+lazy from ha_report.diagnosis.engine import findings_per_resource
 lazy from ha_report.diagnosis.why.failure_causes import with_failure_causes
 lazy from ha_report.plan.planner import plan_of
 lazy from ha_report.plan.request import PlanRequest
@@ -237,7 +237,7 @@ class _Question(NamedTuple):
 
     def _text_from_findings(self, resource: str, *, is_named: bool) -> str:
         """Return the findings on a `resource` that no CIB has.  The other answers do not load the planner."""
-        diagnosed = findings_of(self.data)
+        diagnosed = findings_per_resource(self.data)
         findings = [finding for finding in diagnosed if resource in affected_resources(self.data, finding)]
         if findings:
             names = {resource, *primitives_in(self.data, resource)}

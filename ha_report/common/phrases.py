@@ -14,7 +14,7 @@ _MAX_OF_A_UNIT = 100  # "95 s", but "1.8 min"
 
 _QUOTE = lazy_compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
 _MAX_QUOTE_LENGTH = 200  # characters; a longer message is a dump
-_MAX_NAMES = 8
+MAX_ABBREVIATED_NAMES = 8
 MAX_LISTED_NAMES = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names
 
 
@@ -62,10 +62,10 @@ def abbreviated_list(names: Sequence[str]) -> str:
 
 def abbreviated_list_of(names: Iterable[str], count: int) -> str:
     """Like `abbreviated_list`, for an iterable of `count` names; consumes only the names that it shows."""
-    first = list(islice(names, _MAX_NAMES))
-    if count <= _MAX_NAMES:
+    first = list(islice(names, MAX_ABBREVIATED_NAMES))
+    if count <= MAX_ABBREVIATED_NAMES:
         return listed(first)
-    return listed([*first[:-1], Phrase("{count} more", count=f"{count - _MAX_NAMES + 1:,}")])
+    return listed([*first[:-1], Phrase("{count} more", count=f"{count - MAX_ABBREVIATED_NAMES + 1:,}")])
 
 
 def _join_with_commas(names: Iterable[str]) -> str:

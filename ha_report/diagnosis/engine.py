@@ -10,13 +10,14 @@ from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.diagnosis.claims import graph
+from ha_report.diagnosis.claims.alike import alike_claims
 from ha_report.diagnosis.claims.current import with_currency
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
 from ha_report.diagnosis.claims.graph import Edge, Relation
 from ha_report.diagnosis.claims.joint_steps import with_steps_completed
 from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
-from ha_report.diagnosis.claims.recurrences import recurrences
+from ha_report.diagnosis.claims.recurrences import MergedClaim, recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.claims.undated_outputs import with_unknown_age
 from ha_report.diagnosis.findings.postponed_failures import postpone
@@ -53,8 +54,17 @@ def findings_of(data: ClusterData, chosen: Incident | None = None) -> list[Findi
     return diagnosis_of(data, chosen).findings
 
 
+def findings_per_resource(data: ClusterData, postponed: frozenset[str] = frozenset()) -> list[Finding]:
+    """Return the findings for tables and look-ups, in which resources that failed alike keep one each."""
+    return diagnosis_of(data, postponed=postponed, merges_alike=False).findings
+
+
 def diagnosis_of(
-    data: ClusterData, chosen: Incident | None = None, postponed: frozenset[str] = frozenset()
+    data: ClusterData,
+    chosen: Incident | None = None,
+    postponed: frozenset[str] = frozenset(),
+    *,
+    merges_alike: bool = True,
 ) -> Diagnosis:
     """Return the findings with all claims, edges and ranks.
 
@@ -71,6 +81,8 @@ def diagnosis_of(
     claims.explain_the_rest()
     claims.limit_to_window(whole)
     claims.merge_repeats()
+    if merges_alike:
+        claims.merge_alike()
     claims.link_causes()
     decided_troubles(whole).update(decided_troubles(focused))
     diagnosis = claims.ranked_and_worded()
@@ -162,11 +174,13 @@ class _ClaimGraph:
 
     def merge_repeats(self) -> None:
         """Make one claim of those on the same fault, and then a notice of each that did no harm."""
-        for merged, others in list(recurrences(self._data, self._kept, self._rules)):
-            self._kept[others[0].source] = merged
-            self._drop(others)
+        self._merge(recurrences(self._data, self._kept, self._rules))
         # This late, because only errors compete to explain a failure.
         self._kept = {number: as_notice_if_harmless(self._data, finding) for number, finding in self._kept.items()}
+
+    def merge_alike(self) -> None:
+        """Make one claim of those on many resources that failed alike."""
+        self._merge(alike_claims(self._data, self._kept))
 
     def link_causes(self) -> None:
         """Link each claim to its cause.  That settles the fault of each account, whatever the ranks will be."""
@@ -189,6 +203,11 @@ class _ClaimGraph:
             claim = _with_outcome(self._data, draft.with_links(draft.links._replace(number=len(self._all))))
             self._kept[len(self._all)] = claim
             self._all.append(claim)
+
+    def _merge(self, merged_claims: Iterable[MergedClaim]) -> None:
+        for merged, others in list(merged_claims):
+            self._kept[others[0].source] = merged
+            self._drop(others)
 
     def _drop(self, edges: Iterable[Edge]) -> None:
         for edge in list(edges):

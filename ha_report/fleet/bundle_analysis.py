@@ -16,7 +16,7 @@ from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.cluster.cluster_data import with_original_lines
 from ha_report.cluster.line_map import in_original_lines
 from ha_report.common.times import named_zone
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.errors import UserError
 from ha_report.fleet import bundle_rows
 from ha_report.fleet.bundle_sources import BundleDigest, digest_of, local_copy
@@ -103,7 +103,7 @@ def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> Analyse
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_cluster_data([str(path)], zone, lambda _line: None, jobs=1, encoding=task.encoding) as (data, problems):
-        findings, mask = findings_of(data), Mask(data, patterns=task.secrets)
+        findings, mask = findings_per_resource(data), Mask(data, patterns=task.secrets)
         losses = mask(rehearsal_of(data, with_resources=False))
         state = state_of(data, findings)
         answer = short_answer(data, choose_subject(data, findings, state, Question()), findings, state)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
+from ha_report.common.phrases import abbreviated_list
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
@@ -178,7 +179,9 @@ def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> l
         failures = explained_failures(data, finding)
         if not failures or not present_state(data).location(failures[0].resource).nowhere:
             continue
-        resource, agent = failures[0].resource, failures[0].agent_type
-        if agent is None or _DATA_AGENTS.search(agent):
+        with_data = (each.resource for each in failures if not each.agent_type or _DATA_AGENTS.search(each.agent_type))
+        own = {failures[0].resource, *finding.claim.resources}
+        if names := [name for name in dict.fromkeys(with_data) if name in own]:
+            resource = abbreviated_list(names)
             warnings.append(Phrase("Start {resource} on another node only if its data is intact.", resource=resource))
     return warnings

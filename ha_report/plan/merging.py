@@ -12,7 +12,11 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
+from ha_report.history.final_status import last_status
+from ha_report.history.operations.folded_failures import failures as all_failures
+from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.current_cib import current_cib
+from ha_report.incidents.end_record import end_record
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures
@@ -22,6 +26,7 @@ from ha_report.results.command import Command
 from ha_report.results.step import Step, Steps, commands_in, without_void
 
 _MAX_CLEAN_UPS = 4  # beyond this many commands, one for all resources is used if it does the same
+_MAX_CLEAN_UPS_BY_STATUS = 20  # the same without a CIB: a pasted status may have lost its last lines
 _SWITCHES = ("target-role", "standby", "maintenance", "maintenance-mode", "is-managed")
 
 _Failure = tuple[str | None, str | None]  # a resource and a node; None stands for all
@@ -161,10 +166,20 @@ def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Co
             fewest.append((resource, None))
         else:
             fewest += failures
-    clears_all_failures = state is not None and recorded.issubset(asked)
-    if len(fewest) > _MAX_CLEAN_UPS and clears_all_failures and accepts(data, Form.CLEANUP_OF_FAILED_ONLY):
+    are_many = len(fewest) > (_MAX_CLEAN_UPS if state else _MAX_CLEAN_UPS_BY_STATUS)
+    if are_many and _covers_all_failures(data, asked) and accepts(data, Form.CLEANUP_OF_FAILED_ONLY):
         fewest = [(None, None)]  # one command for all resources and nodes
     return [advice.cleanup(data, resource, node) for resource, node in fewest]
+
+
+def _covers_all_failures(data: ClusterData, asked: Sequence[_Failure]) -> bool:
+    """Say whether the CIB, or else a whole status, has no failure on record besides those `asked` for."""
+    if current_cib(data):
+        return _recorded_failures(data).issubset(asked)
+    if last_status(data) is None or end_record(data).may_hide_failure:
+        return False
+    on_record = (each for each in all_failures(data) if not is_cleaned_up(data, each))
+    return {(each.resource, each.node) for each in on_record}.issubset(asked)
 
 
 @per_cluster

@@ -10,8 +10,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from ha_report.cluster.grouping import grouped
-from ha_report.common.phrases import listed
-from ha_report.common.translation import Phrase
+from ha_report.diagnosis.advice import same_for_others_step
 from ha_report.knowledge.actions import Action, Place, Verb
 from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.results.claim import Topic
@@ -158,14 +157,12 @@ def shared_procedures(findings: Iterable[Finding]) -> Iterator[Procedure]:
         model = procedure_of(first)
         yield model
         procedures = [procedure_of(finding) for finding in others]
-        names = {each.resource for each in others} - {first.resource}
+        names = [*dict.fromkeys(each.resource for each in others if each.resource and each.resource != first.resource)]
         if len(names) < _MAX_SPELT_OUT:
             yield from procedures
             continue
         if any(_work_of(each) != _work_of(model) for each in procedures):
-            resources = listed(each.resource for each in others if each.resource and each.resource in names)
-            sentence = Phrase("Do for {resources} what you did for {first}.", resources=resources, first=first.resource)
-            yield Procedure((Step(sentence).named(sentence, str(first.node)),))
+            yield Procedure((same_for_others_step(names, str(first.resource), first.node),))
         yield from (Procedure(resuming=each.resuming) for each in procedures)
 
 

@@ -12,7 +12,7 @@ from dataclasses import replace
 from itertools import chain, groupby
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import abbreviated_list
 from ha_report.incidents.client_services import ClientService, service_of
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
@@ -124,7 +124,8 @@ class Restoration:
         """Add the steps of `way` to the plan, each for the `groups` that it restores, and record what is achieved."""
         shares = shares_of(way.steps, [CauseGroup(services, self._causes_of(services)) for services in groups])
         for services, successive in groupby(shares, lambda share: share.services):
-            subject, resources = listed(service.name for service in services) or None, _resources_of(services)
+            subject = abbreviated_list([*dict.fromkeys(service.name for service in services)]) or None
+            resources = _resources_of(services)
             for step, _ in successive:
                 self.steps.append(replace(step, purpose=Purpose.RESTORE, subject=subject, restores=resources))
         self.restored.update(_resources_of(chain(*groups)))

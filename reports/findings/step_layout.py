@@ -10,6 +10,7 @@ from ha_report.knowledge.actions import SHELLS, Effect, Place
 from reports.findings.remedy_steps import PLACES, RemedyStep, StepChoice, StepCommand
 
 _MANY_CHOICES = 3
+_MAX_FIRST_SCREEN_COMMANDS = 40
 _MILDEST_FIRST = get_args(Effect)
 
 
@@ -46,7 +47,8 @@ def step_items(step: RemedyStep) -> list[StepItem]:
 def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[StepItem]:
     """Return a step in short form, with the commands of a single tool.
 
-    Choices are listed without commands if the files leave them open, or if they only get a spare back.
+    Choices are listed without commands if the files leave them open, or if they only get a spare back.  So is a step
+    with a command for each of very many resources.
     """
     can_wait = step.is_spare_repair and step.alternatives and step.all_commands
     if can_wait or has_open_choices(step):
@@ -55,6 +57,9 @@ def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[
         labels = () if worst.effect == "reads" else (run,)  # the work that follows the reading may well make changes
         lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), labels)
         return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
+    if len(step.choices) == 1 and len(step.commands) > _MAX_FIRST_SCREEN_COMMANDS:
+        sentence = Phrase("{step}. --all has the commands", step=without_colon(step.choices[0].sentence))
+        return [StepItem("", sentence, tuple(run._replace(commands=()) for run in _runs(step.commands)), step.outcome)]
     choices = (
         StepChoice(choice.sentence, _on_one_node(_with_one_tool(choice.commands), absent_nodes))
         for choice in step.choices

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from benchmarks.failed_starts import INPUTS
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.plan.joint_ways import CauseGroup, shares_of
 from ha_report.results.step import Step, commands_in
 from ha_report.views.build_report import build_report
@@ -22,7 +22,7 @@ def report_on(folder: Path, status: str) -> Report:
     path = folder / "status.xml"
     path.write_text(status)
     with data_of(path) as data:
-        return build_report(data, findings_of(data), version="0")
+        return build_report(data, findings_per_resource(data), version="0")
 
 
 def remedies_in(report: Report) -> dict[str, tuple[str, ...]]:

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from benchmarks.failed_starts import INPUTS, LOG
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.evidence.said import error_shapes, partly_searched_logs
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.history.operations.folded_failures import failures_of_resource
@@ -19,7 +19,7 @@ def test_the_steps_of_a_finding_on_many_resources_are_found_in_one_pass(tmp_path
         path = tmp_path / f"{count}.xml"
         path.write_text(INPUTS["status"](count))
         with data_of(path) as data:
-            report = build_report(data, findings_of(data), version="0")
+            report = build_report(data, findings_per_resource(data), version="0")
         steps = tuple(step for finding in report.findings for step in finding.steps)
         on_all, references = report.findings[-1]._replace(steps=steps), PlanReferences(report.answer)
         with lines_run() as counts:

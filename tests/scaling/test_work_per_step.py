@@ -5,7 +5,7 @@ from pathlib import Path
 
 from benchmarks.failed_starts import INPUTS
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.plan.outcomes import with_outcomes
 from ha_report.views.build_summary import build_summary
 from tests.scaling.line_counts import faster_than_linear, lines_run
@@ -41,7 +41,7 @@ def test_a_ban_is_not_searched_among_all_steps(tmp_path: Path) -> None:
         path = tmp_path / f"{count}.xml"
         path.write_text(INPUTS["status"](count))
         with data_of(path) as data:
-            findings = findings_of(data)
+            findings = findings_per_resource(data)
             with lines_run() as counts:
                 assert len(build_summary(data, findings, version="0").answer.plan) > count
         return counts

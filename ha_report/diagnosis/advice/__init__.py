@@ -117,6 +117,7 @@ from ha_report.diagnosis.advice.resources import (
     manage,
     remove_constraint,
     reprobe_command,
+    same_for_others_step,
     set_clone_meta,
     set_default,
     set_failure_timeout,

@@ -3,6 +3,7 @@
 Sources: tools/crm_resource.c of Pacemaker 1.0 to 3.0; crm(8); pcs(8); Pacemaker Explained for the effects.
 """
 
+from collections.abc import Sequence
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -18,7 +19,7 @@ from ha_report.cluster.config.lookups import (
 )
 from ha_report.cluster.model.core import TRUE
 from ha_report.cluster.software_versions import accepts
-from ha_report.common.phrases import listed
+from ha_report.common.phrases import MAX_ABBREVIATED_NAMES, abbreviated_list, listed
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.exact_settings import where_it_is_set
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_interruption
@@ -68,7 +69,7 @@ def clean_up_step(*commands: Command) -> Step:
     if not cleared:
         return Step.run("")
     resources, nodes = (dict.fromkeys(column) for column in zip(*cleared, strict=True))
-    names = Phrase("all resources") if None in resources else listed(filter(None, resources))
+    names = Phrase("all resources") if None in resources else abbreviated_list([*filter(None, resources)])
     if None in nodes or len(cleared) < len(resources) * len(nodes):
         sentence = Phrase("Clear the failures of {resources}:", resources=names)
     else:
@@ -76,6 +77,15 @@ def clean_up_step(*commands: Command) -> Step:
             "Clear the failures of {resources} on {nodes}:", resources=names, nodes=listed(filter(None, nodes))
         )
     return Step.run(sentence, *dict.fromkeys(commands))
+
+
+def same_for_others_step(others: Sequence[str], first: str, node: str | None) -> Step:
+    """Return the step that repeats the repair of the resource `first` on `node` for the `others`."""
+    sentence = Phrase("Do for {resources} what you did for {first}.", resources=abbreviated_list(others), first=first)
+    all_names = Phrase("These are {resources}.", resources=", ".join(others))
+    return Step(sentence, background=all_names if len(others) > MAX_ABBREVIATED_NAMES else "").named(
+        sentence, str(node)
+    )
 
 
 def _findable(data: ClusterData, resource: str) -> str:

@@ -41,6 +41,7 @@ class Relation(Enum):
     COVERS = "quotes or explains the message of"
     PRECEDING_MONITOR = "has the same cause as the earlier monitor of"
     RECURS = "is the same fault as"
+    ALIKE = "stands for the like failure of"
 
 
 class Edge(NamedTuple):

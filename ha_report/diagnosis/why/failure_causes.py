@@ -8,7 +8,7 @@ from ha_report.cluster.time_order import untimed_first
 from ha_report.common.time_bounds import is_same_or_later
 from ha_report.common.times import SECOND
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.engine import findings_per_resource
 from ha_report.diagnosis.findings.equal_failures import is_only_compared
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.history.operations.failure_wording import reported_reason
@@ -57,7 +57,7 @@ def _cause(data: ClusterData, reason: Reason, until_us: int | None) -> Reason | 
 @per_cluster
 def _findings_by_failure(data: ClusterData) -> dict[Failure, Finding]:
     """Map each failure to the first finding that explains it."""
-    findings = findings_of(data)
+    findings = findings_per_resource(data)
     repeats = (repeat for finding in findings for repeat in finding.links.repeats)
     investigated = [*findings, *(repeat for repeat in repeats if not is_only_compared(repeat))]
     return {failure: finding for finding in reversed(investigated) for failure in explained_failures(data, finding)}

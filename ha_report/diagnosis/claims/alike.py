@@ -1,0 +1,95 @@
+"""Makes one finding of the claims on many resources that failed alike.
+
+Each resource has been investigated by itself. Claims are alike only if they then say the same and ask for the same,
+apart from the resource's name, so the first can stand for all.
+"""
+
+from collections.abc import Hashable, Iterator, Sequence
+
+from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
+from ha_report.common.phrases import abbreviated_list
+from ha_report.common.safe_regex import lazy_compile
+from ha_report.common.translation import Phrase, with_full_stop
+from ha_report.diagnosis.advice import clean_up_step, same_for_others_step
+from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
+from ha_report.diagnosis.claims.recurrences import MergedClaim, in_place_of
+from ha_report.incidents.claim_subjects import explained_failures
+from ha_report.results.finding import Finding
+from ha_report.results.finding_wording import Aspect, Part
+from ha_report.results.step import Steps, commands_in, lines_of
+
+MAX_TOLD_APART = 5  # so many resources keep a finding each
+_NAME = lazy_compile(r"[\w.:-]*\w")
+
+
+def alike_claims(data: ClusterData, claims: Claims) -> Iterator[MergedClaim]:
+    """Yield a merged claim for each large set of resources that failed alike in one incident."""
+    numbers = [number for number, finding in claims.items() if _is_on_own_failures(data, finding)]
+    for candidates in grouped(numbers, lambda number: _conclusion(claims[number])).values():
+        if len(candidates) <= MAX_TOLD_APART:
+            continue
+        for first, *others in grouped(candidates, lambda number: _texts(claims[number])).values():
+            if len({claims[number].resource for number in (first, *others)}) > MAX_TOLD_APART:
+                merged = _merged(claims[first], [claims[number] for number in others])
+                yield merged, [Edge(first, Relation.ALIKE, number) for number in others]
+
+
+def _is_on_own_failures(data: ClusterData, finding: Finding) -> bool:
+    """Say whether a claim is on failures of one resource alone, in one incident at most."""
+    failed = {failure.resource for failure in explained_failures(data, finding)}
+    if finding.resource is None or finding.claim.resources or len(finding.links.incidents) > 1:
+        return False
+    return failed == {base_name(finding.resource)}
+
+
+def _conclusion(finding: Finding) -> Hashable:
+    claim = finding.claim
+    cause = finding.rule, finding.symptom, finding.confidence, finding.basis, claim.reasoning.faulty_object
+    place = finding.node, claim.nodes, claim.repair.faulty_nodes, finding.links.incidents
+    state = finding.is_current, claim.over_us is None, bool(claim.outages), claim.was_survived, claim.at_end
+    return cause, place, state, claim.repair.awaited_failures
+
+
+def _texts(finding: Finding) -> Hashable:
+    """Return all that a claim says and asks for, without the name of its resource."""
+    sentences = (part.sentence for part in finding.wording.parts)
+    text = "\n".join((finding.title, finding.cause, finding.wording.outcome or "", *sentences, *finding.remedy))
+    return _NAME.sub(lambda word: "" if word[0] == finding.resource else word[0], text)
+
+
+def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
+    names = list(dict.fromkeys(str(finding.resource) for finding in others))
+    merged = in_place_of(first, *others)
+    claim = merged.claim._replace(
+        resources=tuple(map(base_name, names)),
+        failures=tuple(failure for finding in (first, *others) for failure in finding.claim.failures),
+        outages=tuple(sorted({*finding.claim.outages for finding in (first, *others)})),
+        over_us=first.claim.over_us and max(finding.claim.over_us or 0 for finding in (first, *others)),
+    )
+    merged = merged._replace(claim=claim, steps=_steps_for_all(first, others, names))
+    alike = failed_alike_sentence(abbreviated_list(names), str(first.resource))
+    part = Part(Aspect.CAUSE, with_full_stop(alike), addition=None if first.wording.gist.headline else "")
+    return merged.reworded(title=Phrase.joined([first.title, alike], "; "), parts=(part, *first.wording.parts))
+
+
+def failed_alike_sentence(names: str, first: str) -> Phrase:
+    """Return the sentence that stands for the failures of the resources `names`."""
+    return Phrase("{names} failed in the same way as {resource}", names=names, resource=first)
+
+
+def _steps_for_all(first: Finding, others: Sequence[Finding], names: Sequence[str]) -> Steps:
+    """Return the repair of the first resource, a step to repeat it if it names that resource, and all clean-ups."""
+    steps = list(first.steps)
+    position = next((index for index, step in enumerate(steps) if step.is_clean_up), len(steps))
+    if position < len(steps):
+        clean_ups = (finding.steps[position] for finding in (first, *others))
+        steps[position] = clean_up_step(*commands_in(clean_ups)).in_place_of(steps[position])
+    if _repair_of(first) != _repair_of(others[0]):
+        steps.insert(position, same_for_others_step(names, str(first.resource), first.node))
+    return tuple(steps)
+
+
+def _repair_of(finding: Finding) -> tuple[str, ...]:
+    return lines_of(step for step in finding.steps if not step.is_clean_up)
