@@ -52,13 +52,19 @@ _OWN_UNITS = ("user@", "user-runtime-dir@", "pacemaker", "corosync", "dbus", "ha
 _SUDO_SHELL = lazy_compile(
     r"(?P<user>\S+) : .*\bUSER=(?P<account>\S+) ; .*COMMAND=\S*/(?P<command>(?:su|\w{0,2}sh)(?: .*)?)$"
 )
-# How the collector becomes root with a password; redaction masks what it echoes.  Anybody may run a plain `sh -s`.
+_TERMINAL = lazy_compile(r" TTY=(?!unknown)")
+# How the collector becomes root with a password; redaction masks what it echoes.
 _OWN_SHELL = lazy_compile(r"sh -c '?echo (?:ha-report-is-root >&2|\*{6}\S*); exec /bin/sh -s'?")
 
 
 def is_activity(message: LogMessage) -> bool:
     """Say whether a message records a command or the start of a job."""
     return "; COMMAND=" in message.text or _sentence_of(message) is not None
+
+
+def is_typed_shell(message: LogMessage) -> bool:
+    """Say whether a message records that somebody at a terminal started a shell with sudo."""
+    return message.program == "sudo" and bool(_TERMINAL.search(message.text)) and _sentence_of(message) is not None
 
 
 def done_before(
@@ -190,11 +196,13 @@ def _jobs(
         job = unit_job_in(message)
         tie = (naming_line(job.unit) if job else None) or message  # a job's own lines may say what it works on
         is_about_it = used.is_named_in(tie.text)
-        if is_about_it or message.time_us >= period.begin_us or message.text.startswith("Stopping "):
+        is_typed = is_typed_shell(message)
+        if is_about_it or is_typed or message.time_us >= period.begin_us or message.text.startswith("Stopping "):
             is_minor = not (is_about_it or _is_tied_by_kind(data, trouble, message))
             line = message.lines[0]._replace(text=message.lines[0].text[:MAX_QUOTE_LENGTH])
             is_bystander = is_minor or bystanders_of(data, trouble, period, used).wrote(tie)
-            yield Clue(sentence, (line,), instant(message.time_us), is_minor=is_minor, is_bystander=is_bystander)
+            time = instant(message.time_us)
+            yield Clue(sentence, (line,), time, is_minor=is_minor, is_bystander=is_bystander, is_by_person=is_typed)
 
 
 def _is_tied_by_kind(data: ClusterData, trouble: Trouble, message: LogMessage) -> bool:
@@ -209,11 +217,16 @@ def _is_tied_by_kind(data: ClusterData, trouble: Trouble, message: LogMessage) -
     return may_matter and not baseline(data).has_seen(message)
 
 
+def _is_collector(command: str, entry: str) -> bool:
+    """Say whether the shell `command` in sudo's `entry` is, or cannot be told from, the one that our collector starts."""
+    return bool(_OWN_SHELL.fullmatch(command)) or (command == "sh -s" and not _TERMINAL.search(entry))
+
+
 def _sentence_of(message: LogMessage, *, has_failed: bool = False) -> Phrase | None:
     text = message.text[:MAX_QUOTE_LENGTH]
     if cron_job := cron_job_in(message):
         return cron_job_clause(cron_job)
-    if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)) and not _OWN_SHELL.fullmatch(shell["command"]):
+    if message.program == "sudo" and (shell := _SUDO_SHELL.match(text)) and not _is_collector(shell["command"], text):
         return Phrase("{user} ran {command} as {account}", **shell.groupdict())
     job = unit_job_in(message)
     if job is None or job.unit.startswith(_OWN_UNITS):

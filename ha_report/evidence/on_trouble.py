@@ -14,14 +14,14 @@ from ha_report.cluster.model.changes import COMMAND, Change
 from ha_report.cluster.model.core import Evidence, InputFile
 from ha_report.cluster.nodes.service_config_differences import LineDifference
 from ha_report.cluster.time_order import TimeRange
-from ha_report.cluster.time_tolerances import ROUNDING
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ROUNDING
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import end_of_moment, instant, utc
 from ha_report.evidence.activities import Activity, activities_before
 from ha_report.evidence.bystanders import bystanders_of
 from ha_report.evidence.clues import passage_clues, unusual_clues
 from ha_report.evidence.differs import differences_for, differing_lines_by_path
-from ha_report.evidence.done import concerning, done_before, is_activity, since_last_start
+from ha_report.evidence.done import concerning, done_before, is_activity, is_typed_shell, since_last_start
 from ha_report.evidence.peers import with_peer_clues
 from ha_report.evidence.recent_changes import RecentChanges, recent_changes_before
 from ha_report.evidence.said import said_in, undated_log_ends
@@ -125,6 +125,11 @@ class LazyEvidence:
         """Return the changes, and the jobs among `messages`, as ranked clues."""
         return done_before(self._data, self._trouble, period, used, self.changes_concerning(period, used), messages)
 
+    def _earlier_shells(self, period: TimeRange) -> list[LogMessage]:
+        """Return the shells that people started in the minutes before `period`.  sudo logs nothing of what they typed."""
+        minutes = TimeRange(max(period.end_us - CAUSE_TO_EFFECT, self.last_start_us(period)), period.begin_us)
+        return list(filter(is_typed_shell, self.logged(minutes, lambda line: "; COMMAND=" in line)))
+
     def differing_lines(self, node: str, peer: str) -> Mapping[str, Sequence[LineDifference]]:
         """Return the lines in which the configuration files of two nodes differ, by path."""
         return differing_lines_by_path(self._data, node, peer)
@@ -167,7 +172,7 @@ class LazyEvidence:
         run = timed_out_run(data, trouble.failure)
         # A job that began while the operation already hung was not done before it.
         before_run = [message for message in before if run is None or message.time_us <= run.begin_us + ROUNDING]
-        done = self.done(period, used, before_run)
+        done = self.done(period, used, [*self._earlier_shells(period), *before_run])
         evidence = TroubleEvidence(
             time=instant(trouble.time_us),
             has_logs=any(_covers(entry, trouble.time_us) for entry in data.inputs),

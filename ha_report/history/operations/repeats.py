@@ -39,7 +39,7 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
 
     - a repair, if they are starts (`_was_repaired`);
     - a long gap in the logs of all nodes;
-    - the beginning of the node's collected log, if they are monitors (`_is_only_on_record`);
+    - the beginning of the node's log, if they are monitors (`_is_only_on_record`);
     - a pause of more than `RECURRENCE_PAUSE`;
     - a lasting start, at least `SETTLED` before `second`.
     """
@@ -55,11 +55,11 @@ def is_repeat(data: ClusterData, first: FailedOperation, second: FailedOperation
 
 
 def _is_only_on_record(data: ClusterData, first: FailedOperation, first_us: int, second_us: int) -> bool:
-    """Say whether the failed monitor `first` precedes its node's collected log, which does have the one at `second_us`.
+    """Say whether the failed monitor `first` precedes its node's log, which does have the one at `second_us`.
 
     The resource was recovered unseen in between, and only the later failure has lines that can show a cause.
     """
-    if not (data.collected and first.operation == "monitor" and first.interval_ms and first.node):
+    if first.operation != "monitor" or first.interval_ms == 0 or first.node is None:
         return False
     covers = partial(coverage_of(data).covers, first.node)
     return second_us - first_us > SETTLED and not covers(first_us, first_us) and covers(second_us, second_us)

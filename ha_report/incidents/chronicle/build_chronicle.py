@@ -18,6 +18,7 @@ from ha_report.incidents.chronicle.focus import Focus
 from ha_report.incidents.chronicle.main_events import main_events
 from ha_report.incidents.chronicle.model import Chronicle, ChronicleEvent, Rank
 from ha_report.incidents.chronicle.named_changes import with_changes_behind
+from ha_report.incidents.chronicle.peoples_commands import with_peoples_commands
 from ha_report.incidents.chronicle.surroundings import (
     last_turn_links,
     lasting_stops,
@@ -46,6 +47,7 @@ def chronicle_of(data: ClusterData, focus: Focus) -> Chronicle:
         chronicle = _with_untold_causes(chronicle, account, focus.told_causes)
     if focus.finding:
         chronicle = with_changes_behind(data, chronicle, focus.finding, is_headline=True)
+        chronicle = with_peoples_commands(data, chronicle, focus.finding)
     if focus.account and focus.account.fault.finding:
         chronicle = with_changes_behind(data, chronicle, focus.account.fault.finding, is_headline=False)
     return chronicle

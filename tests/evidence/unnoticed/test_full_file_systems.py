@@ -38,7 +38,28 @@ def complaint(path="/srv/upload", time="09:58:00"):
     return add("node01/service_logs.txt", f"==> /var/log/apache2/error.log\n{line}\n")
 
 
+def uses(kind, path):
+    rows = f"begin\t-\tneeds\nservice\tweb\tocf\n{kind}\tweb\t{path} process\nend\t-\tneeds\n"
+    return add("node01/needs.txt", f"# ha-report: needs\n{rows}")
+
+
+SHORT_WRITE = add(
+    "node01/service_logs.txt",
+    "==> /var/log/apache2/error.log\n[Mon Mar 02 09:58:00.000000 2026] [core:error] [pid 7] Short write to the cache\n",
+)
+ONLY_DF = add("node01/disks.txt", "$ df\nFilesystem Size Used Avail Use% Mounted on\n/dev/b 9G 9G 0 100% /srv\n")
+WITH_WRITER = ("warning", "The file system /srv is full on node01, and web writes to it")
+CANNOT_WRITE = ("error", "web on node01 cannot write to /srv, which is full")
+
 CASES = {
+    "a writer": ([disks(), uses("writes", "/srv/cache")], [WITH_WRITER]),
+    "a writer without a table of mounts": ([ONLY_DF, uses("writes", "/srv/cache")], [WITH_WRITER]),
+    "neither": ([ONLY_DF], []),
+    "a reader": ([disks(), uses("reads", "/srv/cache")], [WARNING]),
+    "a writer elsewhere": ([disks(), uses("writes", "/srv2/cache")], [WARNING]),
+    "a short write": ([ONLY_DF, uses("writes", "/srv/cache"), SHORT_WRITE], [CANNOT_WRITE]),
+    "one in the working directory": ([disks(), uses("cwd", "/srv/cache"), SHORT_WRITE], [CANNOT_WRITE]),
+    "one with space left": ([disks("80M"), uses("writes", "/srv/cache"), SHORT_WRITE], []),
     "no space": ([disks()], [WARNING]),
     "some kilobytes": ([disks("20K")], [WARNING]),
     "a bind mount": ([disks(folders=("/srv", "/export"))], [WARNING]),
@@ -47,7 +68,7 @@ CASES = {
     "rounded up": ([disks("80M")], []),
     "read-only": ([disks(mount="xfs ro")], []),
     "not local": ([disks(mount="nfs4 rw")], []),
-    "a complaint": ([disks(), complaint()], [("error", "web on node01 cannot write to /srv, which is full")]),
+    "a complaint": ([disks(), complaint()], [CANNOT_WRITE]),
     "one on another file system": ([disks(), complaint("/home/upload")], [WARNING]),
     "one before the start": ([disks(), complaint(time="08:00:00")], [WARNING]),
     "one after which space was freed": ([disks("80M"), complaint()], []),
