@@ -88,13 +88,11 @@ def _lone_texts(finding: Finding) -> Iterator[str]:
     """Yield what failed where and why, ever shorter."""
     gist = finding.wording.gist
     yield _with_doubt(finding, _text(finding))
-    if finding.resource and gist.with_failure:
-        is_named = finding.resource in set(values_in(finding.headline))
-        where = Phrase("{resource} on {node}", resource=finding.resource, node=finding.node)
-        if not is_named and finding.node and not finding.claim.nodes and len(finding.claim.failures) == 1:
-            yield _with_doubt(finding, with_reason(where, as_clause(finding.headline)))
-        elif not is_named:
-            yield _with_doubt(finding, with_reason(finding.resource, as_clause(finding.headline)))
+    if finding.resource and gist.with_failure and finding.resource not in set(values_in(finding.headline)):
+        subject = finding.resource
+        if finding.node and len(finding.claim.failures) == 1:
+            subject = Phrase("{resource} on {node}", resource=subject, node=finding.node)
+        yield _with_doubt(finding, with_reason(subject, as_clause(finding.headline)))
     yield from _short_texts(finding)
 
 
