@@ -9,7 +9,7 @@ from tests.support.outputs import printed, unwrapped
 @pytest.mark.parametrize(
     ("line", "words"),
     [
-        ("ocf-exit-reason:Setup problem: couldn't find command: rsync", "the program rsync"),
+        ("ocf-exit-reason:Setup problem: couldn't find command: rsync", "The program rsync"),
         ("ocf-exit-reason:the moon is in its third quarter", "third quarter"),
         ("May  4 10:00:00 red Filesystem[300]: [301]: ERROR: Couldn't mount filesystem /dev/sdc1 on /srv", "/dev/sdc1"),
         ("May  4 10:00:00 red Filesystem[300]: [301]: ERROR: the moon is in its third quarter", "third quarter"),
