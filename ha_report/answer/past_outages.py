@@ -55,7 +55,9 @@ def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]
         facts += outage.facts
     text = _text(data, outages, incidents[0])
     if doubted := _doubted_main_outage(incidents, outages):
-        text = Phrase("{what}; {service} may have been down, too", what=text, service=doubted.name)
+        length = for_how_long(incidents[0].downtimes[doubted.service])
+        doubt = Phrase("{service} may have been down {length|}", service=doubted.name, length=length)
+        text = Phrase.joined([text, doubt], "; ")
         facts += doubted.facts
     yield StateLine("plain", label, text, ids_of(*facts))
 
