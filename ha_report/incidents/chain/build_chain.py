@@ -44,7 +44,9 @@ def chain_of(data: ClusterData, incident: Incident, account: IncidentAccount) ->
 
 def _occasions(fault: Finding | None) -> tuple[str, ...]:
     """Return the job or firewall change that says more than `fault`, which has no cause or only blames the network."""
-    if fault is None or (fault.is_explained and fault.claim.topic is not Topic.NETWORK):
+    if fault is None:
+        return ()
+    if fault.is_explained and fault.claim.topic is not Topic.NETWORK:
         return ()
     return tuple(part.occasion for part in fault.wording.parts if part.occasion)[-1:]
 

@@ -88,7 +88,8 @@ def _lone_texts(finding: Finding) -> Iterator[str]:
     """Yield what failed where and why, ever shorter."""
     gist = finding.wording.gist
     yield _with_doubt(finding, _text(finding))
-    if finding.resource and gist.with_failure and finding.resource not in set(values_in(finding.headline)):
+    is_cause_alone = gist.with_failure is not None and finding.resource not in set(values_in(finding.headline))
+    if finding.resource and is_cause_alone:
         subject = finding.resource
         if finding.node and len(finding.claim.failures) == 1:
             subject = Phrase("{resource} on {node}", resource=subject, node=finding.node)

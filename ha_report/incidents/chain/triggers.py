@@ -44,7 +44,8 @@ def trigger_links(data: ClusterData, incident: Incident, account: IncidentAccoun
         links += (link for link in links_on_changes(finding) if known.isdisjoint(link.sources))
     later = [link for link in requests if _follows_fault(link, account)]
     requests = [link for link in requests if link not in later]
-    if finding and not links and not change and _restart_link(data, incident):
+    has_change = bool(links or change)
+    if finding and not has_change:
         links += _edit_before_restart(data, incident, finding)
     links += *_request_links(data, incident, requests), *_failure_before_restart(incident, account)
     return [*links, *(stated_link(ChainRole.SEQUEL, link.statement) for link in later)]
@@ -54,21 +55,26 @@ def _follows_fault(request: AccountLink, account: IncidentAccount) -> bool:
     """Say whether `request` came when the fault was already there, as a standby may after the spare's reboot."""
     event, finding = account.fault
     fault_us = event.time.latest_us
-    if event.is_outage and finding and finding.time and finding.claim.topic is not Topic.HELD_BACK:
-        fault_us = microseconds(finding.time)
+    cause = finding if finding and finding.claim.topic is not Topic.HELD_BACK else None
+    began = cause.time if cause else None
+    if event.is_outage and began:
+        fault_us = microseconds(began)
     return fault_us is not None and is_later(request.time.earliest_us, fault_us + ROUNDING)
 
 
 def _edit_before_restart(data: ClusterData, incident: Incident, fault: Finding) -> Iterator[ChainLink]:
     """Yield the last change that the person who asked for a restart had just made to an object of `fault`."""
+    if _restart_link(data, incident) is None:
+        return
     stop, objects = incident.request, objects_of_cause(data, fault)
     if stop is None or objects is None:
         return
     user = change_of(data, stop).user
     for fact in reversed(facts_during(data, (order_of(stop) - CAUSE_TO_EFFECT, order_of(stop)), FactKind.CHANGED)):
         edit = change_of(data, fact)
-        is_own_edit = user is not None and edit.user == user and bool(edit.written_paths)
-        if is_own_edit and fact.node == fault.node and objects.shares_change(edit):
+        # They wrote a file on the node where the start then failed.
+        is_own_edit = user is not None and (edit.user, fact.node) == (user, fault.node) and bool(edit.written_paths)
+        if is_own_edit and objects.shares_change(edit):
             yield stated_link(ChainRole.TRIGGER, describe_start([fact], None))
             return
 

@@ -16,6 +16,7 @@ from tests.incidents.chain.test_chain import chain_in
 from tests.reports.postmortem.shop_cluster import (
     bundle,
     cause,
+    edit,
     failed_restart,
     logged,
     operation,
@@ -24,7 +25,7 @@ from tests.reports.postmortem.shop_cluster import (
     title,
 )
 from tests.reports.postmortem.test_repaired_causes import agent
-from tests.support.all_cases import FIELD
+from tests.support.all_cases import FIELD, each_case
 from tests.support.cluster_data import data_of
 from tests.support.timed_logs import write
 
@@ -133,3 +134,19 @@ def test_a_redis_that_keeps_failing_to_save_may_be_down(tmp_path, first, last, b
         lapses = lapses_of(data)
         assert [database_bundles.seconds_of(lapse.begin) for lapse in lapses] == begins
         assert not any(lapse.is_certain for lapse in lapses)
+
+
+@each_case(["field/machines/rebooted-not-enabled"])
+def test_a_standby_after_the_spare_had_stayed_away_does_not_stand_before_that_fault(case):
+    fault, standby, *_ = case.report.main_incident.chain.links
+    assert (fault.role, standby.role) == (ChainRole.FAULT, ChainRole.SEQUEL)
+    assert "put node1 in standby" in standby.text
+
+
+def test_a_timeout_that_was_cut_and_then_ran_out_leaves_no_question(tmp_path):
+    path = "/cib/configuration/resources/primitive[@id='shop']/operations"
+    added = f'++ {path}:  <op id="shop-stop" name="stop" interval="0" timeout="2s"/>'
+    log = *edit(990, 7, added), *operation(1000, "stop", "node01", "Timed Out after 2s")
+    row = cause(bundle(tmp_path, *log))
+    assert "timeout" in row
+    assert "To be completed" not in row
