@@ -97,7 +97,8 @@ def read(
     note_kinds = dict.fromkeys(notes, NoteKind.ORIGIN)
     window = ReadWindow(options.window.begin_us, options.window.end_us, zone)
     _skip_rotated_logs(files, window)
-    _read_logs([file for file in files if file.log is not None], window, options)
+    has_status = any(file.has_snapshot for file in files)
+    _read_logs([file for file in files if file.log is not None], window, options, has_status=has_status)
     logs = [file.log for file in files if file.log is not None]
     event_limit.trim_events(logs, event_limit.MAX_EVENTS)
     notes += event_limit.dropped_event_notes(logs, event_limit.MAX_EVENTS)
@@ -137,6 +138,7 @@ def read(
             add_original_size(dated.file)
     guesses, undecoded = encoding_caveats(files), undecoded_notes(files)
     readings.caveats += guesses
+    readings.partly_read_logs = [file.found.name for file in files if _is_read_in_part(file)]
     readings.notes += undecoded
     readings.encoding_doubts = [*guesses, *undecoded]
     readings.changing_zone = _changing_zone(dates.files)
@@ -198,11 +200,11 @@ def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
         files[number].log, files[number].input.skipped = None, OUTSIDE_WINDOW
 
 
-def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions) -> None:
+def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions, *, has_status: bool = False) -> None:
     """Read the files that may be logs, each into its `log`."""
     copies = planned_copies([file.found.path for file in files], options.scratch)
     logs = [
-        Log(file.found.path, file.input, _section_to_read(file, window), options.sift, copy)
+        Log(file.found.path, file.input, _section_to_read(file, window, has_status=has_status), options.sift, copy)
         for file, copy in zip(files, copies, strict=True)
     ]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
@@ -220,14 +222,20 @@ def _read_scheduler_inputs(files: Sequence[DatedFile], options: ReadOptions) -> 
         read_scheduler_inputs(inputs, settings_only=inputs_in_logs(inputs, events))
 
 
-def _section_to_read(file: BundleFile, window: ReadWindow) -> LogSection | None:
+def _section_to_read(file: BundleFile, window: ReadWindow, *, has_status: bool) -> LogSection | None:
     """Return the section of a log that may concern the window; None for the whole log."""
     try:
         if is_compressed(file.found.path):
             return None
-        return find_section(file.found.path, window, file.modified_us())
+        return find_section(file.found.path, window, file.modified_us(), has_status=has_status)
     except OSError:
         return None
+
+
+def _is_read_in_part(file: BundleFile) -> bool:
+    """Say whether `file` is a log with lines that were left unread, as they lie outside the window."""
+    section = file.log.section if file.log else None
+    return section is not None and section.end - section.begin < file.found.path.stat().st_size
 
 
 def _set_nodes(files: Sequence[BundleFile]) -> None:

@@ -189,6 +189,7 @@ class Readings:
     note_kinds: dict[str, NoteKind] = field(default_factory=dict, kw_only=True)
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     encoding_doubts: list[str] = field(default_factory=list)  # the notes and caveats on encodings
+    partly_read_logs: list[str] = field(default_factory=list)  # only the section around the window was read
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
     offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
     has_zone: bool = True  # False: nothing tells the zone of the times that lack one

@@ -42,7 +42,6 @@ from ha_report.reading.saved_status import complete_saved_statuses
 from ha_report.reading.source_names import distinct_names
 from parsers.logs.collector_noise import drop_crm_report_events, drop_events_before_window
 from parsers.logs.parallel import OnRead, ignore_progress
-from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
 from parsers.readers_by_format import SYSTEM_READERS
 from parsers.recognise import MANIFEST, NON_CLUSTER_FORMATS
@@ -138,7 +137,7 @@ def read_cluster_data(
         readings.manifests = {file.removesuffix(bundle_format.MANIFEST): manifest for file, manifest, _ in manifests}
         complete_saved_statuses(readings)
         drop_events_before_window(readings, [manifest.begin for _, manifest, _ in manifests])
-        readings.caveats += _uncollected_caveats(manifests, readings)
+        readings.caveats += (*_window_caveats(readings), *_uncollected_caveats(manifests, readings))
         problems += _record_absent_files(manifests, readings)
         readings.notes += _truncation_notes(readings)
         _record_gaps(manifests, readings)
@@ -183,11 +182,20 @@ def _read_window(
     window = asked.for_logs(covered_period(readings.inputs, []), zone_of(readings))
     if window.is_reversed:
         raise ReversedWindow
-    is_partial = any(entry.bytes >= MIN_SIZE or entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
+    is_partial = readings.partly_read_logs or any(entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
     if window != guess and is_partial:
         scratch = options.scratch and options.scratch.with_name("texts-of-window")
         readings = read(named_roots, zone, local_zone(), options._replace(window=window, scratch=scratch))
     return readings, window
+
+
+def _window_caveats(readings: Readings) -> Iterator[str]:
+    """Say that what is counted in the logs is not all that they have."""
+    if readings.partly_read_logs:
+        yield Phrase(
+            "counts and start times cover only the hours around the period that you gave: the rest of {files} was not read",
+            files=first_names(readings.partly_read_logs),
+        )
 
 
 @contextmanager

@@ -19,7 +19,8 @@ from parsers.logs.newlines import count_newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
 from parsers.logs.timestamps_and_year_rollover import LineTime, rollovers_before, years_to_add
 
-MIN_SIZE = 64 << 20  # smaller logs are fast enough to read whole
+MIN_SIZE = 64 << 20  # a smaller log is read to its end, which shows how things ended
+MIN_SIZE_BESIDE_STATUS = 8 << 20  # from here, its beginning is left out if a status shows what has lasted since then
 _PROBES = 256
 _PRECISION_BYTES = 1 << 14  # precision of the section's boundaries, in bytes
 _READ_SIZE = 1 << 20  # bytes in which lines are counted at a time
@@ -43,13 +44,18 @@ class LogSection(NamedTuple):
     years: int | None  # assumed number of years to add to its times; None where lines have a year
 
 
-def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSection | None:
+def find_section(path: Path, window: ReadWindow, collected_us: int, *, has_status: bool = False) -> LogSection | None:
     """Return which section of a plain log to read; None for the whole log.
 
-    `collected_us` is when the file was last written, in naive local time.
+    `collected_us` is when the file was last written, in naive local time.  `has_status` says whether a status or a CIB
+    came with it.
     """
     size = path.stat().st_size
-    if size < MIN_SIZE or (window.begin_us is None and window.end_us is None):
+    if size < MIN_SIZE:
+        if not has_status or size < MIN_SIZE_BESIDE_STATUS:
+            return None
+        window = window._replace(end_us=None)
+    if window.begin_us is None and window.end_us is None:
         return None
     with path.open("rb") as file:
         prober = Prober(file.fileno())

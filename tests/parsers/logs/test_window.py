@@ -8,11 +8,14 @@ import pytest
 from dateutil import tz
 
 from ha_report.cluster.cluster_data import Window
+from ha_report.common.times import HOUR
+from ha_report.reading.read_sources import read_cluster_data
 from parsers.logs import window
 from parsers.logs.window import ReadWindow, count_lines_before, find_section
 from parsers.read import ReadOptions, read
 from tests.parsers.logs.generated_logs import make
 from tests.support.long_cases import first_is_quick
+from tests.support.scheduler_inputs import node, primitive, scheduler_input
 
 pytestmark = pytest.mark.bulk
 
@@ -204,3 +207,34 @@ def test_a_compressed_log_is_always_read_from_the_start(tmp_path):
     os.utime(path, ((MIDNIGHT + timedelta(days=2)).timestamp(),) * 2)
     events, _ = events_of(path, MIDNIGHT + timedelta(minutes=600), MIDNIGHT + timedelta(minutes=601))
     assert [event.line for event in events] == [601, 602]
+
+
+@pytest.fixture
+def medium_log(tmp_path, monkeypatch):
+    """A folder with a log that is too small to be cut at both ends."""
+    monkeypatch.setattr(window, "MIN_SIZE", NEVER)
+    monkeypatch.setattr(window, "MIN_SIZE_BESIDE_STATUS", 0)
+    moments = [MIDNIGHT + timedelta(minutes=20 * number) for number in range(300)]
+    failure = "node01 pacemaker-controld[7]: notice: Result of monitor operation for web on node01: not running"
+    (tmp_path / "log").write_text(lines_at(moments, "%Y-%m-%dT%H:%M:%SZ", failure.ljust(WIDTH)))
+    return tmp_path
+
+
+def hours_read_for_third_day(folder):
+    """Return the hours of the first and the last event that are read, and the caveats."""
+    third_day = Window(us(MIDNIGHT + timedelta(days=2)), us(MIDNIGHT + timedelta(days=3)))
+    with read_cluster_data([str(folder)], UTC, lambda _: None, third_day) as (data, _):
+        hours = [(event.time_us - us(MIDNIGHT)) // HOUR for event in data.whole.event_rows]
+        return min(hours), max(hours), " ".join(data.caveats)
+
+
+def test_a_medium_log_alone_is_read_whole_as_only_it_shows_what_still_lasts(medium_log):
+    assert hours_read_for_third_day(medium_log) == (0, 99, "")
+
+
+def test_beside_a_status_it_is_read_from_the_window_to_its_end_and_the_answer_says_so(medium_log):
+    (medium_log / "cib.xml").write_bytes(scheduler_input(primitive("web"), node("red")))
+    first, last, caveat = hours_read_for_third_day(medium_log)
+    assert 44 <= first <= 47
+    assert last == 99
+    assert "counts and start times cover only the hours around the period" in caveat
