@@ -78,7 +78,7 @@ class LogReader:
         self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
         self._whole_spans = WholeSpans()
-        self._dated_parts = lru_cache(maxsize=1024)(self._cut)  # many questions are asked about one period
+        self._dated_parts = lru_cache(maxsize=1 << 14)(self._cut)  # the failures of each resource pass the whole log
 
     def messages(
         self,
