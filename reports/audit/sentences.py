@@ -316,8 +316,6 @@ def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[Che
 
 
 def _reason_for_skipping(files: tuple[str, ...]) -> str:
-    if files == ("pandas",):  # no file that the user could add: the browser version and the .pyz are built without it
-        return Phrase("Not checked, as only a full installation of ha-report evaluates measured times:")
     return Phrase("Not checked for lack of {files}:", files=listed(files))
 
 

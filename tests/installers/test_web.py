@@ -136,7 +136,7 @@ def test_the_sample_has_working_links_files_to_save_and_an_audit(page):
     assert "/var/lib/shop" in page.saved("#save-page", "outage-report.html").read_text()
     assert "/var/lib/shop" in page.saved("#save-postmortem", "outage-postmortem.md").read_text()
     page.click("audit")
-    assert "only a full installation" in page.saved("#save-page", "outage-audit.html").read_text()
+    assert "Measured times against their limits" in page.saved("#save-page", "outage-audit.html").read_text()
     assert not page["save-postmortem"].is_enabled()
 
 

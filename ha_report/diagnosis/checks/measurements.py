@@ -1,25 +1,20 @@
-"""Checks measured times: the durations of operations against their timeouts, and pauses against the token timeout.
-
-The tables are DataFrames.  pandas is slow to load, so it is imported when one is made.
-"""
+"""Checks measured times: the durations of operations against their timeouts, and pauses against the token timeout."""
 
 from collections.abc import Iterable, Iterator
-from importlib.util import find_spec
+from math import inf
 from statistics import median
 from typing import NamedTuple
 
-lazy import pandas as pd
-
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.config.lookups import stack_facts
-from ha_report.cluster.event_lookups import between, distinct_events, events_of
+from ha_report.cluster.event_lookups import between, distinct_events, events_of, time_or_end
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import Event, OcfRc, Source, base_name
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.times import SECOND
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
 from ha_report.diagnosis.checks.cluster import devices, format_seconds, primitives, timeout_ms, token_ms
-from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
+from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdicts, Violation, Words, check
 from ha_report.evidence.waited.slow_runs import SlowRun, lasting_wait, slow_runs
 from ha_report.evidence.waited.wait_words import awaited
 from ha_report.files.recorder_format import TICK_S
@@ -52,17 +47,28 @@ class _Run(NamedTuple):
     has_succeeded: bool = False
 
 
-def has_pandas() -> bool:
-    """Say whether pandas is installed; the single-file build does not include it."""
-    return find_spec("pandas") is not None
+class Measurement(NamedTuple):
+    """How long an operation ran, or a node paused."""
+
+    time_us: int | None
+    node: str | None
+    seconds: float
+    limit_s: float  # the operation's timeout now, the token timeout, or Heartbeat's deadtime
+    source: Source
+    resource: str = ""  # "" for a pause
+    operation: str = ""
+
+    @property
+    def share(self) -> float:
+        """The part of its limit that it took."""
+        if self.limit_s:
+            return self.seconds / self.limit_s
+        return inf if self.seconds else 0
 
 
 @per_cluster
-def durations_of(data: ClusterData) -> pd.DataFrame:
-    """Return a row for each operation of a configured resource whose duration a log, the CIB or the recorder has.
-
-    The columns: time, node, resource, operation, seconds, limit_s (its timeout now), file, line, share (of the limit).
-    """
+def durations_of(data: ClusterData) -> list[Measurement]:
+    """Return each operation of a configured resource whose duration a log, the CIB or the recorder has, in order."""
     configured = {resource.id: resource for resource in (*primitives(data), *devices(data))}
     runs: dict[tuple[object, ...], _Run] = {}
     for run in (*_logged_runs(data), *_runs_in_cib(data)):
@@ -72,11 +78,13 @@ def durations_of(data: ClusterData) -> pd.DataFrame:
     for run, _ in _recorded_runs(data):
         if run.operation == "monitor" or run[1:4] not in logged:  # Pacemaker logs no run of a monitor but the first
             runs[run.source] = run
-    rows = (
-        (*run[:4], run.duration_ms / 1000, timeout_ms(data, configured[run.resource], run.operation, run.interval_ms) / 1000, *run.source)
-        for run in runs.values()
-    )  # fmt: skip
-    return _table(rows, "resource", "operation")
+    durations = []
+    for run in runs.values():
+        limit_s = timeout_ms(data, configured[run.resource], run.operation, run.interval_ms) / 1000
+        durations.append(
+            Measurement(run.time_us, run.node, run.duration_ms / 1000, limit_s, run.source, run.resource, run.operation)
+        )
+    return sorted(durations, key=time_or_end)
 
 
 def is_usually_near_limit(data: ClusterData, resource: str, operation: str, limit_ms: int) -> bool:
@@ -112,19 +120,13 @@ def _recorded_runs(data: ClusterData) -> list[tuple[_Run, SlowRun]]:
     return runs
 
 
-def _recorded_wait(data: ClusterData, row: pd.Series) -> tuple[str | None, list[Source]]:
-    """Return what the run in a row of durations waited for, and the lines that show it."""
+def _recorded_wait(data: ClusterData, duration: Measurement) -> tuple[str | None, list[Source]]:
+    """Return what the run with this `duration` waited for, and the lines that show it."""
     for run, slow in _recorded_runs(data):
         begin_us, end_us = slow.span
-        is_same = run[1:4] == (row["node"], row["resource"], row["operation"]) or run.source == (
-            row["file"],
-            row["line"],
-        )
-        if (
-            is_same
-            and begin_us - 2 * TICK_S * SECOND <= row["time"].value // 1000 <= end_us
-            and (wait := lasting_wait(slow.looks))
-        ):
+        is_same = run[1:4] == (duration.node, duration.resource, duration.operation) or run.source == duration.source
+        is_then = duration.time_us is not None and begin_us - 2 * TICK_S * SECOND <= duration.time_us <= end_us
+        if is_same and is_then and (wait := lasting_wait(slow.looks)):
             return awaited(wait), [line.source for line in wait.lines]
     return None, []
 
@@ -191,17 +193,16 @@ def _runs_in_cib(data: ClusterData) -> Iterator[_Run]:
 
 
 @per_cluster
-def pauses_of(data: ClusterData) -> pd.DataFrame:
-    """Return a row for each pause in which a node stalled or waited for the others, if the limit is known.
-
-    The columns: time, node, seconds, limit_s (the token timeout, or Heartbeat's deadtime), file, line, share (of the limit).
-    """
-    rows = (
-        (event.time_us, event.writer, pause_ms(event) / 1000, limit_ms / 1000, event.file, event.line)
+def pauses_of(data: ClusterData) -> list[Measurement]:
+    """Return each pause in which a node stalled or waited for the others, if the limit is known, in order."""
+    pauses = (
+        Measurement(
+            event.time_us, event.writer, pause_ms(event) / 1000, limit_ms / 1000, Source(event.file, event.line)
+        )
         for event in _pauses(data)
         if (limit_ms := _limit_ms(data, event))
     )
-    return _table(rows)
+    return sorted(pauses, key=time_or_end)
 
 
 def _pauses(data: ClusterData) -> list[Event]:
@@ -236,40 +237,29 @@ def _deadtime_ms(data: ClusterData) -> float | None:
     return next((facts.deadtime_s * 1000 for facts in reversed(stack_facts(data)) if facts.deadtime_s), None)
 
 
-def _table(rows: Iterable[tuple[object, ...]], *names: str) -> pd.DataFrame:
-    # Strings stay in Python's memory: pyarrow, if installed, accepts no bytes that are not text.
-    with pd.option_context("mode.string_storage", "python"):
-        columns = ["time", "node", *names, "seconds", "limit_s", "file", "line"]
-        table: pd.DataFrame = pd.DataFrame.from_records(list(rows), columns=columns)
-        table["time"] = pd.to_datetime(table["time"].astype("Int64"), unit="us", utc=True)
-        table = table.astype({"seconds": float, "limit_s": float}).sort_values("time", kind="stable", ignore_index=True)
-        table["share"] = table["seconds"] / table["limit_s"]
-    return table
+def tightest_first(measurements: Iterable[Measurement]) -> list[list[Measurement]]:
+    """Group `measurements` by operation, and pauses by node; groups and members nearest to their limit come first."""
+    ordered = sorted(measurements, key=lambda each: each.share, reverse=True)
+    return list(grouped(ordered, lambda each: (each.resource, each.operation) if each.resource else each.node).values())
 
 
-def _near_their_limit(table: pd.DataFrame, *names: str) -> Iterator[tuple[pd.Series, list[Source], int]]:
-    """For each group with rows near the limit, yield the worst row, the sources of the worst three, and the row count."""
-    near = table[table["share"] >= NEAR_LIMIT_SHARE].sort_values("share", ascending=False, kind="stable")
-    for _, rows in near.groupby(list(names), sort=False, dropna=False):
-        sources = [Source(file, int(line)) for file, line in zip(rows["file"][:3], rows["line"][:3], strict=True)]
-        yield rows.iloc[0], sources, len(rows)
+def _near_their_limit(measurements: Iterable[Measurement]) -> Iterator[tuple[Measurement, list[Source], int]]:
+    """For each group with measurements near the limit, yield the worst, the sources of the worst three, and their number."""
+    for near in tightest_first(each for each in measurements if each.share >= NEAR_LIMIT_SHARE):
+        yield near[0], [each.source for each in near[:3]], len(near)
 
 
-def _needs_pandas(_data: ClusterData) -> UnmetCondition:
-    return None if has_pandas() else [MissingInput("pandas")]
-
-
-@check("durations", _needs_pandas)
+@check("durations")
 def _check_durations(data: ClusterData) -> Verdicts:
-    table = durations_of(data)
-    if len(table):
+    durations = durations_of(data)
+    if durations:
         yield PASSED
     else:
         yield MissingInput("pacemaker.log" if primitives(data) else "cib.xml")
-    for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
-        name, operation = worst["resource"], worst["operation"]
-        advised_s = round(2 * max(worst["seconds"], worst["limit_s"]))
-        kind = "near" if worst["share"] < 1 else "over"
+    for worst, sources, _ in _near_their_limit(durations):
+        name, operation = worst.resource, worst.operation
+        advised_s = round(2 * max(worst.seconds, worst.limit_s))
+        kind = "near" if worst.share < 1 else "over"
         interval_s = None if operation == "monitor" else 0
         thing, wait_sources = _recorded_wait(data, worst)
         yield Violation(
@@ -279,29 +269,29 @@ def _check_durations(data: ClusterData) -> Verdicts:
             thing=thing,
             resource=name,
             operation=operation,
-            seconds=format_seconds(worst["seconds"] * 1000),
-            timeout=format_seconds(worst["limit_s"] * 1000),
+            seconds=format_seconds(worst.seconds * 1000),
+            timeout=format_seconds(worst.limit_s * 1000),
         )
 
 
-@check("pauses", _needs_pandas)
+@check("pauses")
 def _check_pauses_near_token(data: ClusterData) -> Verdicts:
-    table = pauses_of(data)
+    pauses = pauses_of(data)
     logs = (entry.path.rpartition("/")[2] for entry in data.inputs if entry.is_log)
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
         event.program.startswith(("corosync", "heartbeat")) for event in data.event_rows if event.program
     )
-    if len(table) < len(_pauses(data)):
+    if len(pauses) < len(_pauses(data)):
         yield MissingInput("corosync.conf")
     elif has_log:
         yield PASSED
     else:
         yield MissingInput("corosync.log")
-    for worst, sources, count in _near_their_limit(table, "node"):
-        node = worst["node"] if isinstance(worst["node"], str) else None
+    for worst, sources, count in _near_their_limit(pauses):
+        node = worst.node
         steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]
         times: Words = {
-            "seconds": format_seconds(worst["seconds"] * 1000),
-            "limit": format_seconds(worst["limit_s"] * 1000),
+            "seconds": format_seconds(worst.seconds * 1000),
+            "limit": format_seconds(worst.limit_s * 1000),
         }
         yield Violation("near", sources, steps, node=node, count=count, **times)

@@ -11,7 +11,6 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, resul
 from ha_report.diagnosis.engine import findings_of
 from ha_report.knowledge.checks import check_texts
 from ha_report.results.check_result import CheckLevel, CheckOutcome
-from reports.audit.sentences import by_missing_files
 from tests.diagnosis.checks import cases_of_client_paths as client_paths
 from tests.diagnosis.checks import cases_of_cluster as cluster
 from tests.diagnosis.checks import cases_of_sap as sap
@@ -99,23 +98,16 @@ def test_the_worst_comes_first(tmp_path):
         assert [result.id for result in checks_of(data)[:3]] == ["two-node", "fence-delay", "short-timeouts"]
 
 
-def test_the_table_of_durations_has_each_run_once_with_its_share_of_the_timeout(tmp_path):
+def test_the_durations_have_each_run_once_with_its_share_of_the_timeout(tmp_path):
     twice = [(1, services.EXECD.format("15s"))] * 2
     with data_with(tmp_path, services.log(*twice)) as (data, _):
-        table = measurements.durations_of(data)
-    web = table[table["resource"] == "web"]
-    assert list(zip(web["operation"], web["seconds"], web["share"], strict=True)) == [
-        ("stop", 15, 0.75),
-        ("start", 3, 0.15),
-    ]
+        web = [each for each in measurements.durations_of(data) if each.resource == "web"]
+    assert [(each.operation, each.seconds, each.share) for each in web] == [("stop", 15, 0.75), ("start", 3, 0.15)]
 
 
-def test_without_pandas_the_measurements_are_not_made(tmp_path, monkeypatch):
+def test_the_durations_are_checked_without_pandas(tmp_path, monkeypatch):
     monkeypatch.setitem(sys.modules, "pandas", None)
-    skipped = outcomes(tmp_path)["durations"]
-    assert skipped.lacks == ("pandas",)
-    [(reason, _)] = by_missing_files([skipped])
-    assert reason == "Not checked, as only a full installation of ha-report evaluates measured times:"
+    assert outcomes(tmp_path)["durations"].outcome is CheckOutcome.PASSED
 
 
 def test_a_report_does_not_advise_against_the_threshold_that_the_guides_for_hana_prescribe(tmp_path):
