@@ -8,6 +8,7 @@ Sources: resource_update() and resource_operation_remove() in pcs/resource.py; d
 
 import shlex
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from shlex import quote
 from xml.etree.ElementTree import Element, SubElement
 
@@ -87,7 +88,8 @@ def _commands(data: ClusterData, resource: str, present: Options | None, former:
     neutral = _with_cibadmin(data, resource, present, former)
     if neutral is None:  # the operation's id is not known
         crm, pcs = crm or f"crm configure edit {quote(resource)}", pcs or "pcs cluster edit scope=resources"
-    return spelt_for_shells(data, action, crm=crm, pcs=pcs, neutral=neutral)
+    commands = spelt_for_shells(data, action, crm=crm, pcs=pcs, neutral=neutral)
+    return tuple(replace(command, neutral_text=None) for command in commands)  # the shells' are easier to read than XML
 
 
 def _set_with_crm(data: ClusterData, resource: str, present: Options, former: Options) -> str | None:
