@@ -17,6 +17,11 @@ GC_THRESHOLD = 300_000
 # These commands leave next to no cyclic garbage, and end soon.  A collection takes 0.2 s.
 _REPORT_COMMANDS = ("analyze", "collect", "lines", "list", "share", "show", "status")
 _REPORT_GC_THRESHOLD = 2_000_000
+# These use only a part of the modules that they import, and loading is most of their time on a small input.  The other
+# commands wait for nodes meanwhile, or run for so long that an upgrade could replace the files.
+_LAZY_COMMANDS = ("analyze", "audit", "diff", "lines", "list", "show", "why")
+# Other libraries may rely on what their imports do.
+_LAZY_PACKAGES = frozenset({"ha_report", "collectors", "parsers", "reports", *sys.stdlib_module_names})
 
 # Nothing here multiplies matrices; numpy's library for it would start a thread for each core, and they spin.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -46,8 +51,10 @@ def _exit_without_cleanup(statuses: list[int]) -> None:
 
 
 def _run() -> None:
-    is_report = len(sys.argv) > 1 and sys.argv[1] in _REPORT_COMMANDS
-    gc.set_threshold(_REPORT_GC_THRESHOLD if is_report else GC_THRESHOLD)
+    command = sys.argv[1] if len(sys.argv) > 1 else None
+    gc.set_threshold(_REPORT_GC_THRESHOLD if command in _REPORT_COMMANDS else GC_THRESHOLD)
+    if command in _LAZY_COMMANDS:
+        _import_on_first_use()
     _treat_signals_as_interrupts()
     _start_unpacking(sys.argv[1:])
     if sys.stdout is None:  # closed by the caller; the next file to be opened would become standard output
@@ -66,6 +73,12 @@ def _run() -> None:
             what = problem.filename or "the output could not be written"
             _print_error(f"{what}: {problem.strerror}.")
         os._exit(1)  # without another attempt to write
+
+
+def _import_on_first_use() -> None:
+    """Make all further imports lazy, which saves a tenth of the time for a paste."""
+    sys.set_lazy_imports_filter(lambda importer, *_: (importer or "").partition(".")[0] in _LAZY_PACKAGES)
+    sys.set_lazy_imports("all")
 
 
 def _start_unpacking(arguments: list[str]) -> None:

@@ -212,3 +212,42 @@ def test_the_report_is_the_same_without_the_packages_that_only_make_it_faster(tm
         subprocess.run([sys.executable, *program, "demo", "--quiet", tmp_path / name], check=True)
     fast, plain = ({path.name: path.read_bytes() for path in (tmp_path / name).iterdir()} for name in ("fast", "plain"))
     assert fast == plain
+
+
+EAGER = "import sys; sys.set_lazy_imports = str; from ha_report.__main__ import main; main()"
+DECLARED = """
+import sys
+sys.set_lazy_imports(sys.argv[1])
+from ha_report.diagnosis.checks.run import SUBJECTS, checks_in
+from ha_report.diagnosis.rule_loading import all_rules
+print(*(rule.id for rule in all_rules()), *(name for subject in SUBJECTS for name in checks_in(subject)))
+"""
+
+
+def output_of(*arguments):
+    return subprocess.run([sys.executable, *arguments], check=True, capture_output=True, text=True).stdout
+
+
+@pytest.mark.long
+def test_lazy_imports_hide_no_rule_and_no_check():
+    assert output_of("-c", DECLARED, "all") == output_of("-c", DECLARED, "normal")
+
+
+@pytest.mark.long
+@pytest.mark.in_turns
+@pytest.mark.parametrize("command", ["show --all", "audit", "list", "lines", "why", "diff sample:morning"])
+def test_lazy_imports_change_no_output(command):
+    arguments = *command.split(), "sample:outage"
+    assert ha_report(*arguments).stdout == output_of("-c", EAGER, *arguments) != ""
+
+
+def test_a_pasted_line_loads_no_code_that_only_other_inputs_need(tmp_path):
+    (tmp_path / "paste").write_text("Nov 23 02:01:35 blue crmd[9]: notice: Result of start operation for db on blue: 1")
+    modules, _ = json.loads(output_of("-c", COUNTED, "show", tmp_path / "paste").splitlines()[-1])
+    unused = {
+        "ha_report.diagnosis.checks.scores",
+        "ha_report.diagnosis.advice.hana",
+        "ha_report.diagnosis.probes.storage",
+    }
+    assert all(map(find_spec, unused))
+    assert not unused & set(modules)

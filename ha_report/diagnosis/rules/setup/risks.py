@@ -78,6 +78,8 @@ def unreadable_score(data: ClusterData) -> Iterator[Finding]:
 
     Unlike a risk, that already decides where resources run.
     """
+    if not any(configurations(data)):
+        return
     for violation in violations_of(data, "scores", "readable-scores"):
         result = violation_result(data, "scores", "readable-scores", violation)
         draft = Finding(severity="warning", evidence=result.proof, steps=result.fix, references=result.references)
