@@ -65,7 +65,7 @@ help:
 	@echo '  make durations         store the durations of the latest complete runs, which balance the processes'
 	@echo '  make screenshots       retake the screenshots in docs/ (needs Chromium)'
 	@echo 'Measurements:'
-	@echo '  make bench             compare speed with f7ab537bd or AGAINST=COMMIT; ARGS=--quick for the main rows'
+	@echo '  make bench             compare speed with 1159d69f7 or AGAINST=COMMIT; ARGS=--quick for the main rows'
 	@echo '  make accuracy          score the diagnosis against the stored failures'
 	@echo '  make truth SEEDS=1-20  record random events on lab clusters and verify the reported facts (needs root)'
 	@echo '  make mutants           run mutation tests'
@@ -185,7 +185,7 @@ accuracy: $(TOOLS)
 	$(BIN)/python -m benchmarks.field $(ARGS)
 
 bench: $(TOOLS)
-	$(BIN)/python benchmarks/table.py $(or $(AGAINST),f7ab537bd) $(ARGS)
+	$(BIN)/python benchmarks/table.py $(or $(AGAINST),1159d69f7) $(ARGS)
 
 newest: $(EMPTY)
 	@$(PIP) --no-compile --upgrade --upgrade-strategy eager --editable '.[dev]'

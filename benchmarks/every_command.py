@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from checkouts import DEMO, MB, NO_SLOWER, PROGRAM, Table, python
 from costs import Cost
+from failed_starts import LOG
 from measure import ROOT
 
 PASTE = ROOT / "tests/data/field/recorded-transcripts/03-pcs-cluster-stop-start/in/session.txt"
@@ -34,7 +35,7 @@ COMMANDS = {
 }
 NEED_LOGS = ("lines", "lines --unusual")
 WITHOUT_INPUT = ("--version", "--help", "show --help", "rules", "rules certificate")
-SCHEDULER_GOALS = dict.fromkeys(("show", "analyze", "list"), "0.4; 400 MB")
+ONE_LINE = LOG.splitlines()[-1]
 
 
 class Dimension(NamedTuple):
@@ -43,22 +44,26 @@ class Dimension(NamedTuple):
     kind: str
     size: int
     words: str  # with a place for the size
-    goals: Mapping[str, str]  # by command, where they are stricter than usual
+    goals: Mapping[str, str] = frozendict()  # by command, where they are stricter than usual
     nodes: int = 2
     commands: Iterable[str] = tuple(COMMANDS)
 
 
 DIMENSIONS = (
-    Dimension("dense", 50 * MB, "{:,} bytes of dense log", {"lines": "0.5", "share": "0.6"}),
-    Dimension("failures", 10_000, "{:,} failures of one resource", {"share": "0.6"}),
-    Dimension("resources", 500, "{:,} resources", {"show": "0.5", "analyze": "0.35", "share": "0.6"}),
+    Dimension("dense", 50 * MB, "{:,} bytes of dense log"),
+    Dimension("failures", 10_000, "{:,} failures of one resource"),
+    Dimension("resources", 500, "{:,} resources"),
+    Dimension("resources", 500, "{:,} resources on 16 nodes", nodes=16, commands=("show", "analyze")),
+    Dimension("nodes", 16, "{:,} nodes"),
+    Dimension("inputs", 400, "{:,} scheduler inputs", frozendict(share="0.85")),
     Dimension(
-        "resources", 500, "{:,} resources on 16 nodes", {"show": "0.4", "analyze": "0.25"}, 16, ("show", "analyze")
+        "inputs",
+        4000,
+        "{:,} scheduler inputs",
+        frozendict(show="0.3", list="0.3"),
+        commands=("show", "analyze", "list", "why", "diff", "redact", "fleet index", "load"),
     ),
-    Dimension("nodes", 16, "{:,} nodes", {"share": "0.6"}),
-    Dimension("inputs", 400, "{:,} scheduler inputs", SCHEDULER_GOALS | {"share": "0.6"}),
-    Dimension("inputs", 4000, "{:,} scheduler inputs", SCHEDULER_GOALS, commands=tuple(SCHEDULER_GOALS)),
-    Dimension("days", 90, "{:,} days", {"share": "0.6"}),
+    Dimension("days", 90, "{:,} days"),
 )
 
 
@@ -90,14 +95,23 @@ def small_inputs(table: Table) -> None:
     """Every command without an input, on a paste, and on a small bundle."""
     for line in WITHOUT_INPUT:
         table.row(f"`{line}`", NO_SLOWER, table.measure(_program(*line.split()), 5))
+    one_line = table.folder / "one-line"
+    one_line.write_text(f"{ONE_LINE}\n")
+    table.row("a paste of one line, `show`", "0.85", table.measure(table.shown(one_line), 11))
     for words, source in (("a paste", PASTE), ("a small bundle", DEMO)):
         for name in table.chosen(COMMANDS):
             if source is DEMO or name not in NEED_LOGS:
                 table.row(f"{words}, `{name}`", NO_SLOWER, table.measure(_command(table, name, source, source), 5))
     if table.chosen(["fleet index"]):
-        index = table.generated("fleet-index", "-m", "ha_report", "fleet", "index", "--processes=1", DEMO, "--into")
-        for arguments in (("query", index, "top-causes"), ("report", index, "--output", table.output)):
-            table.row(f"its index, `fleet {arguments[0]}`", NO_SLOWER, table.measure(_program("fleet", *arguments), 3))
+        _index_rows(table, "a small bundle", DEMO)
+
+
+def _index_rows(table: Table, words: str, source: Path) -> None:
+    """Measure the commands that read the fleet index of `source`."""
+    indexing = ("-m", "ha_report", "fleet", "index", "--processes=1", source, "--into")
+    index = table.generated(f"index-{source.name}", *indexing)
+    for arguments in (("query", index, "top-causes"), ("report", index, "--output", table.output)):
+        table.row(f"{words}, `fleet {arguments[0]}`", NO_SLOWER, table.measure(_program("fleet", *arguments), 3))
 
 
 def large_inputs(table: Table) -> None:
@@ -109,14 +123,16 @@ def large_inputs(table: Table) -> None:
             costs = table.measure(_command_at_size(table, name, dimension, size), 1, tenth)
             goal = dimension.goals.get(name, NO_SLOWER)
             table.row(f"{dimension.words.format(size)}, `{name}`", f"{goal}; 13 × a tenth", costs)
+            if name == "fleet index":
+                _index_rows(table, dimension.words.format(size), _bundle(table, dimension, size))
 
 
 def failed_starts(table: Table) -> None:
     """A status in which every resource has failed to start, and a log with one very long line."""
     count = max(table.scaled(1000), 10)
     for kind, words, goal in (
-        ("status", "a status in XML with {:,} failed starts", "0.5"),
-        ("one-line", "the same on one line", "0.5"),
+        ("status", "a status in XML with {:,} failed starts", "0.55"),
+        ("one-line", "the same on one line", "0.55"),
         ("cib", "a CIB with {:,} failed starts", NO_SLOWER),
         ("long-line", "a line of {:,} × 8 kB beside a failure", NO_SLOWER),
     ):
@@ -124,8 +140,9 @@ def failed_starts(table: Table) -> None:
             table.generated(f"{kind}-{each}.xml", "benchmarks/failed_starts.py", kind, each)
             for each in (count, count // 10)
         )
-        costs = table.measure(table.report(whole), 1, {"a tenth": table.report(tenth)})
-        table.row(words.format(count), f"{goal}; 13 × a tenth", costs)
+        for name, command in (("show", table.shown), ("analyze", table.report)):
+            costs = table.measure(command(whole), 1, {"a tenth": command(tenth)})
+            table.row(f"{words.format(count)}, `{name}`", f"{goal}; 13 × a tenth", costs)
 
 
 def interfaces(table: Table) -> None:

@@ -1,11 +1,12 @@
 """Compares the times of the same commands in this checkout and in earlier commits.
 
-python benchmarks/table.py f7ab537bd
+python benchmarks/table.py 1159d69f7
 python benchmarks/table.py HEAD --quick
 python benchmarks/table.py HEAD --only small,debug
 python benchmarks/table.py HEAD --only large_inputs --commands show,share --seed 2
 python benchmarks/table.py 9e9783c3 --only plans  against the last release without rehearsed plans
 python benchmarks/table.py --only packages        what each package of the extra `fast` saves
+python benchmarks/table.py HEAD --only aged       `status` on an old cluster; see aged/README.md
 python benchmarks/table.py HEAD --scale 0.005 --seconds 0    tiny inputs and one round, to see that it works
 python benchmarks/table.py HEAD --inputs /var/tmp/bench --seconds 10     reuses its inputs, and repeats only short rows
 
@@ -22,6 +23,7 @@ import tempfile
 from math import inf
 from pathlib import Path
 
+from aged_cluster import aged
 from checkouts import DEMO, GB, HERE, MB, NO_SLOWER, PACKAGES, PACKED, PROGRAM, Table, print_row, python
 from every_command import failed_starts, interfaces, large_inputs, small_inputs
 from measure import ROOT
@@ -237,7 +239,7 @@ USUAL = (
     busy,
     cluster,  # last: it makes this process large, which would count towards the peaks of later commands
 )
-PARTS = {part.__name__: part for part in (*USUAL, packages)}
+PARTS = {part.__name__: part for part in (*USUAL, packages, aged)}
 
 
 def main():
