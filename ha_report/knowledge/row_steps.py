@@ -31,6 +31,15 @@ _MACHINES_IN_SENTENCES = (
         Place.UNKNOWN,
     ),
 )
+# A clause of a template that begins with one of these verbs asks for a change.
+_CHANGING_CLAUSE = lazy_compile(
+    r"(?:^|[.;:,] |\b(?:and|or|then) )"
+    r"(?:activate|add|allow|assign|attach|bring|change|choose|connect|copy|correct|create|deactivate|delete|disable|enable|end"
+    r"|exclude|fix|free|give(?! it time)|grant|have the (?:cluster|firewall)|import|install|keep only|kill|let|load"
+    r"|lower|make(?! sure)|mount|move|open|power|put|raise|reboot|rebuild|reconnect|register|reinstall|remove|rename|renew|repair"
+    r"|replace|restart|restore|save|set|start|stop|switch(?! port)|turn|undo|unmount|update|upgrade) ",
+    re.IGNORECASE,
+)
 
 
 class CommandStep(NamedTuple):
@@ -69,6 +78,11 @@ class RowStep(NamedTuple):
     role: Role = "task"
     needs_commands: bool = True  # the sentence only introduces them
     on: Machine = None  # the machine that the sentence names
+
+    @property
+    def asks_for_change(self) -> bool:
+        """Whether the sentence tells the reader to change something, as "Stop the process" does."""
+        return self.role != "search" and _CHANGING_CLAUSE.search(self.sentence) is not None
 
 
 def parse_steps(entries: Iterable[str | Table], default_role: Role = "task") -> tuple[RowStep, ...]:

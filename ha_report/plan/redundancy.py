@@ -121,7 +121,7 @@ class _Replica:
                 node=self._node,
             )
             lock = lock_file(self._data, self._resource)
-            yield Step.run(sentence, databases.POSTGRESQL_LOCK.fill(lock=lock).on(self._node))
+            yield Step.by_hand(sentence, databases.POSTGRESQL_LOCK.fill(lock=lock).on(self._node))
 
     def _need(self, steps: Steps) -> Rejoin | None:
         """Return how this copy must rejoin; None if the copy needs nothing.

@@ -86,6 +86,7 @@ class Step:
     spares: tuple[str, ...] = field(default=(), repr=False)  # in a plan: the nodes that it gets back as spares
     rejoin: Rejoin | None = field(default=None, repr=False)  # whose recipe it is a part of
     is_outline: bool = field(default=False, repr=False)  # it has data replaced by hand, so no command shows the risk
+    changes_by_hand: bool = field(default=False, repr=False)  # its sentence asks for a change that no command makes
     precedes_start: bool = field(default=False, repr=False)  # of a check: it tells whether a start can succeed
     quoted: QuotedMessage | None = field(default=None, repr=False, compare=False)
     stands_for: tuple[Step, ...] = field(default=(), repr=False, compare=False)  # in a plan: one for each of its nodes
@@ -99,6 +100,11 @@ class Step:
     def run(cls, sentence: str, *commands: Command | None) -> Step:
         """Return a step whose sentence introduces commands."""
         return cls(sentence, tuple(filter(None, commands)), needs_commands=True)
+
+    @classmethod
+    def by_hand(cls, sentence: str, *commands: Command | None) -> Step:
+        """Return a step whose sentence asks for a change, while its commands only show what to change."""
+        return cls.run(sentence, *commands).asking_for_change()
 
     @classmethod
     def search(cls, sentence: str, *commands: Command | None) -> Step:
@@ -210,6 +216,10 @@ class Step:
     def named(self, name: str, *about: str) -> Step:
         """Return the step with a key that stays the same if its words or commands change.  `about`: its resource and node."""
         return replace(self, name=(name, *about))
+
+    def asking_for_change(self) -> Step:
+        """Return the same step as one whose sentence asks for a change that no command makes."""
+        return replace(self, changes_by_hand=True)
 
     def with_purpose(self, purpose: Purpose) -> Step:
         """Return the same step with another purpose."""

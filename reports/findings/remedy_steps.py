@@ -19,6 +19,7 @@ EFFECTS = {
     "destroys": Phrase("can destroy data"),
     "powers off": Phrase("powers a node off"),
 }
+_CHANGES_BY_HAND = Phrase("makes changes by hand")
 PLACES = {
     Place.ANY_NODE: Phrase("on any online node"),
     Place.EACH_NODE: Phrase("on each node"),
@@ -52,6 +53,7 @@ class StepCommand(NamedTuple):
     interruption: str | None = None  # "interrupts web"
     neutral_text: str | None = None  # the same with Pacemaker's own tool
     is_certain: bool = True  # false if it only may interrupt a service
+    aids_change: bool = False  # it only reads, but its step asks for a change
 
     @property
     def guesses(self) -> tuple[str, ...]:
@@ -66,12 +68,16 @@ class StepCommand(NamedTuple):
     @property
     def effect_label(self) -> str | None:
         """What it does, or whom it interrupts."""
-        return self.interruption or EFFECTS.get(self.effect, self.side_effect)
+        return self.interruption or self._plain_effect
+
+    @property
+    def _plain_effect(self) -> str | None:
+        return _CHANGES_BY_HAND if self.aids_change else EFFECTS.get(self.effect, self.side_effect)
 
     @property
     def inline_labels(self) -> tuple[str, ...]:
         """The labels for a single line of text."""
-        return self.labels_with(EFFECTS.get(self.effect, self.side_effect) if self.is_certain else MAY_INTERRUPT)
+        return self.labels_with(self._plain_effect if self.is_certain else MAY_INTERRUPT)
 
     def labels_with(self, effect: str | None) -> tuple[str, ...]:
         """Return the labels for a single line.  Machine and effect form one phrase, to be translated together."""
@@ -244,6 +250,7 @@ def labelled_commands(step: Step) -> tuple[StepCommand, ...]:
             interruption=_interruption_label(command),
             neutral_text=command.neutral_text,
             is_certain=command.is_effect_certain,
+            aids_change=step.changes_by_hand and command.effect == "reads" and not step.actions,
         )
         for command, script in zip(step.commands, map(script_of, step.commands), strict=True)
     )

@@ -51,7 +51,7 @@ def redirect_to_bundle(data: ClusterData, command: Command) -> Command:
 
 def default_timeout_steps(resource: str, operation: str, seconds: int) -> Iterator[Step]:
     """Yield the step to give an implicit resource more time."""
-    yield Step.run(
+    yield Step.by_hand(
         Phrase(
             "{resource} is part of a bundle, and takes its timeouts from op_defaults. If its {operation} only needs more"
             " time, set a timeout of at least {seconds} s there. It applies to all operations without their own. Show the defaults:",

@@ -48,7 +48,7 @@ def steps_before_promotion(data: ClusterData, resource: str, instances: Sequence
         "Check DRBD's disk on {nodes}. Unless it is UpToDate, bring back the node with the newer data; do not force a promotion:",
         nodes=listed(nodes),
     )
-    yield Step.search(sentence, storage.DRBD_DISKS.on(nodes))
+    yield Step.search(sentence, storage.DRBD_DISKS.on(nodes)).asking_for_change()
     if next(configurations(data), None) is None:
         sentence = Phrase(
             "Look for a constraint named drbd-fence-by-handler. Do not remove it: DRBD does so once the data is in sync:"

@@ -38,7 +38,7 @@ def step_to_restore_link(node: str, *nics: str) -> Step:
         "Restore the link of {nic} on {node}. Check its cable and switch port:", nic=listed(nics), node=node
     )
     checks = (networking.INTERFACE_COUNTERS, networking.CARRIER)
-    return Step.run(sentence, *(check.fill(nic=nic) for nic in nics for check in checks)).by_default_on(node)
+    return Step.by_hand(sentence, *(check.fill(nic=nic) for nic in nics for check in checks)).by_default_on(node)
 
 
 def _may_have_lost_default_route(data: ClusterData, node: str) -> bool:

@@ -34,7 +34,7 @@ def continue_steps(node: str, who: str, pid: str) -> Iterator[Step]:
 
 def holder_steps(node: str, who: str, pid: str) -> Iterator[Step]:
     """Yield the step for a process that holds a lock, or traces another.  Only people know whether it may be ended."""
-    yield Step.run(
+    yield Step.by_hand(
         Phrase("If {who} still holds things up on {node}, let it finish or end it:", who=who, node=node),
         system.PROCESS.fill(pid=pid).on(node),
     )

@@ -63,7 +63,7 @@ def correct_names(data: ClusterData, suspects: Sequence[str] = ()) -> Iterator[S
             " resolve to its address in the cluster's network:",
             nodes=listed(nodes) or None,
         )
-        yield Step.run(sentence, cluster_daemons.OWN_ADDRESS.on(nodes or Place.UNKNOWN))
+        yield Step.by_hand(sentence, cluster_daemons.OWN_ADDRESS.on(nodes or Place.UNKNOWN))
     yield from restart_cluster(data, sorted(edited.union(lost, filter(None, others))))
 
 

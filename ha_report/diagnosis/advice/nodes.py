@@ -350,7 +350,7 @@ def require_quorum(data: ClusterData) -> Iterator[Step]:
             *set_property(data, "no-quorum-policy", "stop"),
         )
     elif _has_votequorum(data):
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
                 " restart corosync. This must then show the flag 2Node or Qdevice:"

@@ -94,7 +94,7 @@ def set_timeout(
             " remove this operation by its id, and add it again with all its options. List them:",
             **sentence.words,
         )
-        step = step.or_else(Step.run(by_hand, show_resource(data, resource)))
+        step = step.or_else(Step.by_hand(by_hand, show_resource(data, resource)))
     yield from without_void([step])
 
 

@@ -52,7 +52,7 @@ def choose_etcd_seed(data: ClusterData, resource: str, holders: str) -> Iterator
     copies = [copy_at(data, resource, node) for node in holders.split()]
     stale = [copy for copy in copies if copy.state is CopyState.STALE]
     if not stale or len(stale) != len(copies) - 1:
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "Compare the node attribute revision. Delete force_new_cluster (attrd_updater --delete) only on the node with"
                 " the lower one, after saving its data, which will be replaced:"

@@ -69,6 +69,7 @@ def _expand_step(data: ClusterData, row_step: RowStep, names: _Names) -> list[St
         Phrase(row_step.sentence, **words) if row_step.sentence else "",
         tuple(part for part in parts if isinstance(part, Command)),
         needs_commands=row_step.needs_commands,
+        changes_by_hand=row_step.asks_for_change,
     )
     advised = [part for part in parts if isinstance(part, Step)]
     follows_advice = step.needs_commands and step.commands and isinstance(parts[0], Step)

@@ -47,7 +47,7 @@ def misnaming_cause(data: ClusterData, gap: ReplicationGap) -> Cause | None:
     )
     settings = databases.POSTGRESQL_SETTINGS.fill(**client_values(data, gap.resource)).on(node)
     return Cause(
-        CauseKind.RULE, Basis.STATED, LIKELY, clause, evidence=(standby.line,), fix=(Step.run(sentence, settings),)
+        CauseKind.RULE, Basis.STATED, LIKELY, clause, evidence=(standby.line,), fix=(Step.by_hand(sentence, settings),)
     )
 
 

@@ -67,7 +67,7 @@ class CardFault(NamedTuple):
     def remedy(self) -> Steps:
         """The repair steps, read-only steps first."""
         steps: Steps = (
-            Step.run(
+            Step.by_hand(
                 Phrase(
                     "Check the card's state and error counters. Update its driver and firmware, or replace it. If the link"
                     " is down, check the cable and switch:"

@@ -45,6 +45,6 @@ def no_space_cause(data: ClusterData, node: str, disk: FileSystem, writer: str |
     search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
     show_free = system.FREE_INODES if disk.of_inodes else system.FREE_SPACE
     return state_cause(title, CERTAIN)._replace(
-        fix=(Step.run(sentence, search.fill(path=disk.mount).on(node)),),
+        fix=(Step.by_hand(sentence, search.fill(path=disk.mount).on(node)),),
         verify=(Step.run(Phrase("{mount} must be below 100 %:", **words), show_free.on(node)),),
     )

@@ -296,7 +296,7 @@ def _step_without_change(inquiry: Inquiry, path: str, account: str | None) -> St
         account=account,
         path=path,
     )
-    return Step.run(sentence, system.PATH_PARTS.fill(path=path))
+    return Step.by_hand(sentence, system.PATH_PARTS.fill(path=path))
 
 
 def other_rights_fault(inquiry: Inquiry, path: str) -> Fault | None:

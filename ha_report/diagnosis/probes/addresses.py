@@ -176,7 +176,7 @@ def step_to_start_after(data: ClusterData, resource: str, owner: str) -> Step:
     is_reversed = any(is_linked(data, "order", member, then) for member in members_in(data, first))
     if is_reversed or resource in multi_node_resources(data):
         sentence = Phrase("Have {owner} start before {resource}, on the same node. These are the constraints:", **words)
-        return Step.run(sentence, constraints_of(data, resource))
+        return Step.by_hand(sentence, constraints_of(data, resource))
     commands: list[Command] = []
     for kind in ("order", "colocation"):
         if not is_linked(data, kind, resource, owner):

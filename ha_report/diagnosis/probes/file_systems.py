@@ -114,7 +114,7 @@ def _no_space_fault(inquiry: Inquiry, disk: FileSystem) -> Fault:
     search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
     show_free = system.FREE_INODES if disk.of_inodes else system.FREE_SPACE
     verify = (Step.run(Phrase("{mount} must be below 100 %:", **words), show_free),)
-    fix = inquiry.on_node(Step.run(instruction, search.fill(path=disk.mount)))
+    fix = inquiry.on_node(Step.by_hand(instruction, search.fill(path=disk.mount)))
     return Fault(
         POSSIBLE,
         disk.mount,

@@ -74,7 +74,7 @@ def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: st
     actual_interfaces = [name for name, _ in network.in_segment(address)]
     fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
     fix = inquiry.on_node(
-        Step.run(
+        Step.by_hand(
             Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
         )
     )

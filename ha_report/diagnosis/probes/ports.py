@@ -133,23 +133,23 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
         instruction = Phrase(
             "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
         )
-        return inquiry.on_node(Step.run(instruction, system.SOCKET_UNITS))
+        return inquiry.on_node(Step.by_hand(instruction, system.SOCKET_UNITS))
     if holder.pid and _is_left_over(inquiry, holder):
         instruction = Phrase(
             "{process} is probably left over from the last run of {resource} on {node}. If so, kill it. To check:",
             resource=inquiry.resource,
             **words,
         )
-        return inquiry.on_node(Step.run(instruction, system.PROCESS.fill(pid=str(holder.pid))))
+        return inquiry.on_node(Step.by_hand(instruction, system.PROCESS.fill(pid=str(holder.pid))))
     if holder.pid and has_systemd(inquiry.data):
         instruction = Phrase(
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
             **words,
         )
-        return inquiry.on_node(Step.run(instruction, system.UNIT.fill(unit=str(holder.pid))))
+        return inquiry.on_node(Step.by_hand(instruction, system.UNIT.fill(unit=str(holder.pid))))
     instruction = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
     command = system.PROCESS.fill(pid=str(holder.pid)) if holder.pid else networking.LISTENERS
-    return inquiry.on_node(Step.run(instruction, command))
+    return inquiry.on_node(Step.by_hand(instruction, command))
 
 
 def _is_left_over(inquiry: Inquiry, holder: ListeningPort) -> bool:

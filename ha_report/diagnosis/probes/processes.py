@@ -47,7 +47,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 lock.path,
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, lock.source),),
-                inquiry.on_node(Step.run(instruction, system.PROCESS.fill(pid=str(lock.pid)))),
+                inquiry.on_node(Step.by_hand(instruction, system.PROCESS.fill(pid=str(lock.pid)))),
             )
 
 

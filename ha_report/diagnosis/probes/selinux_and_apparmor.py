@@ -118,7 +118,7 @@ def _apparmor_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) 
     fact = Phrase("On {node}, the profile {profile} does not allow this, whatever the owner and mode.", **words)
     file = f"/etc/apparmor.d/{profile[1:].partition('//')[0].replace('/', '.')}" if profile.startswith("/") else None
     fix = (
-        Step.run(
+        Step.by_hand(
             Phrase(
                 'If the service should have this access, add "{rule}" to its profile on {node}. To find the file:',
                 **words,

@@ -295,7 +295,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
         instruction = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )
-        fix = inquiry.on_node(Step.run(instruction, repairs.SHOW_LINE.fill(line=str(number), path=path)))
+        fix = inquiry.on_node(Step.by_hand(instruction, repairs.SHOW_LINE.fill(line=str(number), path=path)))
         return Fault(LIKELY, path, "", (), fix)
     step = Step(
         Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_line_placeholders(line))

@@ -145,7 +145,7 @@ def probe_unit(inquiry: Inquiry, name: str) -> ProbeResult:
     elif state in ("bad-setting", "error"):
         kind, fact = UNIT_INVALID, Phrase("systemd cannot load {unit} on {node}.", **words)
         sentence = Phrase("Have systemd show the error in {unit} on {node}, and correct it:", **words)
-        fix = inquiry.on_node(Step.run(sentence, units.VERIFY.fill(unit=name)))
+        fix = inquiry.on_node(Step.by_hand(sentence, units.VERIFY.fill(unit=name)))
     else:
         return sound(source)
     return broken(Fault(POSSIBLE, name, "", parts=(inquiry.fact(fact, source),), fix=fix, kind=kind))

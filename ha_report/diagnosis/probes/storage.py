@@ -245,7 +245,7 @@ def _disk_error_fault(
         mounts = Phrase("{provider} mounts {device} on {folder}, and {device} lies on {disk}.", **words)
     parts.append(inquiry.fact(mounts, resource.source, *stack.values()))
     check = Phrase("Repair or replace {disk} on {node}, or the paths to it, first. Check their state:", **words)
-    fix = inquiry.on_node(Step.run(check, system.DISKS, system.DISK_PATHS)) if disk else ()
+    fix = inquiry.on_node(Step.by_hand(check, system.DISKS, system.DISK_PATHS)) if disk else ()
     if file_system_error and inquiry.trouble.lasts is not False and inquiry.trouble.operation != "stop":
         is_xfs = "XFS (" in file_system_error.text
         fix += tuple(

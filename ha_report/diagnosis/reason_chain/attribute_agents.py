@@ -47,7 +47,7 @@ def reason_for_attribute_value(data: ClusterData, setter: ConfiguredResource, at
     agent, (file, line) = agent_type(setter.agent), setter.source
     text = Phrase("{resource} ({agent}) sets {name}", resource=setter.id, agent=agent, name=attribute.name)
     step = Phrase("Fix what {resource} reports. It then updates {name}:", resource=setter.id, name=attribute.name)
-    steps = (Step.run(step, watch_attributes(data)),)
+    steps = (Step.by_hand(step, watch_attributes(data)),)
     reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
     if agent in _PING_AGENTS:
         return _ping_reason(data, setter, attribute.value, reason)
@@ -73,7 +73,7 @@ def _ping_reason(data: ClusterData, setter: ConfiguredResource, value: str | Non
         return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
     pings = (networking.REACHABLE.fill(ip=host).on(Place.EACH_NODE) for host in hosts[:_MAX_TARGETS] or [""])
-    return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(Step.run(step, *pings),))
+    return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(Step.by_hand(step, *pings),))
 
 
 def _interface_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
@@ -87,7 +87,7 @@ def _interface_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
     sentence = Phrase(
         "Bring {interface|the interface} on {node} back up. Check its link:", interface=interface, node=reason.node
     )
-    steps = (Step.run(sentence, networking.INTERFACES.on(reason.node)),)
+    steps = (Step.by_hand(sentence, networking.INTERFACES.on(reason.node)),)
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=steps)
 
 
@@ -101,5 +101,5 @@ def _disk_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
         " healthy again:",
         **words,
     )
-    steps = (Step.run(sentence, system.FREE_SPACE.on(reason.node)),)
+    steps = (Step.by_hand(sentence, system.FREE_SPACE.on(reason.node)),)
     return reason._replace(kind="disk-space", text=clause, clause=clause, steps=steps)

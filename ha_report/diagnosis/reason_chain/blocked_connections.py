@@ -41,7 +41,7 @@ def _firewall_reason(rule: FirewallRule, node: str | None, traffic: str) -> Reas
     text = Phrase('The firewall rule "{rule}" on {node} blocks {traffic}', **words)
     clause = Phrase("the firewall on {node} blocks {traffic}", **words)
     list_rules = networking.IPTABLES_RULES if rule.text.startswith(("-", ":")) else networking.NFTABLES_RULES
-    step = Step.run(
+    step = Step.by_hand(
         Phrase(
             "Allow {traffic} in the firewall, and in its saved rules. List the rules on each node:", traffic=traffic
         ),

@@ -51,7 +51,7 @@ def attribute_step(data: ClusterData, reason: Reason) -> Step:
         sentence = Phrase(
             "Give {name} the value that the rule expects, on a node that is ready. Check the values:", name=name
         )
-        return Step.run(sentence, watch_attributes(data))
+        return Step.by_hand(sentence, watch_attributes(data))
     words = {"name": name, "node": node, "value": value}
     if _may_be_measured(data, name):
         sentence = Phrase(
@@ -59,7 +59,7 @@ def attribute_step(data: ClusterData, reason: Reason) -> Step:
             " otherwise set that value. Check the values:",
             **words,
         )
-        return Step.run(sentence, watch_attributes(data))
+        return Step.by_hand(sentence, watch_attributes(data))
     sentence = Phrase("If {name}={value} is right for {node}, set it, as the rule expects:", **words)
     return Step.run(sentence, *set_attribute(data, node, name, value))
 

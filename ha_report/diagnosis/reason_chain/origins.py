@@ -198,7 +198,7 @@ def _withheld_vote_reasons(data: ClusterData) -> Iterator[Reason]:
         file, line = states[-1].sources["device_connected"]
         text = Phrase("The quorum device is connected, so it has most likely voted for another partition")
         caution = Step.caution(Phrase("Do not force quorum here: the other nodes may be running the services."))
-        check = Step.run(
+        check = Step.by_hand(
             Phrase("Check whether the other nodes have quorum. If so, repair the network between them and this one:"),
             QUORUM.on(Place.ANOTHER_NODE),
         )

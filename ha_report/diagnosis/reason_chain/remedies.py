@@ -121,7 +121,7 @@ def _constraint_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
             resource=_resource(reason),
         ),
         constraints_of(data, _resource(reason)),
-    )
+    ).asking_for_change()
 
 
 def _quorum_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
@@ -138,7 +138,7 @@ def _quorum_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
         sentence = Phrase(
             "Bring the other nodes back, or repair the network to them. This must then show that the cluster has quorum:"
         )
-        yield Step.run(sentence, QUORUM)
+        yield Step.by_hand(sentence, QUORUM)
 
 
 def _unfenced_node_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
@@ -159,14 +159,14 @@ def _end_standby_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 def _health_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
     if reason.name is None and latest_cib(data) is None:
         sentence = Phrase("Find the attribute that begins with #health and is red, and repair what it reports:")
-        yield Step.search(sentence, watch_attributes(data))
+        yield Step.search(sentence, watch_attributes(data)).asking_for_change()
         return
     sentence = Phrase(
         "Make sure that the problem which {name|#health} reports on {node} is gone. Then delete that attribute:",
         name=reason.name,
         node=_node(reason),
     )
-    yield Step.run(sentence, health_reset(data, reason))
+    yield Step.by_hand(sentence, health_reset(data, reason))
 
 
 def _capacity_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
@@ -176,7 +176,7 @@ def _capacity_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
         resource=_resource(reason),
         name=reason.name,
     )
-    yield Step.run(sentence, show_utilization(data))
+    yield Step.by_hand(sentence, show_utilization(data))
 
 
 def _clone_max_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
@@ -231,7 +231,7 @@ def _promotion_ban_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:
 
 def _order_loop_steps(data: ClusterData, _reason: Reason) -> Iterable[Step]:
     sentence = Phrase("Remove or reverse the wrong order constraint. List them all:")
-    yield Step.run(sentence, *show_configuration(data))
+    yield Step.by_hand(sentence, *show_configuration(data))
 
 
 def _start_fault_steps(data: ClusterData, reason: Reason) -> Iterable[Step]:

@@ -162,4 +162,6 @@ def _step_to_undo(data: ClusterData, trouble: Trouble, path: str, nodes: Sequenc
         peer=run.node,
         **words,
     )
-    return Step(sentence, (repairs.COMPARE_WITH.fill(peer=run.node, remote=shlex.quote(path), path=path).on(nodes[0]),))
+    return Step.by_hand(
+        sentence, repairs.COMPARE_WITH.fill(peer=run.node, remote=shlex.quote(path), path=path).on(nodes[0])
+    )

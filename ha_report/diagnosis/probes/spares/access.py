@@ -129,7 +129,7 @@ def unwritable_storage_fault(service: SpareComparison, need: PathNeed) -> Fault 
     words = {"setting": f"{setting}={shown.value}", "path": path, "unit": name, **service.nodes}
     sentence = Phrase("On {node}, {setting} keeps {unit} from writing to {path}.", **words)
     fix = (
-        Step.run(
+        Step.by_hand(
             Phrase("Add the directory of {path} to ReadWritePaths= on {node}. This shows the unit:", **words),
             system.UNIT_FILE.fill(unit=name),
         ),

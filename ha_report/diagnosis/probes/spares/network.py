@@ -103,7 +103,7 @@ def _mtu_fault(inquiry: Inquiry, on_spare: Interface | None) -> Fault | None:
             good=str(on_active.mtu),
             **words,
         )
-        fix = (Step.run(Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.fill(nic=nic)),)
+        fix = (Step.by_hand(Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.fill(nic=nic)),)
         return inquiry.risk("other-mtu", nic, inquiry.difference(differs, on_spare.source, on_active.source), *fix)
     return None
 
@@ -154,7 +154,9 @@ def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fau
                 )
             instruction = Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words)
             differs = inquiry.difference(sentence, *(rule.source for rule in rules))
-            return inquiry.risk("firewall", rules[0].text, differs, Step.run(instruction, networking.NFTABLES_RULES))
+            return inquiry.risk(
+                "firewall", rules[0].text, differs, Step.by_hand(instruction, networking.NFTABLES_RULES)
+            )
     return None
 
 

@@ -186,7 +186,7 @@ def _dependency_faults(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"unit": name, "state": state.value, "node": inquiry.node}
             fact = inquiry.fact(Phrase("The unit requires {unit}, which is {state} on {node}.", **words), state.source)
             instruction = Phrase("Repair {unit} on {node}. This shows its state:", **words)
-            yield inquiry.risk("no-dependency", name, fact, Step.run(instruction, system.UNIT.fill(unit=name)))
+            yield inquiry.risk("no-dependency", name, fact, Step.by_hand(instruction, system.UNIT.fill(unit=name)))
 
 
 def _difference_sentence(inquiry: Inquiry, on_spare: Setting, on_active: Setting) -> str:
@@ -210,7 +210,7 @@ def _security_mode_faults(inquiry: Inquiry) -> Iterator[Fault]:
             fix: Steps = (Step(Phrase("Test whether {resource} works on {node} with it enforced.", **words)),)
             if other.value == "permissive":  # only this mode logs denials without enforcing them
                 instruction = Phrase("Look for denials on {peer}, and repair their cause on all nodes:", **words)
-                fix = (Step.run(instruction, system.DENIED_ACCESS.on(inquiry.peers[0])),)
+                fix = (Step.by_hand(instruction, system.DENIED_ACCESS.on(inquiry.peers[0])),)
             yield inquiry.risk("other-setting", on_spare.name, differs, *fix)
 
 

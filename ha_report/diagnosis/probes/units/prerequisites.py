@@ -360,7 +360,7 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
         "{path} exists, so the error is about the interpreter in its first line, or about its loader.", **words
     )
     instruction = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
-    fix = inquiry.on_node(Step.run(instruction, units.FIRST_LINE.fill(path=program)))
+    fix = inquiry.on_node(Step.by_hand(instruction, units.FIRST_LINE.fill(path=program)))
     fact = inquiry.fact(why, line.source, status.source)
     if other := probe_content(inquiry, program).fault:
         return other._replace(title=title, parts=(fact, *other.parts), kind=UNIT_RUN_FAULT)

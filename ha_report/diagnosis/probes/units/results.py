@@ -47,7 +47,7 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
         instruction = Phrase(
             "Find what is using up the memory of {node}. Limit that, or add memory:", node=service.node
         )
-        return service.fault(CERTAIN, title, None, (Step.run(instruction, units.LARGEST_PROCESSES),), [fact])
+        return service.fault(CERTAIN, title, None, (Step.by_hand(instruction, units.LARGEST_PROCESSES),), [fact])
     if not (cgroup or setting):
         title = Phrase("the kernel killed {process} for lack of memory", process=service.unit.name)
         instruction = Phrase(

@@ -195,7 +195,7 @@ def _unknown_sandbox_fault(service: UnitInquiry, folder: str, facts: list[Part])
         path=folder,
     )
     fix = (
-        Step.run(
+        Step.by_hand(
             instruction,
             units.PROPERTIES.fill(
                 names="ProtectSystem,ProtectHome,ReadOnlyPaths,ReadWritePaths", unit=service.unit.name

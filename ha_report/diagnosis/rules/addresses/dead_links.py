@@ -48,6 +48,6 @@ def _cause_by_code(data: ClusterData, failures: list[Failure]) -> Cause:
             nodes=listed(nodes) or None,
         ),
         details=Phrase("Since resource-agents 4.17, IPaddr2 returns 5 (not installed) for that, and gives no reason."),
-        fix=(Step.run(sentence, networking.INTERFACES).by_default_on(nodes or None),),
+        fix=(Step.by_hand(sentence, networking.INTERFACES).by_default_on(nodes or None),),
         references=("IPaddr2: check_link_status",),
     )

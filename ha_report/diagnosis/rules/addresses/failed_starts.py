@@ -236,7 +236,7 @@ def _namespace_steps(data: ClusterData, attempt: Attempt) -> Steps:
         Phrase("If {resource} belongs in the node's own network, remove network_namespace:", **words),
         *delete_parameter(data, resource, "network_namespace"),
     )
-    connect = Step.run(
+    connect = Step.by_hand(
         Phrase("Give the namespace {name} on {node} an interface in the address's network. It has these:", **words),
         networking.ADDRESSES_IN_NAMESPACE.fill(network_namespace=attempt.namespace).on(attempt.failure.node),
     )

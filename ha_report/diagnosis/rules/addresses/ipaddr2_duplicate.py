@@ -194,7 +194,7 @@ def _collision_finding(data: ClusterData, failures: list[Failure]) -> Finding:
     address = next(configured, None) or next(reported, None)
     if address and (owner := owner_of_address(data, address)):
         return finding_from(data, failures, _own_address_cause(data, first.resource, address, *owner))
-    fix = Step.run(
+    fix = Step.by_hand(
         Phrase("Find the other host by its MAC address, and remove the IP address there:"),
         *_commands_to_find_holder(data, first, address),
     )

@@ -79,7 +79,7 @@ def _no_nic_finding(data: ClusterData, attempts: list[Attempt]) -> Finding:
             *fact_parts(data, [failed_facts(data)[failed_monitors[0]]], Aspect.CHANGED),
         )
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
-        fix = (Step.run(restore, networking.INTERFACES, journal(data, failed_monitors[0].time_us, words=(nic,))),)
+        fix = (Step.by_hand(restore, networking.INTERFACES, journal(data, failed_monitors[0].time_us, words=(nic,))),)
     problem = Phrase.counted(
         "{nodes} has no interface {nic}, which the parameter nic names",
         "{nodes} have no interface {nic}, which is set as nic",

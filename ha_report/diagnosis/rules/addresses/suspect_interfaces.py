@@ -92,7 +92,7 @@ def _examined(data: ClusterData, network: NodeNetwork, interface: Interface, ip:
         return Suspect(Guess(name), Phrase("{nic} is down", nic=name), interface.source, (repair,))
     if interface.carrier is False:
         sentence = Phrase("Restore the link of {nic} on {node}. Check its cable and switch port:", nic=name, node=node)
-        repair = Step.run(sentence, networking.CARRIER.fill(nic=name).on(node))
+        repair = Step.by_hand(sentence, networking.CARRIER.fill(nic=name).on(node))
         return Suspect(Guess(name), Phrase("{nic} has no link", nic=name), interface.source, (repair,))
     return Suspect(Guess(name), source=interface.source, is_down=interface.up is False)
 

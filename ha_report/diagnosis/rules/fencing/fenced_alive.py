@@ -190,7 +190,7 @@ def _remedy(data: ClusterData, node: str, storage_device: str | None) -> Iterato
         if device:
             yield from try_fence_device(data, device, node)
     if storage_device or not (device and agent_of(data, device)):
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "If a node should reboot when it is fenced, use a device that controls its power, or let the watchdog"
                 " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"

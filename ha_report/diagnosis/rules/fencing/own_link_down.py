@@ -39,7 +39,7 @@ def own_link_cause(data: ClusterData, failures: list[Failure]) -> Cause | None:
         confidence=LIKELY,
         clause=Phrase("it got no answer while {node} had lost a network link", node=first.node),
         evidence=(*quotes(data, unanswered[:1]), *_dead_link_lines(data, first)),
-        fix=(Step(sentence, (networking.INTERFACES.on(first.node),)),),
+        fix=(Step(sentence, (networking.INTERFACES.on(first.node),), changes_by_hand=True),),
     )
 
 

@@ -91,7 +91,7 @@ def _remedy(data: ClusterData, node: str, sender: str | None, *, sbd_refuses: bo
         return
     yield Step.search(
         Phrase("Find out why {node} was fenced, and fix the cause:", node=node), system.BOOT_HISTORY.on(node)
-    )
+    ).asking_for_change()
     if sbd_refuses is None:
         yield Step.run(
             Phrase("Check whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node),

@@ -76,7 +76,7 @@ def _unusable_if_node_unlisted(data: ClusterData, name: str, node: str) -> Unusa
     if not hosts or node.lower() in map(str.lower, hosts):
         return None
     correction: Steps = (
-        Step.run(
+        Step.by_hand(
             Phrase(
                 "Correct {parameter} of {device}: it needs the names that the cluster uses. The cluster can then fence"
                 " {node} at once. Check its current value:",

@@ -40,7 +40,7 @@ def failed_probe_findings(data: ClusterData, stopped: Sequence[str]) -> Iterator
                 Step.search(
                     Phrase("Ask the agent of {resource} what is wrong, and install or correct that:", resource=name),
                     validate(name).on(Place.EACH_NODE),
-                ),
+                ).asking_for_change(),
                 Step.run(
                     Phrase("Then have the cluster probe {resource} again:", resource=name), reprobe_command(data, name)
                 ),

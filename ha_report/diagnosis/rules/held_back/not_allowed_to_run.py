@@ -454,7 +454,7 @@ def _no_eligible_node_findings(data: ClusterData, name: str) -> Iterator[Finding
         severity="warning",
         evidence=quotes(data, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),
         steps=(
-            Step.run(
+            Step.by_hand(
                 Phrase("Check each node's score, and which constraint sets it. Then change that constraint:"),
                 show_scores(data),
                 constraints_of(data, name),

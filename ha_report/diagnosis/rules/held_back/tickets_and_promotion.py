@@ -131,7 +131,7 @@ def _promotion_score_steps(data: ClusterData, blocking: Obstacles) -> Iterator[S
         in_agent = Phrase("If the agent is your own, have it set a promotion score on each node that may be promoted.")
         yield Step(sentence).or_else(Step(in_agent))
     elif scores:
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack"
                 " data. Check them:"

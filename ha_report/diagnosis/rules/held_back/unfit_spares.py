@@ -57,7 +57,7 @@ def unpromotable_replica_findings(data: ClusterData) -> Iterator[Finding]:
         if replicas and len(scores) == len(replicas) and not _is_out_of_sync(data, name):
             finding = _finding(data, Phrase("No replica of {resource} can take over", resource=name), scores, [name])
             steps = (
-                Step.run(
+                Step.by_hand(
                     Phrase(
                         "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack data. Check them:"
                     ),

@@ -155,7 +155,7 @@ def _out_of_memory(instance: _Instance) -> Cause:
 def _cannot_save(instance: _Instance) -> Cause:
     title = Phrase("{resource} on {node} refuses writes: it cannot save its data", **instance.words)
     sentence = Phrase("Make the data directory of {resource} on {node} writable, with room to spare:", **instance.words)
-    step = Step.run(sentence, instance.command(databases.REDIS_FILES))
+    step = Step.by_hand(sentence, instance.command(databases.REDIS_FILES))
     data, resource, node, _ = instance
     if (error := failed_save(data, resource, node)) is None:
         return _cause(title, step, is_known=False)
@@ -184,7 +184,7 @@ def _flow_control(instance: _Instance) -> Cause:
     sentence = Phrase(
         "Look for a session that holds a lock on {node}, such as a backup's, and end it:", **instance.words
     )
-    return _cause(title, Step.run(sentence, instance.command(databases.MYSQL_SESSIONS)), is_known=False)
+    return _cause(title, Step.by_hand(sentence, instance.command(databases.MYSQL_SESSIONS)), is_known=False)
 
 
 def _not_ready(instance: _Instance) -> Cause:
@@ -217,7 +217,7 @@ def _with_clients(instance: _Instance, title: str) -> Cause:
     sentence = Phrase(
         "Find the client that holds most connections to {node}, and make it close some:", **instance.words
     )
-    return _cause(title, Step.run(sentence, instance.command(databases.CONNECTIONS)), is_known=False)
+    return _cause(title, Step.by_hand(sentence, instance.command(databases.CONNECTIONS)), is_known=False)
 
 
 def _held_slots(instance: _Instance, title: str, client: Client) -> Cause:

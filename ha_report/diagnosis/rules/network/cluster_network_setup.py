@@ -254,7 +254,7 @@ def _step_against_rule(data: ClusterData, node: str | None, blocked: Sequence[Bl
         " {node|the node}:",
         node=node,
     )
-    return Step.run(sentence, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
+    return Step.by_hand(sentence, networking.NFTABLES_RULES, networking.IPTABLES_RULES)
 
 
 def _step_to_admit_peers(data: ClusterData, node: str, blocked: Sequence[BlockedPacket]) -> Step:

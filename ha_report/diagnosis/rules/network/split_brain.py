@@ -363,7 +363,7 @@ def _steps_to_end_separation(data: ClusterData, separated: SeparatedNodes) -> It
         kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
         yield from copy_corosync_files(data, kept, other, only_key=keys_differ)
     elif not setup_findings(data):
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "On each node, check which links are down, and which address corosync uses. If that is a loopback address"
                 " (127...), correct the entry in /etc/hosts that maps the node's name to it:"

@@ -83,7 +83,7 @@ def _disk_finding(data: ClusterData, node: str | None, disk: FileSystem) -> Find
         wording=FindingWording(parts=(Part(Aspect.MEANING, impact),)),
         evidence=quotes(data, [disk.source]),
         steps=(
-            Step.run(
+            Step.by_hand(
                 Phrase(
                     "Free space on {mount}. Never delete a database's transaction logs, or anything below"
                     " /var/lib/pacemaker/cib. Check what is using the space:",

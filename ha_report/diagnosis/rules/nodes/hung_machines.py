@@ -217,7 +217,7 @@ def _kernel_bug_finding(data: ClusterData, event: Event) -> Finding:
             Step(
                 Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again.")
             ),
-            Step.run(
+            Step.by_hand(
                 Phrase(
                     "Install the distribution's latest kernel, and report the bug to the distribution with these lines."
                     " Check the running kernel:"

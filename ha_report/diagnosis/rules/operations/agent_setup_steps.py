@@ -137,7 +137,7 @@ def correction_steps(data: ClusterData, resource: str, name: str | None, reason:
             sentence = Phrase("This shows how {resource} is configured:", resource=resource)
             yield Step.search(sentence, show_resource(data, resource))
     else:
-        yield Step.run(
+        yield Step.by_hand(
             Phrase(
                 "Check the configuration of {resource}, and correct the parameter that the agent rejects:",
                 resource=resource,

@@ -196,7 +196,7 @@ def _generic_cause(data: ClusterData, failed: FailedScript, node: str) -> Cause:
         kind=CauseKind.RULE if failed.complaints else CauseKind.STATE,
         basis=Basis.NONE,
         clause=Phrase("{what} failed on {node}: {reason}", **named),
-        fix=(Step.run(read_log, cluster_daemons.HEARTBEAT_LOG),),
+        fix=(Step.by_hand(read_log, cluster_daemons.HEARTBEAT_LOG),),
         confidence=CAUSE_UNKNOWN,
         open_question=WHAT_LED_TO_IT if words else None,
     )

@@ -141,7 +141,7 @@ def _address_remedy(address: str | None, nodes: Sequence[str]) -> Iterator[Step]
         nodes=listed(nodes),
     )
     change = Step(Phrase("Give the resource an address that no host has."))
-    yield Step.run(remove, system.ADDRESS_AT_BOOT.fill(ip=address)).or_else(change)
+    yield Step.by_hand(remove, system.ADDRESS_AT_BOOT.fill(ip=address)).or_else(change)
 
 
 def _parts(running: FoundRunning, *, is_address: bool) -> Iterator[Part]:

@@ -119,7 +119,12 @@ def _busy_mount_cause(data: ClusterData, request: Event, clause: str) -> Cause |
         sentence = Phrase(
             "Before {time}, end the processes that use {path} on {node}. This lists them:", time=time, **words
         )
-    step = Step(sentence, (system.USERS_WHILE_MOUNTED.fill(directory=busy.path).on(node),), kind=StepKind.WORKAROUND)
+    step = Step(
+        sentence,
+        (system.USERS_WHILE_MOUNTED.fill(directory=busy.path).on(node),),
+        kind=StepKind.WORKAROUND,
+        changes_by_hand=True,
+    )
     message = agent_line_message(busy.line)
     said = Part(Aspect.SAID, Phrase("The agent's message: {said}.", said=message), (busy.line,), resource, message)
     cause = state_cause(with_reason(clause, Phrase("the agent cannot unmount {path}", **words)), CERTAIN)

@@ -219,7 +219,7 @@ def _suspension_finding(
     draft = Finding(
         severity="warning",
         steps=(
-            Step.run(
+            Step.by_hand(
                 Phrase(
                     "Do not resume I/O by force while another node may be Primary. Check each node, and restore any"
                     " lost connection:"

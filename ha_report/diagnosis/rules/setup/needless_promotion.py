@@ -40,6 +40,6 @@ def _finding(data: ClusterData, name: str, clone: str) -> Finding:
     draft = Finding(
         severity="warning",
         evidence=status_line_of(data, clone),
-        steps=(Step.run(step, *show_configuration(data)),),
+        steps=(Step.by_hand(step, *show_configuration(data)),),
     )
     return decided_finding(data, trouble_of_state(resource=name), draft, state_cause(title, CERTAIN))
