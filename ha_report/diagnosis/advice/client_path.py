@@ -1,10 +1,13 @@
 """The steps that repair the path to an address, on its node or on a spare one."""
 
+from collections.abc import Iterable
+
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
 from ha_report.cluster.config.lookups import is_promotable, multi_node_resources, parameters_of
+from ha_report.cluster.ip_addresses import address_resources
 from ha_report.cluster.model.client_path import Check, Path
-from ha_report.cluster.nodes.node_network import base_interface_name, network_at
+from ha_report.cluster.nodes.node_network import base_interface_name, ip_of, last_networks, network_at
 from ha_report.cluster.nodes.service_needs import needs_of
 from ha_report.common.phrases import listed
 from ha_report.common.safe_regex import lazy_compile
@@ -78,7 +81,9 @@ def listener_steps(data: ClusterData, path: Path, check: Check, service: str) ->
     binds = needs_of(data, path.node, service).endpoints("binds", "host")
     files = [need.origin for need in binds if need.host in bound and need.origin.startswith("/")]
     place = files[0] if files else Phrase("its configuration")
-    if waits_for_address:
+    if len(foreign := _foreign_addresses(data, path.node, bound)) == 1:
+        edit = Phrase("On each node, replace {old} with {address} in {place}.", old=foreign[0], place=place, **words)
+    elif waits_for_address:
         edit = Phrase(
             "On each node, make {service} listen on {address} or on all addresses, in {place}.", place=place, **words
         )
@@ -90,3 +95,16 @@ def listener_steps(data: ClusterData, path: Path, check: Check, service: str) ->
         *restart(data, restarted, path.node),
     )
     return Step(edit), restart_step
+
+
+def _foreign_addresses(data: ClusterData, node: str, bound: Iterable[str]) -> list[str]:
+    """Return the `bound` addresses that belong to no node and no resource.
+
+    A service that listens on one does not need its address to be on `node`, so it can bind the right one as well.
+    """
+    if network_at(data, node, None) is None:
+        return []
+    known = {ip for _, ip in address_resources(data)}
+    known.update(row.address for network in last_networks(data) for row in network.addresses)
+    addresses = filter(None, map(ip_of, set(bound) - known))
+    return [str(address) for address in addresses if not (address.is_loopback or address.is_unspecified)]

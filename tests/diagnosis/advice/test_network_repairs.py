@@ -146,3 +146,14 @@ def test_a_service_is_bound_to_an_address_only_if_it_starts_after_that(parameter
     assert ("set bind 192.0.2.50" in command) is sets_parameter
     assert ("listen on 192.0.2.50" in sentences(steps)) is may_bind
     assert ("webs" in command) is ("clone" in more)
+
+
+@pytest.mark.parametrize(("bound", "is_replaced"), [("192.0.2.66", True), ("192.0.2.1", False), ("127.0.0.1", False)])
+def test_a_bound_address_that_no_node_has_is_replaced(bound, is_replaced):
+    check = Check(Question.LISTENER, listeners=(Listener("tcp", bound, 80, HERE, resource="web"),))
+    path = Path("vip", "192.0.2.50", "red", None, ("web",), (), ())
+    files = {"red/ip_addr.txt": interface("eth0", "192.0.2.1/24")}
+    with cluster_of(files, "primitive vip IPaddr2\nprimitive web apache\nclone webs web") as data:
+        text = sentences(listener_steps(data, path, check, "web"))
+    assert (f"replace {bound} with 192.0.2.50" in text) is is_replaced
+    assert ("all addresses" in text) is not is_replaced
