@@ -53,17 +53,19 @@ def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
     for name in final_resources(data).impaired:
         failures = failed_by_resource(data).get(name, [])
         times_us = [microseconds(failure.time) for failure in failures if failure.time]
-        if times_us and _can_recover(status, failures):
+        if times_us and _can_recover(status, name, failures):
             ages_us.append(status.time_us - max(times_us))
     return min((age_us for age_us in ages_us if -ROUNDING <= age_us <= QUICK_RECOVERY), default=None)
 
 
-def _can_recover(status: ClusterStatus, failures: list[FailedOperation]) -> bool:
-    """Say whether `failures` leave the resource a node in `status`; a failed stop or fatal error leaves none."""
+def _can_recover(status: ClusterStatus, name: str, failures: list[FailedOperation]) -> bool:
+    """Say whether `failures` leave `name` a node in `status`; a failed stop or fatal error leaves none."""
     if any(failure.operation == "stop" or failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
         return False
-    failed_to_start = {failure.node for failure in failures if failure.operation == "start"}
-    return any(state == "online" and node not in failed_to_start for node, state in status.node_states.items())
+    closed = {failure.node for failure in failures if failure.operation == "start"}
+    counts = (count for count in status.snapshot.fail_counts if count.resource == name)
+    closed.update(count.node for count in counts if count.reaches_threshold)
+    return any(state == "online" and node not in closed for node, state in status.node_states.items())
 
 
 def _timed_monitors(data: ClusterData, name: str, failures: list[FailedOperation]) -> list[tuple[int, str, int]]:

@@ -10,6 +10,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import HANA
+from ha_report.copies.asynchronous import is_asynchronous
 from ha_report.copies.copy_sentences import copy_label
 from ha_report.copies.hana_replication import (
     hana_databases,
@@ -36,7 +37,7 @@ def replica_statements(data: ClusterData, incident: Incident) -> tuple[Statement
     for fact in incident.facts:
         has_lost_primary = fact.kind is FactKind.NOT_PROMOTED and bool(fact.node)
         if has_lost_primary and fact.resource in replicated_resources(data):
-            statements += _takeover_statements(data, fact.resource, fact)
+            statements += _takeover_statements(data, fact.resource, fact, incident)
         elif fact.kind in (FactKind.MOVED, FactKind.RESTARTED) and fact.resource in enqueue_replicas(data):
             statements += _lock_statements(data, fact)
     distinct = {statement.text: statement for statement in statements}
@@ -51,7 +52,7 @@ def _successor(data: ClusterData, resource: str, outage: Fact) -> str | None:
     return None
 
 
-def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iterator[Statement]:
+def _takeover_statements(data: ClusterData, resource: str, outage: Fact, incident: Incident) -> Iterator[Statement]:
     """Yield why each other copy of `resource` did or did not take over when `outage` began.
 
     A copy is judged as it was shortly before the outage, or at the loss itself if the primary reports on its replicas.
@@ -62,6 +63,8 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
         return
     successor = _successor(data, resource, outage)
     judged_us = lost_us if table.is_judged_by_primary else outage.span[0] - SETTLED
+    # A primary that is stopped on request first sends its replicas the rest.
+    has_failed = any(each.node == outage.node and each.resource in (resource, None) for each in incident.troubles)
     for copy in copies_at(data, resource, judged_us):
         is_behind = copy.state not in CURRENT and bool(copy.readings)
         has_caught_up = is_behind and copy_at(data, resource, copy.node, lost_us).state in CURRENT
@@ -69,7 +72,10 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
             continue
         if is_unconfirmed_since_gap(data, resource, copy, judged_us):
             continue
-        text = _hana_sentence(data, outage, copy, successor) if table is HANA else None
+        text = None
+        if has_failed and copy.node == successor and not is_behind:
+            text = _asynchronous_sentence(data, outage, copy.node, judged_us)
+        text = text or (_hana_sentence(data, outage, copy, successor) if table is HANA else None)
         text = text or _copy_sentence(data, outage, copy, successor)
         if not text:
             continue
@@ -78,6 +84,19 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact) -> Iter
             change = network_change_before(data, copy)
             if change:
                 yield change._replace(facts=(outage.id,))
+
+
+def _asynchronous_sentence(data: ClusterData, outage: Fact, node: str, time_us: int) -> Phrase | None:
+    """Return the warning that `node` took over without the last writes; None unless it was an asynchronous replica."""
+    resource = str(outage.resource)
+    if not is_asynchronous(data, resource, node, time_us):
+        return None
+    return Phrase(
+        "{name} on {node} took over as an asynchronous replica, so the last writes on {former} may be lost",
+        name="HANA" if replicated_resources(data)[resource] is HANA else resource,
+        node=node,
+        former=outage.node,
+    )
 
 
 def _copy_sentence(data: ClusterData, outage: Fact, copy: Copy, successor: str | None) -> Phrase | None:

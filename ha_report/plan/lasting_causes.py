@@ -10,11 +10,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
-from ha_report.facts.all_facts import fact_with_id
+from ha_report.facts.all_facts import fact_with_id, facts_of_resource
+from ha_report.facts.model import FactKind
 from ha_report.facts.specifics import Operation
 from ha_report.incidents.claim_subjects import affected_resources, explained_failures
 from ha_report.incidents.failure_records import explained_records, failure_records
@@ -129,6 +131,21 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
         if is_banned or not record.was_restarted:
             return False
     return True
+
+
+def had_restarted_well(data: ClusterData, resource: str, node: str) -> bool:
+    """Say whether `resource` last ran on `node` after a recent restart, and only failed monitors are on record there.
+
+    A service that its first monitor finds dead has not started well, whatever the agent returned.
+    """
+    records = [each for each in failure_records(data, resource, node) if each.is_on_record]
+    runs = [run for run in facts_of_resource(data, resource, FactKind.RAN) if run.node == node]
+    if not (records and runs) or any(each.fact.operation is not Operation.MONITOR for each in records):
+        return False
+    started_us, failed_us = runs[-1].begin.latest_us, records[-1].fact.span[1]
+    if started_us is None or not ONE_MOMENT < failed_us - started_us <= CAUSE_TO_EFFECT:
+        return False
+    return any(each.fact.span[0] <= started_us for each in records)
 
 
 def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> bool:

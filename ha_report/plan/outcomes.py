@@ -13,6 +13,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import multi_node_resources
 from ha_report.cluster.config.whole_groups import collapse_groups
 from ha_report.cluster.grouping import grouped
+from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.agent_tables import PGSQL
@@ -25,7 +26,7 @@ from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.rehearsal.edits import affects_placement, with_side_effects
 from ha_report.placement.rehearsal.possible_stops import possible_stops
-from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
+from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster, primitives_of
 from ha_report.plan.starting_state import is_in_motion
 from ha_report.plan.unpredicted import Restored, is_capacity_limited, with_unpredicted_risks
 from ha_report.results.command import Command, Interruption
@@ -75,11 +76,40 @@ def with_outcomes(data: ClusterData, steps: Steps) -> Iterator[Step]:
             annotated = _with_outcome(data, first, state, after)
         else:
             annotated = _with_possible_interruptions(data, first, state)
+        if after:
+            annotated = _with_failed_instances(annotated, state, after)
         is_modelled = is_modelled and after is not None
         is_predicted = is_modelled and not _has_competition(data, state)
         yield annotated if is_predicted else with_unpredicted_risks(data, annotated, restored)
         can_promise = can_promise and after is not None and (is_decisive or not after.is_certain)
         state = _without_lost_scores(data, state, after) if after else state
+
+
+def _failed_instances_stopped(before: SettledCluster, after: SettledCluster) -> list[Operation]:
+    """Return the stops, from `before` to `after`, of the failed instances that the cluster has left alone so far.
+
+    These are unmanaged, and so do not count as running, although they may still serve clients.
+    """
+    online = {node.name for node in before.nodes if node.online and not node.unclean}
+    stops = (each for each in operations_between(before, after) if each.task == "stop" and each.node in online)
+    unplaced = [stop for stop in stops if stop.node not in before.places.get(stop.resource, ())]
+    instances = primitives_of(*before.resources) if unplaced else []
+    failed = {(base_name(each.id), node.name) for each in instances if each.failed for node in each.active_on}
+    return [stop for stop in unplaced if (stop.resource, stop.node) in failed]
+
+
+def _with_failed_instances(step: Step, before: SettledCluster, after: SettledCluster) -> Step:
+    """Return `step` with a warning if the cluster then stops a failed instance."""
+    stops = _failed_instances_stopped(before, after)
+    if not stops:
+        return step
+    warning = Phrase(
+        "The cluster will stop what is left of {resources} on {nodes}, where it has failed.",
+        resources=listed(dict.fromkeys(stop.resource for stop in stops)),
+        nodes=listed(dict.fromkeys(stop.node for stop in stops)),
+    )
+    commands = (each if each.action.only_reads else each.with_warning(warning) for each in step.commands)
+    return replace(step, commands=tuple(commands))
 
 
 def _has_competition(data: ClusterData, state: SettledCluster) -> bool:
@@ -188,14 +218,14 @@ def _operations_by_resource(
 def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> Step:
     """Return `step` with the promise of what the cluster does from `before` to `after`.
 
-    If no service changes, there is no promise. Otherwise the step also gets the first of these that applies:
+    If no service changes, see `_without_transitions`. Otherwise the step also gets the first of these that applies:
     1. "This may interrupt ...", if the cluster might stop more resources than the rehearsal does;
     2. "This interrupts ...", if the rehearsal stops or demotes a resource that serves clients;
     3. "No running service is interrupted.", if that can be promised.
     """
     transitions = [*_transitions(data, before, after)]
     if not transitions:
-        return _with_possible_interruptions(data, step, before)
+        return _without_transitions(data, step, before, after)
     sentences = [*_sentences(transitions)]
     interrupted, at_risk = interrupted_resources(data, before, after), _resources_at_risk(data, before, after)
     if not set(at_risk).issubset(interrupted):
@@ -209,6 +239,15 @@ def _with_outcome(data: ClusterData, step: Step, before: SettledCluster, after: 
     if _has_competition(data, before):
         sentences.append(Phrase("With capacity limits or anti-colocation, the result can differ."))
     return replace(step, outcome=Outcome(Phrase.joined(sentences), tuple(transitions)))
+
+
+def _without_transitions(data: ClusterData, step: Step, before: SettledCluster, after: SettledCluster) -> Step:
+    """Return `step`, after which no service changes.  If it starts a node, it says so: people expect a failback."""
+    annotated = _with_possible_interruptions(data, step, before)
+    starts_node = after is not before and any(action.verb is Verb.START_NODE for action in step.actions)
+    if starts_node and annotated is step and _can_promise_no_interruption(data, step, before, after):
+        return replace(step, outcome=Outcome(Phrase("With this configuration, no service moves back.")))
+    return annotated
 
 
 def _as_interrupting(step: Step, interruption: Interruption) -> Step:
@@ -230,6 +269,8 @@ def _can_promise_no_interruption(data: ClusterData, step: Step, before: SettledC
 
     Other services must be running, and nothing may follow that was not rehearsed, such as an agent's new score.
     """
+    if _failed_instances_stopped(before, after):
+        return False
     setters = {resource.id for resource in attribute_setters(data).values()}
     for operation in operations_between(before, after):
         resource = after.resource(operation.resource)

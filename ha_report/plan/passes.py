@@ -13,6 +13,7 @@ from ha_report.plan.draft import Draft, for_purpose
 from ha_report.plan.effects import effective_steps
 from ha_report.plan.final_check import with_check
 from ha_report.plan.futile_clean_ups import with_repairs_demanded
+from ha_report.plan.leftover_failures import with_failures_cleared
 from ha_report.plan.leftover_moves import with_preferences_removed
 from ha_report.plan.lock_files import (
     steps_to_end_locked_standbys,
@@ -21,6 +22,7 @@ from ha_report.plan.lock_files import (
     without_locked_starts,
 )
 from ha_report.plan.lost_changes import steps_after_losses
+from ha_report.plan.lost_journals import with_lasting_logs
 from ha_report.plan.merging import each_once
 from ha_report.plan.outcomes import with_outcomes
 from ha_report.plan.redundancy import with_redundancy
@@ -28,6 +30,7 @@ from ha_report.plan.request import PlanRequest
 from ha_report.plan.several_nodes import once_for_all_nodes
 from ha_report.plan.spares import with_reopening_marked
 from ha_report.plan.steps_from_account import fence_race_steps, steps_after_moves
+from ha_report.plan.takeovers import with_takeovers_warned_of
 from ha_report.plan.undo import with_undo
 from ha_report.plan.without_dead_nodes import with_way_without_dead_nodes
 from ha_report.results.step import Purpose, Step, Steps
@@ -35,6 +38,10 @@ from ha_report.results.step import Purpose, Step, Steps
 
 def _offer_undo(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
     return with_undo(request, steps)
+
+
+def _clear_leftover_failures(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return with_failures_cleared(request, steps)
 
 
 def _mark_spares(request: PlanRequest, draft: Draft, steps: Steps) -> Iterable[Step]:
@@ -111,12 +118,21 @@ def _rehearse(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Ste
     return without_locked_starts(request.data, with_locks_kept(request.data, rehearsed))
 
 
+def _warn_of_takeovers(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return with_takeovers_warned_of(request.data, steps)
+
+
+def _read_lasting_logs(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
+    return with_lasting_logs(request.data, steps, [*request.own, *request.others])
+
+
 def _add_check(request: PlanRequest, _draft: Draft, steps: Steps) -> Iterable[Step]:
     return with_check(steps, request.own)
 
 
 PASSES: dict[str, Callable[[PlanRequest, Draft, Steps], Iterable[Step]]] = {
     "offer to undo the change": _offer_undo,
+    "clear the failures that are left": _clear_leftover_failures,
     "mark the clean-ups that get a spare back": _mark_spares,
     "remove what moves have left": _remove_leftovers_of_moves,
     "offer to run without dead nodes": _offer_way_without_dead_nodes,
@@ -128,9 +144,11 @@ PASSES: dict[str, Callable[[PlanRequest, Draft, Steps], Iterable[Step]]] = {
     "rejoin replicas": _rejoin_replicas,
     "correct rejected settings": _correct_rejected_settings,
     "adapt the commands to the cluster": _adapt_to_cluster,
+    "read logs that outlast a reboot": _read_lasting_logs,
     "try each step on the settings": _try_on_settings,
     "join the same step for several nodes": _join_nodes,
     "demand a repair before a clean-up": _demand_repairs,
     "rehearse": _rehearse,
+    "warn of asynchronous takeovers": _warn_of_takeovers,
     "add a check": _add_check,
 }

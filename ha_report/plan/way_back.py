@@ -61,11 +61,15 @@ class ClosedNodes:
         families = {family_of(self._data, name) for name in self._resources}
         if any(family_of(self._data, name) in families for name in replicated_resources(self._data)):
             return []
-        if any(map(self._moves_with_service, self._causes)):
+        if self.has_cause_that_moves():
             return []
         closings = [each for each in self._after_good_runs if not self._has_changed_since_start(each)]
         closings.sort(key=lambda closing: closing.begin.latest_us or 0, reverse=True)
         return list(dict.fromkeys(str(closing.node) for closing in closings))
+
+    def has_cause_that_moves(self) -> bool:
+        """Say whether a cause would follow the service to any node."""
+        return any(map(self._moves_with_service, self._causes))
 
     def reopens_broken_node(self, steps: Steps) -> bool:
         """Say whether `steps` end a standby or ban that followed a fault of the node."""

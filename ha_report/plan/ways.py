@@ -5,7 +5,8 @@ the recorded obstacles alone. The other words used here:
 - causes: the findings that keep the service down.
 - opening: the removal of an obstacle that is only a setting, such as a standby or a ban.
 - intact node: a node that needs no repair, only a clean-up or the end of a ban.
-- way back: a way that only reopens the node on which the service last ran well (see `way_back.py`).
+- way back: a way that only reopens a node on which the service ran well, by ending a standby or a ban (see
+  `way_back.py`) or by clearing its fail count.
 - hidden fault: something that the scheduler does not know of, but that would fail a start on the node.
 """
 
@@ -19,6 +20,7 @@ from ha_report.common.phrases import listed
 from ha_report.common.translation import Phrase
 from ha_report.copies.replicated import replicated_resources
 from ha_report.copies.states import only_current_copy
+from ha_report.diagnosis import advice
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
 from ha_report.incidents.claim_subjects import explained_failures
@@ -31,6 +33,7 @@ from ha_report.placement.rehearsal.edits import affects_placement
 from ha_report.placement.rehearsal.settled_cluster import Operation, SettledCluster
 from ha_report.plan.lasting_causes import (
     damaged_data_warnings,
+    had_restarted_well,
     is_fault_of_other_nodes,
     is_given_up,
     needs_no_repair,
@@ -46,7 +49,7 @@ from ha_report.plan.way_back import ClosedNodes, fatal_starts, steps_around_fata
 from ha_report.results.claim import Topic
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
-from ha_report.results.step import Step
+from ha_report.results.step import Step, StepKind
 
 _MAX_OBSTACLES = 16  # on one way
 _MAX_NODES = 6  # only this many nodes are tried: those with the fewest obstacles
@@ -139,7 +142,7 @@ class WayFinder:
 
     def _best(self, ways: Iterable[Way | None]) -> Way | None:
         """Return the best of `ways` and the ways back, of those that are safe for replicated data."""
-        candidates = (*map(self._way_back, self._closed.ways_back()), *ways)
+        candidates = (*map(self._way_back, self._closed.ways_back()), *map(self._retry, self._nearest), *ways)
         safe = [way for way in candidates if way and self._uses_current_data(way)]
         way = Ranking(self._data, self._removals, self._start, self._resources, self._closed).best(safe)
         if way is None:
@@ -171,6 +174,33 @@ class WayFinder:
             is_enough = not has_failed and all(self._is_left_behind(cause, node) for cause in self._causes)
             starts = [(name, node) for name in self._resources]
         return way._replace(leads_back=True) if is_enough and not self._hidden_faults(way, starts) else None
+
+    def _retry(self, node: str) -> Way | None:
+        """Return the way that only clears the failures on `node`; None unless the service had restarted well there.
+
+        Only the fail count may close the node, and nothing may be known that would fail the next start. The search for
+        why the service kept dying can then wait until it runs again.
+        """
+        has_other_obstacles = not all(map(is_after_failure, self._obstacles[node]))
+        if self._is_replicated or (has_other_obstacles and not self._start):  # a rehearsal shows whether they matter
+            return None
+        local, _ = self._local_and_other_causes(node)
+        if not local or not all(needs_no_repair(self._data, cause) for cause in local):
+            return None
+        banned = [
+            name for name in self._resources if any(ban.node == node for ban in failure_bans_of(self._data, name))
+        ]
+        if not banned or not all(had_restarted_well(self._data, name, node) for name in banned):
+            return None
+        if self._closed.has_cause_that_moves():
+            return None
+        clean_up = advice.clean_up_step(*(advice.cleanup(self._data, name, node) for name in banned))
+        way = self._way_of([Removal(Procedure(resuming=(clean_up,)), Doubt.COMMANDS)])
+        if self._start and not self._restores(way):
+            return None
+        faults = self._hidden_faults(way, ((name, node) for name in self._resources))
+        needs_repair = any(step.kind is StepKind.TASK for fault in faults for step in fault.procedure.steps)
+        return None if needs_repair else way._replace(leads_back=True)
 
     def _is_left_behind(self, cause: Finding, node: str) -> bool:
         """Say whether `cause` is no obstacle on the way back to `node`."""
@@ -305,12 +335,7 @@ class WayFinder:
         repair. If one of them is unexplained, there must also be no later failed start on another node: the same
         unknown fault may be behind both, and would then fail the start on `node`, too.
         """
-        local, elsewhere = [], []
-        for cause in self._causes:
-            if is_fault_of_other_nodes(self._data, cause, node):
-                elsewhere.append(cause)
-            elif not (self._needs_no_lost_node(cause) or cause.claim.scope.lacks_obstacle):
-                local.append(cause)
+        local, elsewhere = self._local_and_other_causes(node)
         if not local or not all(needs_no_repair(self._data, cause) for cause in local):
             return False
         if all(cause.basis.names_cause for cause in local):
@@ -321,6 +346,16 @@ class WayFinder:
                 if failure.operation == "start" and (failure.time_us is None or failure.time_us >= died_us):
                     return False
         return True
+
+    def _local_and_other_causes(self, node: str) -> tuple[list[Finding], list[Finding]]:
+        """Return the causes that apply on `node`, and those that are faults of other nodes."""
+        local, elsewhere = [], []
+        for cause in self._causes:
+            if is_fault_of_other_nodes(self._data, cause, node):
+                elsewhere.append(cause)
+            elif not (self._needs_no_lost_node(cause) or cause.claim.scope.lacks_obstacle):
+                local.append(cause)
+        return local, elsewhere
 
     def _failure_times(self, causes: Sequence[Finding], node: str) -> Iterator[int]:
         for cause in causes:

@@ -49,6 +49,9 @@ class Command:
     further_actions: tuple[Action, ...] = field(default=(), repr=False)  # of a script
     interruption: Interruption | None = field(default=None, repr=False)  # its warning is among `warnings`
     neutral_text: str | None = field(default=None, repr=False)  # of crm or pcs: the same with Pacemaker's own tool
+    syslog_text: str | None = field(
+        default=None, repr=False, compare=False
+    )  # of journalctl: the same for syslog's file
 
     def __hash__(self) -> int:
         """Hash only the text and the nodes, which nearly always tell commands apart."""

@@ -261,6 +261,12 @@ class FailCount(NamedTuple):
             return None
         return self.threshold
 
+    @property
+    def reaches_threshold(self) -> bool:
+        """Whether the count is known to ban the resource from the node."""
+        threshold = self.ban_threshold or ""
+        return threshold.isdecimal() and self.value.isdecimal() and int(self.value) >= int(threshold)
+
 
 class LastAction(NamedTuple):
     """The last start, stop or change of role of a resource on a node, as a CIB records it."""

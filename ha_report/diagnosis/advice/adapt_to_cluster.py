@@ -77,10 +77,17 @@ def _adapt_command(data: ClusterData, command: Command) -> Command | None:
     if not isinstance(adapted, CommandTemplate):
         return adapted
     if has_systemd(data):
-        return plain(_with_own_log(data, adapted))
+        return _with_syslog_form(data, _with_own_log(data, adapted))
     if forms_of(adapted.template).needs_systemd:
         return _without_systemd(data, adapted)
     return plain(_with_own_log(data, _for_old_system(data, adapted)))
+
+
+def _with_syslog_form(data: ClusterData, command: CommandTemplate) -> Command:
+    """Return `command`; if it reads this boot's journal, together with the same search of syslog's file."""
+    reads_journal = command.template.startswith("journalctl ") and " -b " not in command.template
+    in_file = _without_systemd(data, command) if reads_journal else None
+    return replace(plain(command), syslog_text=in_file.text) if in_file else plain(command)
 
 
 def _without_systemd(data: ClusterData, command: CommandTemplate) -> Command | None:

@@ -4,7 +4,10 @@ Sources: lib/common/logging.c and mcp/corosync.c of Pacemaker 1.1 to 3.0; ha.cf(
 """
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.config.lookups import known_nodes
 from ha_report.cluster.model.configuration import StackFacts
+from ha_report.cluster.model.node_system import ListedBoot
+from ha_report.cluster.nodes.node_system import system_of
 from ha_report.cluster.software_versions import has_pacemaker
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.diagnosis.advice.tools_and_versions import (
@@ -45,7 +48,35 @@ def system_log(data: ClusterData) -> str:
 
 def may_lose_journal(data: ClusterData) -> bool:
     """Say whether a reboot may empty the journal.  Red Hat and SUSE keep it in memory, and have syslog write a file."""
+    if has_volatile_journal(data):
+        return True
+    if any(len(_journal_boots(data, node)) > 1 for node in known_nodes(data)):
+        return False
     return has_systemd(data) and (not is_debian(data) or SYSLOG in _given_logs(data))
+
+
+@per_cluster
+def has_volatile_journal(data: ClusterData) -> bool:
+    """Say whether only syslog's file outlasts a reboot: a node's journal lacks all the earlier boots that wtmp lists."""
+    if not _collected_system_logs(data):
+        return False
+    for node in known_nodes(data):
+        in_journal = _journal_boots(data, node)
+        in_wtmp = [boot for boot in system_of(data, node).boots if boot.last_us is None]
+        if len(in_journal) == 1 and len(in_wtmp) > 1:
+            return True
+    return False
+
+
+def _journal_boots(data: ClusterData, node: str) -> list[ListedBoot]:
+    return [boot for boot in system_of(data, node).boots if boot.last_us is not None]
+
+
+@per_cluster
+def _collected_system_logs(data: ClusterData) -> tuple[str, ...]:
+    """Return which of syslog's usual files are among the given ones."""
+    names = {entry.path.rpartition("/")[2] for entry in data.inputs if entry.is_log}
+    return tuple(path for path in (SYSLOG, MESSAGES) if path.rpartition("/")[2] in names)
 
 
 @per_cluster
@@ -91,6 +122,8 @@ def _system_logs(data: ClusterData) -> tuple[str, ...]:
     """Return the file to which syslog writes; both usual ones if the distribution is not known."""
     if given := tuple(path for path in _given_logs(data) if path in (MESSAGES, SYSLOG)):
         return given
+    if collected := _collected_system_logs(data):
+        return collected[:1]
     if is_debian(data):
         return (SYSLOG,)
     return (MESSAGES,) if package_manager(data) else (MESSAGES, SYSLOG)

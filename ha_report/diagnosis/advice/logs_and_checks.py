@@ -4,7 +4,9 @@ Sources: tools/crm_resource_runtime.c of Pacemaker 1.1 to 3.0; journalctl(1), sy
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, tzinfo
+from itertools import pairwise
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
@@ -19,7 +21,7 @@ from ha_report.common.times import instant
 from ha_report.common.translation import Phrase
 from ha_report.diagnosis.advice.command_template import SIDE_EFFECTS, blanks_of
 from ha_report.diagnosis.advice.fixed_commands import cluster_daemons
-from ha_report.diagnosis.advice.log_files import cluster_logs, may_lose_journal, system_log
+from ha_report.diagnosis.advice.log_files import cluster_logs, has_volatile_journal, may_lose_journal, system_log
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.evidence.voice import voice_of_resource
 from ha_report.history.nodes.boots import has_booted_since
@@ -202,7 +204,9 @@ def journal(data: ClusterData, time_us: int | None, *options: str, words: tuple[
     text = " ".join([program, *map(quote, (*_time_range_options(time_us, zone), *options))])
     if words:
         text += f" | grep -i{_patterns(words)}"
-    return Command(text, "systemd", blanks=blanks_of(*options, *words))
+    units = tuple(value for option, value in pairwise(options) if option == "--unit")
+    in_file = _search_of_syslog(data, words or units or (("kernel:",) if JOURNAL_KERNEL_FILTER in options else ()))
+    return Command(text, "systemd", blanks=blanks_of(*options, *words), syslog_text=in_file.text)
 
 
 def _search_of_syslog(data: ClusterData, words: tuple[str, ...]) -> Command:
@@ -223,8 +227,9 @@ def _search_after_reboot(data: ClusterData, node: str | None, time_us: int | Non
 
 def log_before_boot(data: ClusterData, time_us: int | None) -> tuple[Command, ...]:
     """Return the commands that show what a machine logged at a time after which it may have been rebooted."""
+    in_journal = () if has_volatile_journal(data) else (replace(journal(data, time_us), syslog_text=None),)
     in_file = (cluster_daemons.SYSLOG_BEFORE_BOOT,) if may_lose_journal(data) else ()
-    return journal(data, time_us), *in_file
+    return *in_journal, *in_file
 
 
 def _time_range_options(time_us: int | None, zone: tzinfo) -> tuple[str, ...]:

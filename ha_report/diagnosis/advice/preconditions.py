@@ -10,7 +10,7 @@ from ha_report.cluster.config.lookups import agent_type, configured_resources, m
 from ha_report.cluster.nodes.drbd_status import drbd_connections
 from ha_report.cluster.software_versions import accepts
 from ha_report.copies.drbd_health import cluster_resource_of
-from ha_report.diagnosis.advice.log_files import may_lose_journal
+from ha_report.diagnosis.advice.log_files import has_volatile_journal, may_lose_journal
 from ha_report.diagnosis.advice.own_addresses import may_remove_address
 from ha_report.incidents.present_state import present_state
 from ha_report.knowledge.tool_versions import Form
@@ -67,6 +67,7 @@ def _has_lvm_devices_file(data: ClusterData, _names: _Names) -> bool:
 
 
 PRECONDITIONS: dict[str, Callable[[ClusterData, _Names], bool]] = {
+    "cluster_daemons.last_boot_log": lambda data, _names: not has_volatile_journal(data),
     "cluster_daemons.syslog_before_boot": lambda data, _names: may_lose_journal(data),
     "containers.remove_container": _is_not_running_there,
     "databases.remove_postgresql_lock": _is_not_running_there,

@@ -4,7 +4,7 @@ import re
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import is_linked, outermost_resource
-from ha_report.cluster.config.lookups import machine_facts, properties_of, property_source
+from ha_report.cluster.config.lookups import properties_of, property_source
 from ha_report.cluster.model.configuration import ConfiguredResource, DrbdConnection
 from ha_report.cluster.model.core import Source
 from ha_report.cluster.model.node_system import Setting
@@ -17,6 +17,7 @@ from ha_report.cluster.nodes.drbd_status import (
 from ha_report.cluster.nodes.fence_devices import fencing_is_off
 from ha_report.common.translation import Phrase
 from ha_report.copies import hana_replication as hana
+from ha_report.copies.asynchronous import drbd_options
 from ha_report.copies.copy_sentences import witness_words
 from ha_report.copies.drbd_health import DETACHED, is_paused, own_disk_state
 from ha_report.copies.model import BROKEN, CopyState
@@ -63,17 +64,6 @@ _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 _HANA = ("SAPHana", "SAPHanaController")
 
 
-def _drbd_options(data: ClusterData, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
-    """Return a DRBD resource's options, merged with the common section, and its line in drbd.conf; None if unknown."""
-    name = resource.parameters.get("drbd_resource")
-    sections = [(node, row) for node, facts in machine_facts(data) for row in facts.drbd_resources]
-    node, section = next(((node, row) for node, row in sections if name and row.name == name), (None, None))
-    if section is None:
-        return None
-    common = [*row.options for other, row in sections if other == node and row.name is None]
-    return {option.name: option for option in (*common, *section.options)}, section.source
-
-
 def _value(options: dict[str, Setting], name: str, default: str) -> str:
     return options[name].value if name in options else default
 
@@ -81,7 +71,7 @@ def _value(options: dict[str, Setting], name: str, default: str) -> str:
 @check("drbd-fencing", needs_configuration)
 def _check_drbd_fencing(data: ClusterData) -> Verdicts:
     for resource in resources_with_agent(data, "drbd"):
-        if (drbd_config := _drbd_options(data, resource)) is None:
+        if (drbd_config := drbd_options(data, resource)) is None:
             yield MissingInput("drbd.conf")
             continue
         options, source = drbd_config
@@ -101,7 +91,7 @@ def _check_drbd_fencing(data: ClusterData) -> Verdicts:
 @check("drbd-protocol", needs_configuration)
 def _check_drbd_protocol(data: ClusterData) -> Verdicts:
     for resource in resources_with_agent(data, "drbd"):
-        if (drbd_config := _drbd_options(data, resource)) is None:
+        if (drbd_config := drbd_options(data, resource)) is None:
             yield MissingInput("drbd.conf")
         elif (protocol := _value(drbd_config[0], "protocol", "C").upper()) == "C":
             yield PASSED

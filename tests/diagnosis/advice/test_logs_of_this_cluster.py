@@ -2,8 +2,12 @@
 
 import pytest
 
+from ha_report.common.times import instant
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.log_files import cluster_logs
+from ha_report.diagnosis.advice.logs_and_checks import journal
+from ha_report.plan.lost_journals import with_lasting_logs
+from ha_report.results.finding import Finding
 from ha_report.results.step import Step, lines_of
 from tests.support.cluster_data import data_of, diagnosed
 from tests.support.excerpts import fenced, line, lost, result, status
@@ -93,3 +97,28 @@ def test_what_a_fenced_node_logged_is_looked_for_in_syslog_if_a_reboot_empties_t
     assert "journalctl" in remedies(tmp_path)
     assert ("/var/log/" in remedies(tmp_path)) is names_file
     assert (MESSAGES in remedies(tmp_path)) is names_file
+
+
+THIS_BOOT = " 0 5acecba7bad44c12a557f43811082410 Mon 2026-05-04 10:05:00 UTC Mon 2026-05-04 10:20:00 UTC\n"
+LAST_BOOT = "-1 4acecba7bad44c12a557f43811082410 Sun 2026-05-03 08:00:00 UTC Mon 2026-05-04 10:04:00 UTC\n"
+WTMP = """
+$ last -x -F reboot shutdown
+reboot   system boot  6.1.0 Mon May  4 10:05:00 2026   still running
+reboot   system boot  6.1.0 Sun May  3 08:00:00 2026   still running
+"""
+
+
+@pytest.mark.parametrize("listed", [THIS_BOOT, LAST_BOOT + THIS_BOOT], ids=["volatile", "persistent"])
+@pytest.mark.parametrize("node", ["red", "blue"])
+def test_a_volatile_journal_is_not_read_for_a_time_before_its_boot(tmp_path, node, listed):
+    written(tmp_path, "red/boots.txt", f"# ha-report: boots\n$ journalctl --list-boots\n{listed}{WTMP}")
+    written(tmp_path, "red/messages", result(0, "start", 1))
+    written(tmp_path, "red/crm_mon.txt", status())
+    with data_of(tmp_path) as data:
+        time = instant(data.window_us[0])
+        commands = advice.cluster_daemons.COROSYNC_LOG, journal(data, data.window_us[0], words=("vip",))
+        steps = advice.for_this_cluster(data, [Step.search("Look:", *commands).by_default_on(node)])
+        [step] = with_lasting_logs(data, steps, [Finding(node="red", time=time)])
+    is_lost = node == "red" and listed == THIS_BOOT
+    assert [MESSAGES in command.text for command in step.commands] == [is_lost, is_lost]
+    assert ["journalctl" in command.text for command in step.commands] == [not is_lost, not is_lost]
