@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import OcfRc
-from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ONE_MOMENT, SETTLED
 from ha_report.common.phrases import abbreviated_list
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
@@ -136,7 +136,8 @@ def was_restarted_in_place(data: ClusterData, finding: Finding) -> bool:
 def had_restarted_well(data: ClusterData, resource: str, node: str) -> bool:
     """Say whether `resource` last ran on `node` after a recent restart, and only failed monitors are on record there.
 
-    A service that its first monitor finds dead has not started well, whatever the agent returned.
+    It has not restarted well, whatever the agent returned, if its first monitor found it dead, if none of its recent runs
+    there lasted, or if it has since died on another node too.
     """
     records = [each for each in failure_records(data, resource, node) if each.is_on_record]
     runs = [run for run in facts_of_resource(data, resource, FactKind.RAN) if run.node == node]
@@ -145,7 +146,12 @@ def had_restarted_well(data: ClusterData, resource: str, node: str) -> bool:
     started_us, failed_us = runs[-1].begin.latest_us, records[-1].fact.span[1]
     if started_us is None or not ONE_MOMENT < failed_us - started_us <= CAUSE_TO_EFFECT:
         return False
-    return any(each.fact.span[0] <= started_us for each in records)
+    monitors = (each.fact for each in failure_records(data, resource) if each.fact.operation is Operation.MONITOR)
+    if any(monitor.node != node and monitor.span[0] > started_us for monitor in monitors):
+        return False
+    recent = (run.span for run in runs if run.span[1] >= failed_us - CAUSE_TO_EFFECT)
+    has_lasted = any(end_us - begin_us >= SETTLED for begin_us, end_us in recent)
+    return has_lasted and any(each.fact.span[0] <= started_us for each in records)
 
 
 def is_fault_of_other_nodes(data: ClusterData, finding: Finding, node: str) -> bool:

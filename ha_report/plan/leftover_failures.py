@@ -59,7 +59,7 @@ def with_failures_cleared(request: PlanRequest, steps: Steps) -> Steps:
     banned = {(ban.resource, ban.node) for ban in bans}
     # A failed start that is not known to ban its resource has no repair here, so it needs one among `steps`.
     repaired = _explained_by(data, request.own) if steps else set()
-    others = (place for place in left if place not in banned)
+    others = (place for place in left if place not in banned and node_record(data, place[1]).is_up)
     others = (place for place in others if place in repaired or not _has_failed_to_start(data, *place))
     if clean_ups := [advice.cleanup(data, *place) for place in others]:
         later.append(advice.clean_up_step(*clean_ups))

@@ -110,6 +110,11 @@ def test_a_service_that_its_first_monitor_found_dead_is_examined_first(tmp_path)
     assert not banned_from_both(tmp_path, 1)[0].is_clean_up
 
 
+@each_case(["field/live/starts-then-dies"])
+def test_a_service_that_dies_after_each_start_on_both_nodes_is_examined_first(case):
+    assert not case.report.answer.plan[0].is_clean_up
+
+
 def bans_left(data, answer):
     """Yield the bans after failures in the answer's incident that no step lifts.
 

@@ -307,7 +307,8 @@ def _remedy_naming_device(device_finding: Finding) -> Steps:
     if first is None:
         return device_finding.steps
     sentence = Phrase("Repair {device}. {step}", device=device_finding.resource, step=first.sentence)
-    return tuple(replace(step, sentence=sentence) if step is first else step for step in device_finding.steps)
+    named = replace(first, sentence=sentence).asking_for_change()
+    return tuple(named if step is first else step for step in device_finding.steps)
 
 
 def _severity(data: ClusterData, fencing: Fencing, failed: Fact) -> str:
