@@ -41,10 +41,10 @@ def incident_behind(data: ClusterData, trouble: Finding, findings: Sequence[Find
     for incident in reversed(incidents):
         if _ended_just_before(data, incident, trouble) and _began_on(before := told(incident), trouble.node):
             return before
-    could_have_hindered = incidents and incidents[-1].outages and trouble.claim.facts
-    if could_have_hindered and _was_prolonged_by(latest := told(incidents[-1]), trouble):
-        return latest
-    return None
+    if not (incidents and trouble.claim.facts):
+        return None
+    latest = told(incidents[-1]) if incidents[-1].outages else None
+    return latest if latest and _was_prolonged_by(latest, trouble) else None
 
 
 def _ended_just_before(data: ClusterData, incident: Incident, trouble: Finding) -> bool:
@@ -68,7 +68,8 @@ def _was_prolonged_by(told: ToldIncident, trouble: Finding) -> bool:
 
 def unnoticed_of(data: ClusterData, incident: Incident | None, fault: Finding | None) -> tuple[ServiceOutage, ...]:
     """Return the list's rows on what the cluster did not notice: during `incident`, or else the one behind `fault`."""
-    if not ((incident or fault) and unnoticed_outages(data)):
+    has_subject = incident is not None or fault is not None
+    if not (has_subject and unnoticed_outages(data)):
         return ()
     period = period_record(data, data.asked).span
     rows = unnoticed_downtime(data, period) if period else ()

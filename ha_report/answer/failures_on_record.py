@@ -71,7 +71,8 @@ def split_by_service(
     own: list[Fact] = []
     others: list[Fact] = []
     for fact in failures:
-        service = service_of(data, fact.resource) if fact.resource and fact.node and fact.time_us else None
+        is_placed = fact.node is not None and fact.time_us is not None
+        service = service_of(data, fact.resource) if fact.resource and is_placed else None
         is_of_other_service = service is not None and service.name not in mentioned
         (others if is_of_other_service else own).append(fact)
     return own, others

@@ -65,9 +65,9 @@ def outage_lines_of(data: ClusterData, label: str, incidents: Sequence[Incident]
 def _doubted_main_outage(incidents: Sequence[Incident], proven: Sequence[ServiceOutage]) -> ServiceOutage | None:
     """Return the past outage with which the list's row on a single incident begins, if that is a mere doubt."""
     main = incidents[0].main_outage if len(incidents) == 1 else None
-    if main is None or main.is_certain or main.end is None:
+    if main is None or any(outage.service == main.service for outage in proven):
         return None
-    return None if any(outage.service == main.service for outage in proven) else main
+    return main if main.end and not main.is_certain else None
 
 
 def ended_outages(data: ClusterData, incidents: Sequence[Incident]) -> Sequence[ServiceOutage]:

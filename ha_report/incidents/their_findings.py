@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from ha_report.cluster.cluster_data import ClusterData, per_window
 from ha_report.common.times import microseconds
+from ha_report.facts.model import Fact
 from ha_report.facts.specifics import FailureMode
 from ha_report.incidents.all_incidents import incidents_of, is_in_window
 from ha_report.incidents.model import Incident, facts_of_outages
@@ -61,17 +62,18 @@ def findings_by_number(data: ClusterData, findings: Sequence[Finding]) -> dict[i
 
 
 def finding_in_place_of(incident: Incident, by_number: Mapping[int | None, Sequence[Finding]]) -> Finding | None:
-    """Return the error outside any incident with which an answer leads, if `incident` is only an agent's bare report.
-
-    Such a report has neither a resource nor a time, as when somebody ran the agent by hand.
-    """
-    if by_number.get(incident.number) or incident.outages or not incident.troubles:
+    """Return the error outside any incident with which an answer leads, if `incident` is only an agent's bare report."""
+    if by_number.get(incident.number) or incident.outages:
         return None
-    for fact in incident.troubles:
-        if fact.failure_mode is not FailureMode.REPORTED or fact.resource or fact.time_us:
-            return None
+    if not (incident.troubles and all(map(_is_bare_report, incident.troubles))):
+        return None
     outside = by_number.get(None, ())
     return next((finding for finding in outside if finding.severity == "error" and finding.is_current), None)
+
+
+def _is_bare_report(fact: Fact) -> bool:
+    """Say whether `fact` is an agent's error without a resource and a time, as when somebody ran the agent by hand."""
+    return fact.failure_mode is FailureMode.REPORTED and fact.resource is None and fact.time_us is None
 
 
 def _repeats_by_incident(data: ClusterData, finding: Finding) -> dict[int | None, Finding]:

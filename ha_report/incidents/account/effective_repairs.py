@@ -11,8 +11,10 @@ def effective_repairs(data: ClusterData, incident: Incident, account: IncidentAc
     """Return what people did to some effect, in order of time.  More than its time connects each with `incident`."""
     repairs = {}
     for link in account.links:
-        is_tied_repair = link.role is LinkRole.REPAIR and (link.is_decisive or link.tie is not Tie.TIME)
-        if is_tied_repair and not (link.was_in_vain or _only_tidied_up(data, incident, account, link)):
+        if link.role is not LinkRole.REPAIR or link.was_in_vain:
+            continue
+        is_tied = link.is_decisive or link.tie is not Tie.TIME
+        if is_tied and not _only_tidied_up(data, incident, account, link):
             repairs[link.statement.facts] = link
     change = account.circumstances.change
     if change and (correction := change.correction):

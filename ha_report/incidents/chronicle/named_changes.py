@@ -50,11 +50,13 @@ def _changes_named_by(finding: Finding) -> Iterator[_NamedChange]:
     for part in finding.wording.parts:
         is_tied = part.is_trigger or finding.is_explained
         is_idle = part.addition == ""  # such as a change with which the cluster had long been running
-        if part.change and part.proof and is_tied and not is_idle:
+        is_event = is_tied and not is_idle and bool(part.proof)  # outputs know an event by its line
+        if part.change and is_event:
             yield _NamedChange(part.change.time_us, part.change.text, part.proof)
     for clue in finding.observed.done if finding.observed else ():
         is_shown = clue.place is not None and not clue.is_bystander
-        if is_shown and clue.time and clue.proof:
+        is_event = is_shown and bool(clue.proof)
+        if clue.time and is_event:
             yield _NamedChange(microseconds(clue.time), clue.text, clue.proof, clue.place)
 
 
