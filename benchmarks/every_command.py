@@ -4,6 +4,7 @@ import json
 import re
 import sys
 from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
@@ -50,7 +51,8 @@ class Dimension(NamedTuple):
 
 
 DIMENSIONS = (
-    Dimension("dense", 50 * MB, "{:,} bytes of dense log"),
+    Dimension("dense", 50 * MB, "{:,} bytes of dense log", frozendict(audit="0.77")),
+    Dimension("mail", 2_600_000, "{:,} bytes of mail log", frozendict(share="0.25"), commands=("show", "share")),
     Dimension("failures", 10_000, "{:,} failures of one resource"),
     Dimension("resources", 500, "{:,} resources"),
     Dimension("resources", 500, "{:,} resources on 16 nodes", nodes=16, commands=("show", "analyze")),
@@ -125,6 +127,16 @@ def large_inputs(table: Table) -> None:
             table.row(f"{dimension.words.format(size)}, `{name}`", f"{goal}; 13 × a tenth", costs)
             if name == "fleet index":
                 _index_rows(table, dimension.words.format(size), _bundle(table, dimension, size))
+
+
+def last_hour(table: Table) -> None:
+    """The last hour of a dense log, by `--from`."""
+    dense = DIMENSIONS[0]
+    source = _bundle(table, dense, table.scaled(dense.size))
+    last_line = (source / "node01/messages").read_text().splitlines()[-1]
+    begin = datetime.fromisoformat(last_line.split()[0]) - timedelta(hours=1)
+    costs = table.measure(table.shown(source, "--from", begin.isoformat(timespec="seconds")), 3)
+    table.row(f"the last hour of {table.named(dense.size)} of dense log, `show --from`", "0.65", costs)
 
 
 def failed_starts(table: Table) -> None:

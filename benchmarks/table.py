@@ -25,7 +25,7 @@ from pathlib import Path
 
 from aged_cluster import aged
 from checkouts import DEMO, GB, HERE, MB, NO_SLOWER, PACKAGES, PACKED, PROGRAM, Table, print_row, python
-from every_command import failed_starts, interfaces, large_inputs, small_inputs
+from every_command import failed_starts, interfaces, large_inputs, last_hour, small_inputs
 from measure import ROOT
 lazy from busy_cluster import print_rows
 
@@ -38,7 +38,7 @@ WINDOW = ("--from", "2026-09-01T00:30:00Z", "--to", "2026-09-01T00:40:00Z", "--t
 
 def syslog(table: Table) -> None:
     """A machine's log with few lines of the cluster."""
-    table.row(f"{table.named(GB)} of syslog", NO_SLOWER, table.measure(table.report(table.log("syslog", GB)), 3))
+    table.row(f"{table.named(GB)} of syslog", "0.77", table.measure(table.report(table.log("syslog", GB)), 3))
 
 
 def parallel(table: Table) -> None:
@@ -98,7 +98,7 @@ def short_outputs(table: Table) -> None:
 def dense(table: Table) -> None:
     """Pacemaker's own log, of which 8 % are events."""
     path = table.log("detail", 250 * MB)
-    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", NO_SLOWER, table.measure(table.report(path), 3))
+    table.row(f"{table.named(250 * MB)} of dense `pacemaker.log`", "0.77", table.measure(table.report(path), 3))
     table.row("the same, `show`", NO_SLOWER, table.measure(table.shown(path), 3))
 
 
@@ -224,6 +224,7 @@ USUAL = (
     debug,
     small_inputs,
     large_inputs,
+    last_hour,
     failed_starts,
     interfaces,
     plans,
