@@ -142,7 +142,8 @@ def _is_just_after(time_us: int | None, change: Change) -> bool:
 
 
 def _tied_changes(data: ClusterData, account: IncidentAccount | None) -> list[Change]:
-    return [*tied_changes(data, account)][::-1] if account else []
+    changes: list[Change] = [*tied_changes(data, account)] if account else []
+    return changes[::-1]
 
 
 def _edits_among(data: ClusterData, changes: Sequence[Change]) -> Iterator[Change]:

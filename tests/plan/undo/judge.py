@@ -184,7 +184,7 @@ def main(seeds, *shells):
                 with tempfile.TemporaryDirectory() as scratch:
                     if flaws := flaws_of(seed, shell, Path(scratch)):
                         failed += 1
-                        print(seed, *flaws, sep="\n  ", flush=True)
+                print(f"{name} {seed}: {'failed' if flaws else 'passed'}", *flaws, sep="\n  ", flush=True)
     print(f"{len(numbers) * len(shells or PACKAGES) - failed} passed, {failed} failed")
     return bool(failed)
 

@@ -6,6 +6,7 @@ from tests.plan.undo.drawn_changes import KINDS
 from tests.plan.undo.judge import flaws_of, started
 
 pytestmark = pytest.mark.commands
+SECOND_SET_OF_DEFAULTS = 42  # the seed for which crmsh adds one
 
 
 @pytest.fixture(scope="module", params=["pcs", "crm"])
@@ -14,8 +15,8 @@ def shell(request):
         yield running
 
 
-@pytest.mark.in_turns(always=(1,))
-@pytest.mark.parametrize("seed", range(1, len(KINDS) + 1))
+@pytest.mark.in_turns(always=(1, SECOND_SET_OF_DEFAULTS))
+@pytest.mark.parametrize("seed", [*range(1, len(KINDS) + 1), SECOND_SET_OF_DEFAULTS])
 def test_the_undo_restores_the_cluster(seed, shell, tmp_path):
     assert flaws_of(seed, shell, tmp_path) == []
 

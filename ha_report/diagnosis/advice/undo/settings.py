@@ -3,15 +3,17 @@
 Sources: crm(8); pcs(8); crm_attribute(8).
 """
 
+from collections.abc import Sequence
 from shlex import quote
 
 from ha_report.cluster.cluster_data import ClusterData
+from ha_report.cluster.config.cib_tree import Element
 from ha_report.cluster.config.lookups import resource_of
 from ha_report.cluster.model.changes import ADDED, Change
 from ha_report.cluster.model.core import TRUE
 from ha_report.cluster.software_versions import accepts
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.advice.exact_settings import where_it_is_set
+from ha_report.diagnosis.advice.exact_settings import cibadmin_text, where_it_is_set
 from ha_report.diagnosis.advice.nodes import set_attribute, set_property, set_utilization
 from ha_report.diagnosis.advice.resources import delete_parameter, set_meta, set_parameter
 from ha_report.diagnosis.advice.shell_syntax import cluster_command, for_each_shell, pcs_command_prefix
@@ -20,8 +22,11 @@ from ha_report.evidence.entered_settings import parameter_of
 from ha_report.files.masked_values import MASKED
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
+from ha_report.placement.cib.elements import children
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.results.command import Blank, Command
 
+_CIB_SECTIONS = {"property": "crm_config", "rsc_defaults": "rsc_defaults", "op_defaults": "op_defaults"}
 _FENCING_SWITCHES = ("stonith-enabled", "fencing-enabled", "startup-fencing")
 
 
@@ -40,7 +45,30 @@ def setting_undone(data: ClusterData, change: Change) -> Part:
         clause = Phrase("remove {name} from {owner}", **words)
     else:
         clause = Phrase("set {name} of {owner} back to its earlier value", **words)
-    return Part(clause, commands_to_set(data, section or "params", owner, name, value))
+    commands = commands_to_set(data, section or "params", owner, name, value)
+    if len(pairs := _cluster_wide_pairs(data, section, name)) > 1:
+        commands = (_for_one_pair(change, pairs, commands[0].action),)
+    return Part(clause, commands)
+
+
+def _cluster_wide_pairs(data: ClusterData, section: str, name: str) -> list[Element]:
+    """Return the pairs that set the property or default `name`.  crm and pcs each keep defaults in a set of their own."""
+    cib = latest_cib(data) if section in _CIB_SECTIONS else None
+    parent = cib.cluster.document.section("configuration", _CIB_SECTIONS[section]) if cib else None
+    sets = children(parent, "cluster_property_set", "meta_attributes")
+    return [pair for each in sets for pair in children(each, "nvpair") if pair.attrib.get("name") == name]
+
+
+def _for_one_pair(change: Change, pairs: Sequence[Element], action: Action) -> Command:
+    """Return the command for the one of `pairs` that `change` has set.  The usual ones would miss it, or change all."""
+    changed = [pair for pair in pairs if pair.attrib.get("value") == change.after and "id" in pair.attrib]
+    if len(changed) != 1:
+        raise NoInverse
+    names = {key: changed[0].attrib[key] for key in ("id", "name")}
+    if action.value is not None:
+        return cluster_command(cibadmin_text("modify", "nvpair", **names, value=action.value), action)
+    uncovered = next(pair for pair in pairs if pair is not changed[0]).attrib.get("value")
+    return cluster_command(cibadmin_text("delete", "nvpair", **names), action._replace(value=uncovered))
 
 
 def _weakens_safety(name: str, value: str | None) -> bool:
