@@ -35,10 +35,7 @@ MAX_COMMAND_ROWS = 4  # if there are more commands, one row counts the rest
 def with_peoples_commands(data: ClusterData, chronicle: Chronicle, finding: Finding) -> Chronicle:
     """Return `chronicle` with the commands that may bear on the trouble of `finding` among the screen's events."""
     trouble = trouble_of_finding(data, finding)
-    is_fault = finding.severity == "error" or finding.claim.at_end.is_live_warning
-    if trouble is None or trouble.kind is TroubleKind.REFUSED_START or not is_fault:
-        return chronicle
-    if trouble.time_us is None and not finding.claim.at_end.is_live_warning:
+    if trouble is None or not _may_follow_command(finding, trouble):
         return chronicle
     commands = _best_first(data, trouble, _commands_that_may_matter(data, finding, trouble))
     told = _lines_told_by(data, chronicle.for_screen)
@@ -53,6 +50,14 @@ def with_peoples_commands(data: ClusterData, chronicle: Chronicle, finding: Find
     for link in links:
         add_origin(data, events, link, Rank.CONTEXT)
     return chronicle._replace(events=tuple(events))
+
+
+def _may_follow_command(finding: Finding, trouble: Trouble) -> bool:
+    """Say whether `finding` is on a fault that has a time or holds now.  The cluster's own settings refuse a start."""
+    if trouble.kind is TroubleKind.REFUSED_START:
+        return False
+    is_dated_error = finding.severity == "error" and trouble.time_us is not None
+    return is_dated_error or finding.claim.at_end.is_live_warning
 
 
 def _commands_that_may_matter(data: ClusterData, finding: Finding, trouble: Trouble) -> list[Change]:
