@@ -112,7 +112,7 @@ def _no_cluster_sentence(data: ClusterData, findings: Sequence[Finding], file_co
 
 def signs_of_trouble(data: ClusterData, findings: Sequence[Finding]) -> list[str]:
     """Return sentences on what a status shows to be wrong, omitting fail counts that `findings` explain."""
-    explained = {(finding.resource, finding.node) for finding in findings}
+    explained = {(name, finding.node) for finding in findings for name in finding.resources or (None,)}
     return [*snapshot_problem_sentences(data), *fail_count_sentences(data, explained)]
 
 

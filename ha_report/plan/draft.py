@@ -88,7 +88,7 @@ def _services_concerned(
     if only is not None:
         names = [name for name in names if name in only]
     else:
-        names += [finding.resource for finding in own if finding.claim.failures]
+        names += [*finding.resources for finding in own if finding.claim.failures]
         if account:
             for link in account.links:
                 names += [fact_with_id(data, fact_id).resource for fact_id in link.statement.facts]

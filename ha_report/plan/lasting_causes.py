@@ -71,7 +71,7 @@ def with_shared_causes(data: ClusterData, findings: Sequence[Finding]) -> Iterat
     2. Otherwise, if another finding explains a failure of the same resource, it loses only its search.
     """
     known = [each for each in findings if each.basis.names_cause]
-    explained = {each.resource for each in known if each.claim.failures}
+    explained = {*each.resources for each in known if each.claim.failures}
     kept_down = {*each.claim.outages for each in known if not _is_failed_monitor(data, each)}
     for finding in findings:
         is_superseded = finding.resource in kept_down and _is_failed_monitor(data, finding)
@@ -202,9 +202,8 @@ def damaged_data_warnings(data: ClusterData, bypassed: Collection[Finding]) -> l
         failures = explained_failures(data, finding)
         if not failures or not present_state(data).location(failures[0].resource).nowhere:
             continue
-        with_data = (each.resource for each in failures if not each.agent_type or _DATA_AGENTS.search(each.agent_type))
-        own = {failures[0].resource, *finding.claim.resources}
-        if names := [name for name in dict.fromkeys(with_data) if name in own]:
-            resource = abbreviated_list(names)
+        agent = failures[0].agent_type
+        if agent is None or _DATA_AGENTS.search(agent):
+            resource = abbreviated_list([failures[0].resource, *finding.claim.alike])
             warnings.append(Phrase("Start {resource} on another node only if its data is intact.", resource=resource))
     return warnings

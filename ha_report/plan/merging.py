@@ -8,7 +8,7 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from ha_report.cluster.cluster_data import ClusterData, per_cluster
+from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
@@ -139,21 +139,21 @@ def _one_clean_up(data: ClusterData, steps: Sequence[Step]) -> Step:
     first, *others = steps
     if not others and len(first.commands) == 1:
         return first
-    step = advice.clean_up_step(*_fewest_clean_ups(data, [*commands_in(steps)]))
-    return step.in_place_of(first)
+    asked = dict.fromkeys((each.action.resource, each.action.node) for each in commands_in(steps))
+    return advice.clean_up_step(*_fewest_clean_ups(data, tuple(asked))).in_place_of(first)
 
 
-def _fewest_clean_ups(data: ClusterData, commands: Sequence[Command]) -> list[Command]:
-    """Return the fewest clean-up commands that do the work of `commands`.
+@per_window  # each way that is tried has the clean-ups of its findings, and one finding may have a thousand
+def _fewest_clean_ups(data: ClusterData, asked: tuple[_Failure, ...]) -> list[Command]:
+    """Return the fewest commands that clear the failures `asked` for.
 
     - Members of a group that failed on different nodes are cleaned up as a group.
-    - A resource is cleaned up on all nodes at once if `commands` name several nodes, including all where it has failed.
+    - A resource is cleaned up on all nodes at once if it is asked for on several nodes, including all where it has failed.
       With one command for each node, the cluster could start it on the first before the second is open.
     - More than `_MAX_CLEAN_UPS` commands become a single one for the whole cluster, if they cover every recorded
       failure and this version of Pacemaker can clean up only what has failed.
     """
     state = current_cib(data)
-    asked: list[_Failure] = [*dict.fromkeys((each.action.resource, each.action.node) for each in commands)]
     recorded = _recorded_failures(data)
     recorded_by_resource = grouped(recorded, lambda failure: failure[0])
     fewest: list[_Failure] = []
@@ -188,7 +188,7 @@ def _recorded_failures(data: ClusterData) -> set[_Failure]:
     return set(recorded_failures(state.cluster)) if state else set()
 
 
-def _by_group(state: SettledCluster | None, failures: list[_Failure]) -> Iterator[_Failure]:
+def _by_group(state: SettledCluster | None, failures: Iterable[_Failure]) -> Iterator[_Failure]:
     """Yield `failures`, naming the group instead of the members where several failed on different nodes."""
 
     def outermost(failure: _Failure) -> str | None:

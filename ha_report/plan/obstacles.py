@@ -194,7 +194,7 @@ class Removals:
         """
         known = []
         for finding in self.findings:
-            is_lasting = finding.resource == resource and finding.is_current
+            is_lasting = resource in finding.resources and finding.is_current
             if is_lasting and node in finding.claim.repair.faulty_nodes and not self._is_outdated(finding, node):
                 known.append(finding)
         for finding in known:

@@ -45,7 +45,7 @@ def with_undo(request: PlanRequest, steps: Steps) -> Steps:
     steps = _with_first_undo(data, steps, edits_behind_failures(data, account, own), down, own)
     for finding in others[:_MAX_OTHER_FAILURES]:
         steps = _with_first_undo(data, steps, edits_behind_failures(data, None, [finding]), down, [finding])
-    failing = {family_of(data, finding.resource) for finding in (*own, *others) if finding.resource}
+    failing = {family_of(data, name) for finding in (*own, *others) for name in finding.resources}
     if stopped := [name for name in down if family_of(data, name) not in failing]:
         can_rehearse = certain_state(data) is not None
         suspects = edits_behind_stop(data, None if own else account, stopped, can_rehearse=can_rehearse)
@@ -99,7 +99,7 @@ def _restored_by(
     state = certain_state(data)
     if state:  # what the cluster is about to start is not owed to the undo
         down = [name for name in down if failed or not state.serves(name)]
-    clean_ups = [Action(Verb.CLEAR_FAILURES, finding.resource) for finding in failed if finding.resource]
+    clean_ups = [Action(Verb.CLEAR_FAILURES, name) for finding in failed for name in finding.resources]
     after = state.after([*undo.actions, *clean_ups]) if state else None
     if state and after:
         return [] if _promotes_older_data(data, state, after) else [name for name in down if after.serves(name)]

@@ -469,7 +469,7 @@ class WayFinder:
         The warning is for a failed resource that `way` starts on another node without repairing it. If damaged data
         caused the failure, the resource would use the same data there.
         """
-        repaired = {finding.resource for finding in way.findings}
+        repaired = {*finding.resources for finding in way.findings}
         openings = {*each.procedure.steps for each in way.removals if each.doubt is Doubt.NONE}
         bypassed = [each for each in self._causes if each.resource not in repaired]
         if way.leads_back:  # a resource that only failed to start still has the data of its last good run

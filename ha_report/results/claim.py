@@ -120,6 +120,7 @@ class Claim(NamedTuple):
     topic: Topic = Topic.FAULT
     depth: Depth = Depth.CAUSE
     resources: tuple[str, ...] = ()  # affected resources other than the finding's own
+    alike: tuple[str, ...] = ()  # those of them that failed as its own did, and have no finding of their own
     nodes: tuple[str, ...] = ()  # affected nodes other than the finding's own
     facts: tuple[str, ...] = ()  # ids of the facts that it explains; its title states the first
     failures: tuple[str, ...] = ()  # ids of the failed operations that it explains, including their consequences

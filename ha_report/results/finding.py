@@ -49,6 +49,11 @@ class Finding(NamedTuple):
         return self.links.number
 
     @property
+    def resources(self) -> tuple[str, ...]:
+        """Its resource, and those that failed alike."""
+        return (self.resource, *self.claim.alike) if self.resource else ()
+
+    @property
     def is_current(self) -> bool:
         """Whether it explains something that holds at the end of the files; see diagnosis/claims/current.py."""
         return self.claim.over_us is None and not self.claim.is_past

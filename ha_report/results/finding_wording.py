@@ -46,6 +46,7 @@ class Part(NamedTuple):
     restates_message: bool = False  # beside the headline and the program's own message, it adds nothing
     states_hold: bool = False  # it says what keeps the resource off another node
     lacks_spare: bool = False  # it says that the resource has no node left to fail over to
+    names_peers: bool = False  # it names the other resources that failed in the same way
     change: DatedChange | None = None  # what it states, if that is one
     occasion: str | None = None  # of a job or a firewall change that set the trouble off: its words after "down after"
 

@@ -52,19 +52,24 @@ def first_screen_items(step: RemedyStep, absent_nodes: Collection[str]) -> list[
     """
     can_wait = step.is_spare_repair and step.alternatives and step.all_commands
     if can_wait or has_open_choices(step):
-        worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
-        run = CommandRun(worst.effect_label or "", worst.effect, ())
-        labels = () if worst.effect == "reads" else (run,)  # the work that follows the reading may well make changes
-        lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), labels)
+        lead_in = StepItem("", Phrase("Do one of these. --all has the commands"), _worst_label(step))
         return [lead_in, *(StepItem(letter, with_full_stop(each.sentence)) for letter, each in _lettered(step))]
     if len(step.choices) == 1 and len(step.commands) > _MAX_FIRST_SCREEN_COMMANDS:
         sentence = Phrase("{step}. --all has the commands", step=without_colon(step.choices[0].sentence))
-        return [StepItem("", sentence, tuple(run._replace(commands=()) for run in _runs(step.commands)), step.outcome)]
+        return [StepItem("", sentence, _worst_label(step), step.outcome)]
     choices = (
         StepChoice(choice.sentence, _on_one_node(_with_one_tool(choice.commands), absent_nodes))
         for choice in step.choices
     )
     return step_items(step._replace(choices=tuple(choices)))
+
+
+def _worst_label(step: RemedyStep) -> tuple[CommandRun, ...]:
+    """Return the label for a step whose commands are left out."""
+    worst = max(step.all_commands, key=lambda each: (_MILDEST_FIRST.index(each.effect), bool(each.interruption)))
+    if worst.effect == "reads":  # the work that follows the reading may well make changes
+        return ()
+    return (CommandRun(worst.effect_label or "", worst.effect, ()),)
 
 
 def without_repeated_sentences(plan: Iterable[RemedyStep]) -> Iterator[RemedyStep]:

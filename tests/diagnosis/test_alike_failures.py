@@ -10,6 +10,7 @@ from benchmarks.failed_starts import INPUTS
 from ha_report.diagnosis.claims.alike import MAX_TOLD_APART
 from ha_report.diagnosis.engine import findings_of, findings_per_resource
 from ha_report.results.finding import Finding
+from ha_report.results.step import StepKind
 from tests.support.cluster_data import data_of
 from tests.support.outputs import printed, unwrapped
 
@@ -83,3 +84,23 @@ def test_a_failure_with_another_cause_is_not_cleared_with_the_rest(tmp_path: Pat
 
 def test_why_answers_with_the_finding_on_the_resource_that_is_asked_about(tmp_path: Path) -> None:
     assert names_in(printed("why", status(tmp_path), "r_7")) == {"r_7"}
+
+
+def test_failures_without_a_reason_are_one_finding_whose_search_stays_a_search(tmp_path: Path) -> None:
+    path = tmp_path / "status.xml"
+    path.write_text(INPUTS["status"](COUNT).replace("[findif] failed", "").replace("IPaddr2", "Dummy"))
+    with data_of(path) as data:
+        [finding] = on_failures(findings_of(data))
+    assert set(finding.resources) == NAMES
+    assert {step.kind for step in finding.steps if not step.is_clean_up} == {StepKind.SEARCH}
+
+
+def test_the_list_says_that_the_others_failed_too(tmp_path: Path) -> None:
+    assert "and 37 more failed to start on node02" in unwrapped(printed("list", status(tmp_path)))
+
+
+def test_resources_that_run_elsewhere_fit_on_one_screen_although_each_clean_up_has_its_own_risk(tmp_path: Path) -> None:
+    running = 'role="Started" active="true" managed="true" failed="false"><node name="node01" id="1"/></resource>'
+    path = status(tmp_path, r_7=("[findif] failed", "no licence"))
+    path.write_text(path.read_text().replace('role="Stopped" managed="true" failed="false"/>', running))
+    assert len(printed("show", path).splitlines()) <= 60

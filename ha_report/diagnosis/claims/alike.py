@@ -5,12 +5,12 @@ apart from the resource's name, so the first can stand for all.
 """
 
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import abbreviated_list
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase, with_full_stop
 from ha_report.diagnosis.advice import clean_up_step, same_for_others_step
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
@@ -18,16 +18,15 @@ from ha_report.diagnosis.claims.recurrences import MergedClaim, in_place_of
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, Part
-from ha_report.results.step import Steps, commands_in, lines_of
+from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in, lines_of
 
 MAX_TOLD_APART = 5  # so many resources keep a finding each
-_NAME = lazy_compile(r"[\w.:-]*\w")
 
 
 def alike_claims(data: ClusterData, claims: Claims) -> Iterator[MergedClaim]:
     """Yield a merged claim for each large set of resources that failed alike in one incident."""
     numbers = [number for number, finding in claims.items() if _is_on_own_failures(data, finding)]
-    for candidates in grouped(numbers, lambda number: _conclusion(claims[number])).values():
+    for candidates in grouped(numbers, lambda number: _conclusion(data, claims[number])).values():
         if len(candidates) <= MAX_TOLD_APART:
             continue
         for first, *others in grouped(candidates, lambda number: _texts(claims[number])).values():
@@ -38,25 +37,26 @@ def alike_claims(data: ClusterData, claims: Claims) -> Iterator[MergedClaim]:
 
 def _is_on_own_failures(data: ClusterData, finding: Finding) -> bool:
     """Say whether a claim is on failures of one resource alone, in one incident at most."""
-    failed = {failure.resource for failure in explained_failures(data, finding)}
-    if finding.resource is None or finding.claim.resources or len(finding.links.incidents) > 1:
+    if finding.claim.resources or len(finding.links.incidents) > 1:
         return False
-    return failed == {base_name(finding.resource)}
+    failed = {failure.resource for failure in explained_failures(data, finding)}
+    return finding.resource is not None and failed == {base_name(finding.resource)}
 
 
-def _conclusion(finding: Finding) -> Hashable:
+def _conclusion(data: ClusterData, finding: Finding) -> Hashable:
     claim = finding.claim
     cause = finding.rule, finding.symptom, finding.confidence, finding.basis, claim.reasoning.faulty_object
     place = finding.node, claim.nodes, claim.repair.faulty_nodes, finding.links.incidents
     state = finding.is_current, claim.over_us is None, bool(claim.outages), claim.was_survived, claim.at_end
-    return cause, place, state, claim.repair.awaited_failures
+    agents = frozenset(failure.agent for failure in explained_failures(data, finding))
+    return agents, cause, place, state, claim.repair.awaited_failures
 
 
 def _texts(finding: Finding) -> Hashable:
     """Return all that a claim says and asks for, without the name of its resource."""
-    sentences = (part.sentence for part in finding.wording.parts)
+    sentences = (part.sentence for part in finding.wording.parts if not part.names_peers)
     text = "\n".join((finding.title, finding.cause, finding.wording.outcome or "", *sentences, *finding.remedy))
-    return _NAME.sub(lambda word: "" if word[0] == finding.resource else word[0], text)
+    return text.replace(str(finding.resource), "\0"), tuple((step.kind, step.purpose) for step in finding.steps)
 
 
 def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
@@ -64,13 +64,15 @@ def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
     merged = in_place_of(first, *others)
     claim = merged.claim._replace(
         resources=tuple(map(base_name, names)),
+        alike=tuple(names),
         failures=tuple(failure for finding in (first, *others) for failure in finding.claim.failures),
         outages=tuple(sorted({*finding.claim.outages for finding in (first, *others)})),
         over_us=first.claim.over_us and max(finding.claim.over_us or 0 for finding in (first, *others)),
     )
     merged = merged._replace(claim=claim, steps=_steps_for_all(first, others, names))
     alike = failed_alike_sentence(abbreviated_list(names), str(first.resource))
-    part = Part(Aspect.CAUSE, with_full_stop(alike), addition=None if first.wording.gist.headline else "")
+    is_told = not first.wording.gist.headline or any(part.names_peers for part in first.wording.parts)
+    part = Part(Aspect.CAUSE, with_full_stop(alike), addition="" if is_told else None)
     return merged.reworded(title=Phrase.joined([first.title, alike], "; "), parts=(part, *first.wording.parts))
 
 
@@ -86,10 +88,16 @@ def _steps_for_all(first: Finding, others: Sequence[Finding], names: Sequence[st
     if position < len(steps):
         clean_ups = (finding.steps[position] for finding in (first, *others))
         steps[position] = clean_up_step(*commands_in(clean_ups)).in_place_of(steps[position])
-    if _repair_of(first) != _repair_of(others[0]):
-        steps.insert(position, same_for_others_step(names, str(first.resource), first.node))
+    pairs = zip(first.steps, others[0].steps, strict=True)
+    own = [step for step, other in pairs if not step.is_clean_up and lines_of([step]) != lines_of([other])]
+    if own:
+        repeat = same_for_others_step(names, str(first.resource), first.node)
+        steps.insert(position, _in_role_of(repeat, own))
     return tuple(steps)
 
 
-def _repair_of(finding: Finding) -> tuple[str, ...]:
-    return lines_of(step for step in finding.steps if not step.is_clean_up)
+def _in_role_of(repeat: Step, steps: Sequence[Step]) -> Step:
+    """Give `repeat` the kind and purpose of the `steps` that it stands for, so that a search does not become a repair."""
+    repairs = [step for step in steps if step.purpose is not Purpose.PREVENT] or steps
+    kinds = {step.kind for step in repairs}
+    return replace(repeat, kind=kinds.pop() if len(kinds) == 1 else StepKind.TASK, purpose=repairs[0].purpose)

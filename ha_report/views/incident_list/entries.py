@@ -136,7 +136,7 @@ def _other_failures(incident: Incident, account: IncidentAccount, chain: Chain) 
     failed = [fact for fact in incident.troubles if fact.kind is FactKind.FAILED and fact.resource not in subjects]
     if not failed:
         return ()
-    titled = {*finding.claim.facts for finding in findings}
+    titled = {*finding.claim.facts for finding in findings if not finding.claim.alike}  # a chain names only the first
     if fault is None:
         titled.update(account.fault.link.statement.facts)
     named = {fact.resource for fact in failed if fact.id in titled}

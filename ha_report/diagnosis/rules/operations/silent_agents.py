@@ -293,7 +293,7 @@ def simultaneous_failure_parts(data: ClusterData, failure: Failure) -> Iterator[
         sentence = Phrase(
             "{resources} failed on {node} in the same way at that time, perhaps for the same reason.", **words
         )
-    yield Part(Aspect.OPEN, sentence)
+    yield Part(Aspect.OPEN, sentence, names_peers=True)
 
 
 def _result_key(failure: Failure) -> Hashable:
