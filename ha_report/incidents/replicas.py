@@ -73,7 +73,8 @@ def _takeover_statements(data: ClusterData, resource: str, outage: Fact, inciden
         if is_unconfirmed_since_gap(data, resource, copy, judged_us):
             continue
         text = None
-        if has_failed and copy.node == successor and not is_behind:
+        has_taken_over = copy.node == successor and not is_behind
+        if has_failed and has_taken_over:
             text = _asynchronous_sentence(data, outage, copy.node, judged_us)
         text = text or (_hana_sentence(data, outage, copy, successor) if table is HANA else None)
         text = text or _copy_sentence(data, outage, copy, successor)
