@@ -19,7 +19,7 @@ _REPORT_COMMANDS = ("analyze", "collect", "lines", "list", "share", "show", "sta
 _REPORT_GC_THRESHOLD = 2_000_000
 # These use only a part of the modules that they import, and loading is most of their time on a small input.  The other
 # commands wait for nodes meanwhile, or run for so long that an upgrade could replace the files.
-_LAZY_COMMANDS = ("analyze", "audit", "diff", "lines", "list", "show", "why")
+_LAZY_COMMANDS = ("analyze", "audit", "diff", "lines", "list", "redact", "rules", "share", "show", "why")
 # Other libraries may rely on what their imports do.
 _LAZY_PACKAGES = frozenset({"ha_report", "collectors", "parsers", "reports", *sys.stdlib_module_names})
 

@@ -241,6 +241,14 @@ def test_lazy_imports_change_no_output(command):
     assert ha_report(*arguments).stdout == output_of("-c", EAGER, *arguments) != ""
 
 
+@pytest.mark.long
+def test_lazy_imports_change_no_shared_text(tmp_path):
+    log = demo.path("nic") / "node02/pacemaker.log"
+    ha_report("share", log, "--output", tmp_path / "lazy")
+    output_of("-c", EAGER, "share", log, "--output", tmp_path / "eager")
+    assert (tmp_path / "lazy.txt").read_text().replace("lazy.", "eager.") == (tmp_path / "eager.txt").read_text()
+
+
 def test_a_pasted_line_loads_no_code_that_only_other_inputs_need(tmp_path):
     (tmp_path / "paste").write_text("Nov 23 02:01:35 blue crmd[9]: notice: Result of start operation for db on blue: 1")
     modules, _ = json.loads(output_of("-c", COUNTED, "show", tmp_path / "paste").splitlines()[-1])
