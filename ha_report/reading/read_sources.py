@@ -193,7 +193,7 @@ def _window_caveats(readings: Readings) -> Iterator[str]:
     """Say that what is counted in the logs is not all that they have."""
     if readings.partly_read_logs:
         yield Phrase(
-            "counts and start times cover only the hours around the period that you gave: the rest of {files} was not read",
+            "the counts and start times cover only the hours around the period that you gave: the rest of {files} was not read",
             files=first_names(readings.partly_read_logs),
         )
 
