@@ -5,12 +5,13 @@ A claim is a rule's finding before this selection. It is identified by its numbe
 
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import groupby
 from operator import itemgetter
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ALL_TIMES, ClusterData, Window, per_cluster
 from ha_report.diagnosis.claims import graph
-from ha_report.diagnosis.claims.alike import alike_claims
+from ha_report.diagnosis.claims.alike import alike_claims, failures_explained_alike
 from ha_report.diagnosis.claims.current import with_currency
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.finishing import finish_findings, with_repeats
@@ -20,7 +21,7 @@ from ha_report.diagnosis.claims.list_order import Rank, rank_of_claim
 from ha_report.diagnosis.claims.recurrences import MergedClaim, recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.claims.undated_outputs import with_unknown_age
-from ha_report.diagnosis.findings.postponed_failures import postpone
+from ha_report.diagnosis.findings.postponed_failures import passing_over, postpone
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.diagnosis.rule_loading import all_rules
@@ -115,9 +116,13 @@ class _ClaimGraph:
 
     def run_rules(self) -> None:
         """Have the rules find the troubles and states, and decide the cause of each."""
-        for rule in self._rules.values():
-            if not (rule.after_others or rule.last_resort):
-                self._add(rule(self._data))
+        first_rules = (rule for rule in self._rules.values() if not (rule.after_others or rule.last_resort))
+        for are_general, rules_in_turn in groupby(first_rules, lambda rule: rule.general):
+            # What a general rule could add for a resource, it would add for the first of those that failed alike.
+            explained = failures_explained_alike(self._data, self._kept) if are_general else frozenset()
+            with passing_over(self._data, explained):
+                for rule in rules_in_turn:
+                    self._add(rule(self._data))
         self._add(
             finding for rule in self._rules.values() if rule.last_resort for finding in rule(self._data, self._all)
         )

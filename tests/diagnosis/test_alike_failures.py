@@ -8,7 +8,7 @@ import pytest
 
 from benchmarks.failed_starts import INPUTS
 from ha_report.diagnosis.claims.alike import MAX_TOLD_APART
-from ha_report.diagnosis.engine import findings_of, findings_per_resource
+from ha_report.diagnosis.engine import diagnosis_of, findings_of, findings_per_resource
 from ha_report.results.finding import Finding
 from ha_report.results.step import StepKind
 from tests.support.cluster_data import data_of
@@ -104,3 +104,9 @@ def test_resources_that_run_elsewhere_fit_on_one_screen_although_each_clean_up_h
     path = status(tmp_path, r_7=("[findif] failed", "no licence"))
     path.write_text(path.read_text().replace('role="Stopped" managed="true" failed="false"/>', running))
     assert len(printed("show", path).splitlines()) <= 60
+
+
+def test_a_general_rule_looks_only_at_the_first_of_those_whose_cause_is_known(tmp_path: Path) -> None:
+    with data_of(status(tmp_path, r_7=("[findif] failed", "no licence"))) as data:
+        claims = diagnosis_of(data).claims
+    assert {claim.resource for claim in claims if claim.rule == "start-failed"} == {"r_0", "r_7"}

@@ -25,14 +25,27 @@ MAX_TOLD_APART = 5  # so many resources keep a finding each
 
 def alike_claims(data: ClusterData, claims: Claims) -> Iterator[MergedClaim]:
     """Yield a merged claim for each large set of resources that failed alike in one incident."""
+    for first, *others in _alike_sets(data, claims):
+        merged = _merged(claims[first], [claims[number] for number in others])
+        yield merged, [Edge(first, Relation.ALIKE, number) for number in others]
+
+
+def failures_explained_alike(data: ClusterData, claims: Claims) -> frozenset[str]:
+    """Return the ids of the failures that have the known cause of the first resource in their set."""
+    explained = {number: finding for number, finding in claims.items() if finding.is_explained}
+    return frozenset(
+        {*claims[number].claim.failures for _, *others in _alike_sets(data, explained) for number in others}
+    )
+
+
+def _alike_sets(data: ClusterData, claims: Claims) -> Iterator[list[int]]:
     numbers = [number for number, finding in claims.items() if _is_on_own_failures(data, finding)]
     for candidates in grouped(numbers, lambda number: _conclusion(data, claims[number])).values():
         if len(candidates) <= MAX_TOLD_APART:
             continue
-        for first, *others in grouped(candidates, lambda number: _texts(claims[number])).values():
-            if len({claims[number].resource for number in (first, *others)}) > MAX_TOLD_APART:
-                merged = _merged(claims[first], [claims[number] for number in others])
-                yield merged, [Edge(first, Relation.ALIKE, number) for number in others]
+        for alike in grouped(candidates, lambda number: _texts(claims[number])).values():
+            if len({claims[number].resource for number in alike}) > MAX_TOLD_APART:
+                yield alike
 
 
 def _is_on_own_failures(data: ClusterData, finding: Finding) -> bool:

@@ -21,7 +21,7 @@ from ha_report.diagnosis.causes.triggers.wording import trigger_clause, trigger_
 from ha_report.diagnosis.findings.equal_failures import are_investigated_together, cause_key, series_ends
 from ha_report.diagnosis.findings.from_cause import completed, draft_for, with_support
 from ha_report.diagnosis.findings.gist import gist_of_failures
-from ha_report.diagnosis.findings.postponed_failures import are_postponed
+from ha_report.diagnosis.findings.postponed_failures import are_passed_over, are_postponed
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.same_cause import group_by_cause
 from ha_report.diagnosis.findings.title import open_question_of, title_of_failures, title_of_trouble
@@ -88,6 +88,8 @@ def findings_on(
     `conclude` returns the cause that the rule offers for a group of failures.
     `consequences_of` returns the failures that the group caused.
     """
+    if are_passed_over(data, failures):
+        return
     if are_postponed(data, failures):
         offer = Cause(CauseKind.RULE, Basis.NONE, CAUSE_UNKNOWN, "", headline=failure_title(failures, ""))
         conclusion = Finding(severity="error", claim=Claim(over_us=end_of_failures(data, failures)))

@@ -1,6 +1,7 @@
 """Chooses the failures that need no investigation while an output explains only some incidents."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
 from ha_report.cluster.cluster_data import ClusterData, per_cluster
 from ha_report.cluster.event_lookups import END_OF_TIME
@@ -45,6 +46,27 @@ def are_postponed(data: ClusterData, failures: list[Failure]) -> bool:
     """Say whether the current diagnosis investigates none of the failures."""
     postponed = _postponed(data)
     return bool(postponed) and postponed.issuperset(failure_ids(data, failures))
+
+
+@contextmanager
+def passing_over(data: ClusterData, ids: frozenset[str]) -> Iterator[None]:
+    """Tell the rules that run within this context which failures need no further claim."""
+    _passed_over(data).update(ids)
+    try:
+        yield
+    finally:
+        _passed_over(data).clear()
+
+
+def are_passed_over(data: ClusterData, failures: list[Failure]) -> bool:
+    """Say whether the current rule need make no claim on the failures."""
+    passed_over = _passed_over(data)
+    return bool(passed_over) and passed_over.issuperset(failure_ids(data, failures))
+
+
+@per_cluster
+def _passed_over(_data: ClusterData) -> set[str]:
+    return set()
 
 
 @per_cluster
