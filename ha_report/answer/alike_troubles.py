@@ -8,10 +8,10 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
-from ha_report.diagnosis.claims.alike import MAX_TOLD_APART, failed_alike_sentence
 from ha_report.results.claim import Basis
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect
+from ha_report.wording.alike_failures import MAX_TOLD_APART, failed_alike_sentence
 from reports.summary.answer_data import AlikeTroubles
 
 

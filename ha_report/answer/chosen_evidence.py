@@ -15,7 +15,6 @@ from typing import NamedTuple
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import words_in
-from ha_report.diagnosis.messages.service_endings import was_stopped_on_request
 from ha_report.evidence.last_lines import empty_search_for
 from ha_report.evidence.on_trouble import evidence_on
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -51,7 +50,7 @@ def with_evidence(data: ClusterData, findings: Sequence[Finding]) -> list[Findin
         if not evidence:
             continue
         judged = _with_bystanders(finding, evidence, objects_of_cause(data, finding))
-        if not finding.basis.names_cause and was_stopped_on_request(*as_decided(data, finding, trouble)):
+        if finding.claim.reasoning.was_told_to_stop:
             judged = _without_faults_of_service(judged)
         observed = _with_places(finding, data.series.citing_kept_files(judged))
         if _has_found_nothing(finding, evidence):

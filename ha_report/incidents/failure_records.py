@@ -15,6 +15,8 @@ from ha_report.cluster.time_tolerances import SETTLED
 from ha_report.evidence.troubles.from_failures import trouble_of_failure
 from ha_report.facts.model import Fact
 from ha_report.facts.of_failures import failed_facts, failures_by_fact
+from ha_report.history.final_status import last_status
+from ha_report.history.operations.folded_failures import failures as all_failures
 from ha_report.history.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.history.operations.model import Failure
 from ha_report.history.operations.repeats import is_repeat
@@ -54,6 +56,13 @@ def failure_records(data: ClusterData, resource: str, node: str | None = None) -
 def explained_records(data: ClusterData, finding: Finding) -> list[FailureRecord]:
     """Return the records of the failures that `finding` explains, in order of time."""
     return _records_of(data, explained_failures(data, finding))
+
+
+def failures_in_last_status(data: ClusterData) -> set[tuple[str, str | None]] | None:
+    """Return the resource and node of each failure that is still on record; None if no status shows that."""
+    if last_status(data) is None:
+        return None
+    return {(failure.resource, failure.node) for failure in all_failures(data) if not is_cleaned_up(data, failure)}
 
 
 def _records_of(data: ClusterData, failures: Iterable[Failure]) -> list[FailureRecord]:

@@ -28,7 +28,8 @@ class NodeRecord(NamedTuple):
     is_in_standby: bool  # for any reason, or it will be on rejoining
     shows_life: bool  # it is up, or its machine may have been running after it left the cluster
     side: frozenset[str] | None  # the members by its own last status; None if there is none
-    kernel: str | None  # of its last boot
+    booted_us: int | None  # its last known boot
+    kernel: str | None  # of that boot
 
 
 @per_cluster
@@ -50,6 +51,7 @@ def node_record(data: ClusterData, name: str) -> NodeRecord:
         is_in_standby=name in nodes_in_standby(data),
         shows_life=is_up or _shows_life(data, name, away),
         side=next((frozenset(view.members) for view in last_views(data) if view.node == name), None),
+        booted_us=boots[-1].time_us if boots else None,
         kernel=boots[-1].kernel if boots else None,
     )
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.history.settings.model import CLUSTER_MAINTENANCE
+from ha_report.history.settings.model import CLUSTER_MAINTENANCE, Kind, SettingKey
 from ha_report.history.settings.present import Outcome, Settings, settings_of
 from ha_report.knowledge.actions import Action
 
@@ -25,6 +25,15 @@ class SettingsTrial(NamedTuple):
     def is_in_maintenance(self) -> bool:
         """Whether the whole cluster is in maintenance mode."""
         return self.settings.is_on(CLUSTER_MAINTENANCE)
+
+    @property
+    def failures_on_record(self) -> set[tuple[str, str]]:
+        """The resource and node of each failure that the cluster lists."""
+        return {(key.resource, key.node) for key in self.settings.keys_on(Kind.FAILURE) if key.resource and key.node}
+
+    def is_unmanaged(self, resource: str) -> bool:
+        """Say whether the cluster has been told not to manage `resource`."""
+        return self.settings.is_on(SettingKey(Kind.UNMANAGED, resource))
 
     def after(self, actions: Iterable[Action]) -> SettingsTrial:
         """Return the result of trying `actions` in turn."""

@@ -17,7 +17,6 @@ from ha_report.common.times import microseconds
 from ha_report.copies.replicated import replicated_resources
 from ha_report.diagnosis import advice
 from ha_report.facts.specifics import Operation
-from ha_report.history.settings.model import Kind, SettingKey
 from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.incidents.client_services import service_of, top_of
 from ha_report.incidents.failure_records import failure_records
@@ -82,11 +81,9 @@ def _left_on_record(data: ClusterData, steps: Steps) -> list[_Place]:
     actions = [*step.actions for step in steps]
     cleared = scopes_cleared_by(actions)
     leaving = {action.node for action in actions if action.settles_fencing or action.verb is Verb.STOP_NODE}
-    keys = settings_trial(data).after(actions).settings.keys_on(Kind.FAILURE)
+    on_record = settings_trial(data).after(actions).failures_on_record
     deleted = {action.resource for action in actions if action.verb is Verb.DELETE_RESOURCE}
-    places = sorted(
-        {(key.resource, key.node) for key in keys if key.resource and key.node and key.resource not in deleted}
-    )
+    places = sorted((name, node) for name, node in on_record if name not in deleted)
     return [
         (name, node)
         for name, node in places
@@ -149,7 +146,7 @@ def _needs_own_advice(data: ClusterData, name: str, node: str) -> bool:
     That is so if it is unmanaged, is a stopped copy of replicated data, or may still be active after a failed stop.
     """
     present = present_state(data)
-    if present.settings.is_on(SettingKey(Kind.UNMANAGED, name)):
+    if settings_trial(data).is_unmanaged(name):
         return True
     if name in replicated_resources(data) and node not in present.location(name).running:
         return True

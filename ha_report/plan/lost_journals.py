@@ -6,8 +6,7 @@ from dataclasses import replace
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.common.times import microseconds
 from ha_report.diagnosis.advice.log_files import has_volatile_journal, may_lose_journal
-from ha_report.history.nodes.boots import has_booted_since
-from ha_report.incidents.node_records import node_records
+from ha_report.incidents.node_records import node_record, node_records
 from ha_report.knowledge.actions import Verb
 from ha_report.results.command import Command
 from ha_report.results.finding import Finding
@@ -24,7 +23,10 @@ def with_lasting_logs(data: ClusterData, steps: Steps, findings: Sequence[Findin
         return
     rebooted = {name for name, node in node_records(data).items() if node.is_up is False}
     for finding in findings:
-        if finding.node and finding.time and has_booted_since(data, finding.node, microseconds(finding.time)):
+        if finding.node is None or finding.time is None:
+            continue
+        booted_us = node_record(data, finding.node).booted_us
+        if booted_us is not None and booted_us > microseconds(finding.time):
             rebooted.add(finding.node)
     for step in steps:
         commands = [*_readings(data, command, rebooted) for command in step.commands]

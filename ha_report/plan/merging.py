@@ -12,11 +12,9 @@ from ha_report.cluster.cluster_data import ClusterData, per_cluster, per_window
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.software_versions import accepts
 from ha_report.diagnosis import advice
-from ha_report.history.final_status import last_status
-from ha_report.history.operations.folded_failures import failures as all_failures
-from ha_report.history.remaining_effects import is_cleaned_up
 from ha_report.incidents.current_cib import current_cib
 from ha_report.incidents.end_record import end_record
+from ha_report.incidents.failure_records import failures_in_last_status
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.knowledge.tool_versions import Form
 from ha_report.placement.rehearsal.edits import affects_placement, cleared_with, recorded_failures
@@ -176,10 +174,8 @@ def _covers_all_failures(data: ClusterData, asked: Sequence[_Failure]) -> bool:
     """Say whether the CIB, or else a whole status, has no failure on record besides those `asked` for."""
     if current_cib(data):
         return _recorded_failures(data).issubset(asked)
-    if last_status(data) is None or end_record(data).may_hide_failure:
-        return False
-    on_record = (each for each in all_failures(data) if not is_cleaned_up(data, each))
-    return {(each.resource, each.node) for each in on_record}.issubset(asked)
+    listed = failures_in_last_status(data)
+    return listed is not None and not end_record(data).may_hide_failure and listed.issubset(asked)
 
 
 @per_cluster

@@ -92,6 +92,7 @@ class Reasoning(NamedTuple):
     paths: tuple[str, ...] = ()  # those that the explanation is about
     defect: Error | None = None  # what kind of thing is wrong
     rules_out_slowness: bool = False  # a known message shows that a longer timeout would not have helped
+    was_told_to_stop: bool = False  # the cause is open, but something other than the cluster shut the service down
 
 
 class StateAtEnd(NamedTuple):

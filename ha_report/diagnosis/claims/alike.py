@@ -11,7 +11,7 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.grouping import grouped
 from ha_report.cluster.model.core import base_name
 from ha_report.common.phrases import abbreviated_list
-from ha_report.common.translation import Phrase, with_full_stop
+from ha_report.common.translation import with_full_stop
 from ha_report.diagnosis.advice import clean_up_step, same_for_others_step
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.claims.recurrences import MergedClaim, in_place_of
@@ -19,8 +19,7 @@ from ha_report.incidents.claim_subjects import explained_failures
 from ha_report.results.finding import Finding
 from ha_report.results.finding_wording import Aspect, Part
 from ha_report.results.step import Purpose, Step, StepKind, Steps, commands_in, lines_of
-
-MAX_TOLD_APART = 5  # so many resources keep a finding each
+from ha_report.wording.alike_failures import MAX_TOLD_APART, failed_alike_sentence
 
 
 def alike_claims(data: ClusterData, claims: Claims) -> Iterator[MergedClaim]:
@@ -84,14 +83,9 @@ def _merged(first: Finding, others: Sequence[Finding]) -> Finding:
     )
     merged = merged._replace(claim=claim, steps=_steps_for_all(first, others, names))
     alike = failed_alike_sentence(abbreviated_list(names), str(first.resource))
-    is_told = not first.wording.gist.headline or any(part.names_peers for part in first.wording.parts)
+    is_told = any(part.names_peers for part in first.wording.parts)
     part = Part(Aspect.CAUSE, with_full_stop(alike), addition="" if is_told else None)
-    return merged.reworded(title=Phrase.joined([first.title, alike], "; "), parts=(part, *first.wording.parts))
-
-
-def failed_alike_sentence(names: str, first: str) -> Phrase:
-    """Return the sentence that stands for the failures of the resources `names`."""
-    return Phrase("{names} failed in the same way as {resource}", names=names, resource=first)
+    return merged.reworded(parts=(part, *first.wording.parts))
 
 
 def _steps_for_all(first: Finding, others: Sequence[Finding], names: Sequence[str]) -> Steps:

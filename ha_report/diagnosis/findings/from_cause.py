@@ -19,7 +19,7 @@ from ha_report.diagnosis.findings.gist import gist_of_trouble, with_messages, wi
 from ha_report.diagnosis.findings.new_claim import tied_to
 from ha_report.diagnosis.findings.remedy import FindingFrame, protected_config_files, remedy_for
 from ha_report.diagnosis.findings.title import open_question_of, quotation_clause, title_of_trouble
-from ha_report.diagnosis.messages.service_endings import was_ended_from_outside
+from ha_report.diagnosis.messages.service_endings import was_ended_from_outside, was_stopped_on_request
 from ha_report.diagnosis.symptom_match import FoundSymptom
 from ha_report.evidence.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.evidence.troubles.model import Trouble, TroubleKind
@@ -143,6 +143,7 @@ def completed(
         paths=_paths_of(cause, parts),
         defect=cause.defect,
         rules_out_slowness=cause.kind is CauseKind.ROW and not cause.longer_timeout_may_help,
+        was_told_to_stop=not cause.basis.names_cause and was_stopped_on_request(data, decision.trouble),
         tested=tuple(tested),
         quoted_messages=_messages_in_cause(decision, parts),
     )

@@ -15,6 +15,7 @@ from ha_report.diagnosis.cause import Cause
 from ha_report.diagnosis.findings.fact_sentences import headline
 from ha_report.diagnosis.findings.from_cause import decided_finding
 from ha_report.diagnosis.findings.from_records import state_cause
+from ha_report.diagnosis.findings.state_clauses import offline_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.evidence.troubles.from_states import trouble_of_state
 from ha_report.evidence.troubles.model import TroubleKind
@@ -58,18 +59,16 @@ def _finding(data: ClusterData, node: str, slots: list[SbdSlot]) -> Finding:
         steps=tuple(_remedy(data, node, slots[0].sender, sbd_refuses=sbd_refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
-    return decided_finding(data, trouble, draft, _cause_of(slots[0], sbd_refuses=sbd_refuses))
+    return decided_finding(data, trouble, draft, _cause_of(data, slots[0], sbd_refuses=sbd_refuses))
 
 
-def _cause_of(slot: SbdSlot, *, sbd_refuses: bool | None) -> Cause:
+def _cause_of(data: ClusterData, slot: SbdSlot, *, sbd_refuses: bool | None) -> Cause:
     """Blame the message in `slot`, unless sbd would clear it: then it shows only the fencing."""
     words = {"node": slot.node, "sender": slot.sender}
     if sbd_refuses is False:
-        return state_cause(
-            Phrase("{node} was fenced by {sender|another node}, and has not rejoined", **words),
-            CAUSE_UNKNOWN,
-            Phrase("Its slot on the sbd disk still holds that message, which sbd clears when it starts."),
-        )
+        shown = Phrase(", and its slot on the sbd disk shows that {sender|another node} fenced it", **words)
+        details = Phrase("The slot does not keep the node out, as sbd clears it when it starts.")
+        return state_cause(offline_clause(data, [slot.node]) + shown, CAUSE_UNKNOWN, details)
     if sbd_refuses:
         title = Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
