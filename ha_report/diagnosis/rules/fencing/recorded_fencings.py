@@ -66,9 +66,8 @@ def _cause_of(data: ClusterData, slot: SbdSlot, *, sbd_refuses: bool | None) -> 
     """Blame the message in `slot`, unless sbd would clear it: then it shows only the fencing."""
     words = {"node": slot.node, "sender": slot.sender}
     if sbd_refuses is False:
-        shown = Phrase(", and its slot on the sbd disk shows that {sender|another node} fenced it", **words)
-        details = Phrase("The slot does not keep the node out, as sbd clears it when it starts.")
-        return state_cause(offline_clause(data, [slot.node]) + shown, CAUSE_UNKNOWN, details)
+        shown = Phrase(", and the sbd disk shows that {sender|another node} fenced it", **words)
+        return state_cause(offline_clause(data, [slot.node]) + shown, CAUSE_UNKNOWN)
     if sbd_refuses:
         title = Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
