@@ -21,7 +21,11 @@ def sentences_with_facts(report):
     for lane in with_members(report.timeline.lanes) if report.timeline else ():
         yield from (("timeline", mark.kind, mark.facts) for mark in lane.marks if mark.kind not in NO_FACTS)
         yield from ((f"bar of {lane.name}", bar.state, bar.facts) for bar in lane.bars if bar.state == "down")
-    yield from (("postmortem", event.what, event.facts) for event in report.postmortem.timeline)
+    for row, event in zip(
+        report.postmortem.timeline, report.answer.from_first_fault.chronicle.for_postmortem, strict=True
+    ):
+        if row.facts or not event.link.proof:  # a job or a shell is no fact, and has its own lines as proof instead
+            yield "postmortem", row.what, row.facts
 
 
 def is_about_files(report, part):

@@ -61,8 +61,8 @@ def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_p
 
 @for_each(symptoms(), by_id)
 def test_a_title_holds_for_all_nodes_and_every_placeholder_is_filled(row):
-    """On which nodes it failed stands before the title."""
-    assert "{node" not in row.title
+    """One finding may be about several nodes, so a title can name them all, but not a single one."""
+    assert "{node" not in row.title.replace("{nodes}", "")
     assert not row.title.endswith(".")
     assert all(text.endswith((".", ":", "?")) for text in (row.cause, *sentences(row)))
 
