@@ -1,13 +1,14 @@
 """Finds the edits of the configuration that may be why a service is still down."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.constraint_graph import name_and_parent_names
 from ha_report.cluster.config.lookups import configurations
-from ha_report.cluster.model.changes import ADDED, CONSTRAINT, RESOURCE, SETTING, Change
+from ha_report.cluster.model.changes import ADDED, CONSTRAINT, DELETED, RESOURCE, SETTING, Change
+from ha_report.cluster.model.core import has_name
 from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, CLOCK_SKEW, ONE_TRANSITION
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
@@ -22,37 +23,41 @@ from ha_report.incidents.client_services import family_of
 from ha_report.incidents.resource_downtime import outage_periods
 from ha_report.results.finding import Finding
 
-
-class SuspectEdit(NamedTuple):
-    """An edit whose undo may end an outage."""
-
-    changes: list[Change]
-    is_first_suspect: bool  # no other cause is known
+_ADDRESS_OR_PATH = lazy_compile(r"/\w|\d+\.\d+\.\d+\.\d|[0-9a-f]*:[0-9a-f]*:")
 
 
 def edits_behind_failures(
     data: ClusterData, account: IncidentAccount | None, failed: Sequence[Finding]
-) -> Iterator[SuspectEdit]:
+) -> Iterator[list[Change]]:
     """Yield the edits that may have caused the operations of the findings `failed` to fail, the likeliest first."""
     if not failed:
         return
-    for seed, is_first in dict.fromkeys(_suspects_of_failures(data, account, failed)):
-        yield SuspectEdit(edit_around(data, [seed]), is_first)
+    for seed in dict.fromkeys(_suspects_of_failures(data, account, failed)):
+        yield edit_around(data, [seed])
 
 
 def edits_behind_stop(
     data: ClusterData, account: IncidentAccount | None, down: Sequence[str], *, can_rehearse: bool
-) -> Iterator[SuspectEdit]:
+) -> Iterator[list[Change]]:
     """Yield the edits that may have made the scheduler stop the resources in `down`.
 
-    If a rehearsal can show whether its undo helps, any edit just before the stop counts.
+    If a rehearsal can show whether its undo helps, any edit just before the stop counts. Without any configuration, so
+    does a new constraint on one of those resources.
     """
     seeds = [*_edits_among(data, _tied_changes(data, account))]
-    if can_rehearse:
-        stops_us = {*_stop_times(data, down).values()}
-        latest_first = reversed(configuration_edits(data))
-        seeds += (change for change in latest_first if any(_is_just_after(each, change) for each in stops_us))
-    return (SuspectEdit(edit_around(data, [seed]), is_first_suspect=True) for seed in dict.fromkeys(seeds))
+    stops_us = _stop_times(data, down)
+    for change in reversed(configuration_edits(data)):
+        stopped = [name for name in down if _is_just_after(stops_us[name], change)]
+        if stopped and (can_rehearse or _is_only_lead(data, change, stopped)):
+            seeds.append(change)
+    return (edit_around(data, [seed]) for seed in dict.fromkeys(seeds))
+
+
+def _is_only_lead(data: ClusterData, change: Change, stopped: Sequence[str]) -> bool:
+    """Say whether `change` adds a constraint on a `stopped` resource, in files that have no configuration."""
+    if (change.kind, change.effect) != (CONSTRAINT, ADDED) or any(configurations(data)):
+        return False
+    return any(not names_in(change).isdisjoint(name_and_parent_names(data, name)) for name in stopped)
 
 
 def resources_affected_by(data: ClusterData, edit: Sequence[Change], down: Sequence[str]) -> list[str]:
@@ -71,16 +76,16 @@ def resources_affected_by(data: ClusterData, edit: Sequence[Change], down: Seque
 
 def _suspects_of_failures(
     data: ClusterData, account: IncidentAccount | None, failed: Sequence[Finding]
-) -> Iterator[tuple[Change, bool]]:
-    """Yield the changes that may have caused the `failed` operations, each with whether its undo is the first choice.
+) -> Iterator[Change]:
+    """Yield the changes that may have caused the `failed` operations.
 
     The addition of the failing resource is certain. Any other change must be tied to the failure. If the cause is
-    known to be something else, only the loss of a member or a constraint can still be behind it.
+    known, the change must be its trigger, or must have deleted the resource that provided what is missing.
     """
     untried = [*_untried_edits(data, failed)]
     for change, resource in untried:
         if (change.kind, change.effect, change.subject) == (RESOURCE, ADDED, resource):
-            yield change, True
+            yield change
     losses = [change for change, _ in untried if _takes_away(change)]
     facts = (fact_with_id(data, each) for finding in failed for each in finding.claim.reasoning.triggers)
     triggers = [change_of(data, fact) for fact in facts if fact.kind is FactKind.CHANGED]
@@ -88,10 +93,18 @@ def _suspects_of_failures(
     for change in (*_edits_among(data, [*reversed(triggers), *_tied_changes(data, account)]), *losses):
         if not _can_fail_operation(change):
             continue
-        if not is_explained or change in triggers:
-            yield change, True
-        elif _takes_away(change):
-            yield change, False
+        if not is_explained or change in triggers or _deletes_provider(data, change, failed):
+            yield change
+
+
+def _deletes_provider(data: ClusterData, change: Change, failed: Sequence[Finding]) -> bool:
+    """Say whether the edit of `change` deleted a resource whose address or path is in the proof of a failure."""
+    deleted = (each for each in edit_around(data, [change]) if (each.kind, each.effect) == (RESOURCE, DELETED))
+    words = [*(each.before or "").split() for each in deleted]
+    values = (word.partition("=")[2].strip("\"'") for word in words)
+    provided = [value for value in values if _ADDRESS_OR_PATH.match(value)]
+    lines = (line.text for finding in failed for line in finding.evidence)
+    return any(has_name(line, value) for line in lines for value in provided)
 
 
 def _untried_edits(data: ClusterData, failed: Sequence[Finding]) -> Iterator[tuple[Change, str]]:

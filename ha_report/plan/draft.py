@@ -51,7 +51,7 @@ from ha_report.plan.spares import (
     steps_to_reopen,
 )
 from ha_report.plan.starting_state import down_services, is_stopped_by_scheduler
-from ha_report.plan.steps_from_account import undoing_steps, with_undoing
+from ha_report.plan.steps_from_account import still_needed, undoing_steps, with_undoing
 from ha_report.plan.way_back import step_to_lift_own_ban
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
@@ -264,7 +264,7 @@ class _Planner:
         steps = tuple(step for step in joined(procedures).steps if step not in self._path_repairs)
         is_failure_repaired = any(each.claim.failures and each.number in self._repaired for each in self._own)
         if not is_failure_repaired:
-            steps = with_undoing(self._undoing, self._own[:1], steps)
+            steps = with_undoing(still_needed(self._undoing, self._ways.steps), self._own[:1], steps)
         return for_purpose(Purpose.REPAIR, steps)
 
     def _is_bypassed(self, finding: Finding) -> bool:

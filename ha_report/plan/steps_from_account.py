@@ -15,7 +15,7 @@ from ha_report.facts.all_facts import fact_with_id
 from ha_report.incidents.account.attribution import tied_changes
 from ha_report.incidents.account.model import IncidentAccount
 from ha_report.incidents.client_services import ClientService
-from ha_report.knowledge.actions import Verb
+from ha_report.knowledge.actions import Action, Verb
 from ha_report.plan.procedures import resumes
 from ha_report.results.finding import Finding
 from ha_report.results.step import Step, StepKind, Steps, commands_in
@@ -33,6 +33,22 @@ def undoing_steps(data: ClusterData, account: IncidentAccount, findings: Sequenc
         if change.subject not in changed:
             steps += _undoing_step(data, change, is_uncorrected=account.is_uncorrected)
     return tuple(steps)
+
+
+def still_needed(undoing: Steps, restoring: Sequence[Step]) -> Steps:
+    """Return `undoing` without the removal of new constraints, if the `restoring` steps remove an older one instead.
+
+    One of two constraints in conflict may stay; `undo.py` offers the choice. The ban of a move is still lifted.
+    """
+    undone = {*step.actions for step in undoing}
+    removals = (action for step in restoring for action in step.actions if _removes_lasting_constraint(action))
+    if undone.issuperset(removals):
+        return undoing
+    return tuple(step for step in undoing if not any(map(_removes_lasting_constraint, step.actions)))
+
+
+def _removes_lasting_constraint(action: Action) -> bool:
+    return action.verb is Verb.REMOVE_CONSTRAINT and not str(action.name).startswith("cli-")
 
 
 def with_undoing(undoing: Steps, findings: Sequence[Finding], steps: Steps) -> Steps:

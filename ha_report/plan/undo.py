@@ -1,6 +1,6 @@
 """Offers to undo the edit of the configuration after which a service went down, as the quickest way back."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -13,12 +13,7 @@ from ha_report.copies.states import only_current_copy
 from ha_report.diagnosis.advice.undo.inverse import Inverse, inverse_of
 from ha_report.incidents.client_services import family_of, service_of
 from ha_report.incidents.present_state import present_state
-from ha_report.incidents.suspect_edits import (
-    SuspectEdit,
-    edits_behind_failures,
-    edits_behind_stop,
-    resources_affected_by,
-)
+from ha_report.incidents.suspect_edits import edits_behind_failures, edits_behind_stop, resources_affected_by
 from ha_report.knowledge.actions import Action, Verb
 from ha_report.placement.rehearsal.settled_cluster import SettledCluster
 from ha_report.plan.outcomes import operations_between
@@ -58,10 +53,14 @@ def _has_lasting_failure(finding: Finding) -> bool:
 
 
 def _with_first_undo(
-    data: ClusterData, steps: Steps, suspects: Iterable[SuspectEdit], down: Sequence[str], failed: Sequence[Finding]
+    data: ClusterData,
+    steps: Steps,
+    suspects: Iterable[Sequence[Change]],
+    down: Sequence[str],
+    failed: Sequence[Finding],
 ) -> Steps:
     """Return `steps` with the undo of the first of `suspects` that brings one of the `down` resources back."""
-    for edit, is_first_choice in islice(suspects, _MAX_TRIED_EDITS):
+    for edit in islice(suspects, _MAX_TRIED_EDITS):
         inverse = inverse_of(data, edit)
         if inverse is None or any(command.blanks for command in inverse.commands):
             continue
@@ -69,8 +68,9 @@ def _with_first_undo(
         if _has_same_work(steps, step):
             return steps
         waiting = [name for name in down if name not in inverse.added]
-        if restored := _restored_by(data, step, edit, waiting, failed):
-            return _placed(data, steps, step, restored, is_first_choice=is_first_choice)
+        restored = _restored_by(data, step, edit, waiting, failed)
+        if restored and not _takes_down_others(data, step, inverse.added):
+            return _placed(data, steps, step, restored)
     return steps
 
 
@@ -106,6 +106,15 @@ def _restored_by(
     return resources_affected_by(data, edit, down)
 
 
+def _takes_down_others(data: ClusterData, undo: Step, added: Collection[str]) -> bool:
+    """Say whether `undo` would leave a working resource down, other than those that the edit has `added`."""
+    before = certain_state(data)
+    after = before.after(undo.actions) if before else None
+    if before is None or after is None:
+        return False
+    return any(before.serves(name) and not after.serves(name) for name in before.places if name not in added)
+
+
 def _promotes_older_data(data: ClusterData, before: SettledCluster, after: SettledCluster) -> bool:
     for task, resource, node in operations_between(before, after):
         if task == "promote" and resource in replicated_resources(data):
@@ -115,7 +124,7 @@ def _promotes_older_data(data: ClusterData, before: SettledCluster, after: Settl
     return False
 
 
-def _placed(data: ClusterData, steps: Steps, undo: Step, restored: Sequence[str], *, is_first_choice: bool) -> Steps:
+def _placed(data: ClusterData, steps: Steps, undo: Step, restored: Sequence[str]) -> Steps:
     """Return `steps` with `undo` beside the repair of the `restored` resources.
 
     It shares one step with a single repair. Several repairs follow it, each with the condition that the change stays.
@@ -128,9 +137,8 @@ def _placed(data: ClusterData, steps: Steps, undo: Step, restored: Sequence[str]
     tasks = [step for step in own if step.kind is StepKind.TASK and not step.is_clean_up]
     has_failures = any(step.is_clean_up for step in own)
     repairs = [step for step in tasks if not (has_failures and resumes(step))]
-    if len(repairs) == 1 or (repairs and not is_first_choice):
-        choice = undo.or_else(repairs[0]) if is_first_choice else repairs[0].or_else(undo)
-        return tuple(choice if step is repairs[0] else step for step in steps)
+    if len(repairs) == 1:
+        return tuple(undo.or_else(step) if step is repairs[0] else step for step in steps)
     plan = []
     for step in steps:
         if step is own[0]:

@@ -88,3 +88,32 @@ def test_the_fencing_of_a_primary_warns_that_an_asynchronous_replica_may_lack_wr
     text = output(tmp_path, files, "show", "--all")
     assert "stonith_admin --confirm node01" in text
     assert ("asynchronously, so the last writes on node01 may be lost" in text) is (mode == "ASYNC")
+
+
+def drbd(protocol):
+    files = cluster("drbd", "OFFLINE Unpromoted", log=STARTS, parameters="drbd_resource=r0")
+    files["cib.txt"] = [row.replace("heartbeat", "linbit") for row in files["cib.txt"]]
+    return files | {"drbd.conf": ["resource r0 {", f"  net {{ protocol {protocol}; }}", "}"]}
+
+
+def hana(mode):
+    attributes = {"hana_ha1_sync_state": "PRIM SOK", "hana_ha1_srmode": f"{mode} {mode}"}
+    return cluster("SAPHana", "OFFLINE Unpromoted", attributes, STARTS, parameters="SID=HA1 InstanceNumber=03")
+
+
+@pytest.mark.parametrize(
+    ("files", "is_warned"),
+    [
+        (cluster("redis", "OFFLINE Unpromoted", log=STARTS), True),
+        (drbd("A"), True),
+        (drbd("C"), False),
+        (hana("async"), True),
+        (hana("syncmem"), False),
+    ],
+    ids=["Redis", "DRBD protocol A", "DRBD protocol C", "HANA async", "HANA syncmem"],
+)
+def test_the_warning_of_lost_writes_follows_the_mode_of_each_kind_of_replication(tmp_path, files, is_warned):
+    status = [row.replace("node01: OFFLINE", "node01: UNCLEAN (offline)") for row in files["crm_mon.txt"]]
+    text = output(tmp_path, files | {"crm_mon.txt": status}, "show", "--all")
+    assert "stonith_admin --confirm node01" in text
+    assert ("asynchronously, so the last writes on node01 may be lost" in text) is is_warned

@@ -59,6 +59,13 @@ def test_a_new_property_and_a_new_constraint_of_one_moment_are_separate_edits(cl
     assert clauses_for(cib(1, SINGLES), after) == "remove symmetric-cluster from the cluster"
 
 
+@pytest.mark.parametrize(("policy", "is_restored"), [("freeze", True), ("ignore", False), ("Ignore", False)])
+def test_quorum_is_not_ignored_again(clauses_for, policy, is_restored):
+    pair = '<nvpair id="q" name="no-quorum-policy" value="{}"/>'
+    before, after = (FENCING_OFF + pair.format(value) for value in (policy, "stop"))
+    assert bool(clauses_for(cib(1, SINGLES, properties=before), cib(100, SINGLES, properties=after))) is is_restored
+
+
 def test_a_new_constraint_is_removed(clauses_for):
     assert clauses_for(cib(1, SINGLES), cib(100, SINGLES, constraints=ON_RED)) == "remove the constraint on-red"
 

@@ -2,7 +2,9 @@
 
 import pytest
 
-from ha_report.knowledge.actions import Verb
+from ha_report.diagnosis.advice.shell_syntax import cluster_command
+from ha_report.knowledge.actions import Action, Verb
+from ha_report.plan.steps_from_account import still_needed
 from ha_report.plan.undo import _placed
 from ha_report.results.step import Purpose, Step, commands_in
 from tests.history.changes.logged_changes import inputs, sudo
@@ -20,7 +22,7 @@ def failed(name, said="it sulks"):
 
 @pytest.fixture
 def plan_after(tmp_path):
-    def plan(log, *cibs, shell="pcs"):
+    def plan(log, *cibs, shell="pcs", status=None):
         (tmp_path / "pengine").mkdir()
         for name, text in {
             "messages": log,
@@ -28,6 +30,8 @@ def plan_after(tmp_path):
             **inputs(*cibs),
         }.items():
             (tmp_path / name).write_text(text)
+        if status:
+            (tmp_path / "crm_mon.txt").write_text(status)
         return planned(tmp_path)
 
     return plan
@@ -38,8 +42,25 @@ def undo_in(plan, shell="pcs"):
     return [command.text for choice in choices for command in choice.commands if command.tool in (shell, "pacemaker")]
 
 
+FULL_DISK = "cannot write /srv/a: No space left on device"
+WEB_IS_STOPPED = """\
+Cluster Summary:
+  * Current DC: red (version 2.1.5) - partition with quorum
+Node List:
+  * Online: [ red blue ]
+
+Full List of Resources:
+  * vip (ocf:shop:tally): Started blue
+  * web (ocf:shop:tally): Stopped
+"""
 RAN = start(2, "vip") + start(3) + stop(101)
 OUT_OF_GROUP = ["pcs resource disable extra", "pcs resource group remove shop extra"]
+
+
+def test_the_undo_names_who_made_the_change(plan_after):
+    typed = sudo(99, "pcs resource create extra ocf:shop:tally --group shop --before web")
+    plan = plan_after(start(3) + typed + stop(101) + failed("extra"))
+    assert any(step.sentence.startswith("Undo alice's change, the quickest way back: disable extra") for step in plan)
 
 
 def test_a_new_member_that_fails_is_disabled_and_taken_out(plan_after):
@@ -60,7 +81,7 @@ def test_a_new_resource_that_keeps_nothing_else_down_is_not_undone(plan_after):
 
 
 def test_a_new_member_that_works_is_not_blamed_for_a_known_fault_of_another(plan_after):
-    log = RAN + start(102, "extra") + failed("web", "cannot write /srv/a: No space left on device")
+    log = RAN + start(102, "extra") + failed("web", FULL_DISK)
     assert undo_in(plan_after(log, cib(1, group("vip", "web")), cib(100, group("vip", "extra", "web")))) == []
 
 
@@ -119,6 +140,79 @@ def test_sudo_alone_gives_the_undo_if_the_command_determines_it(plan_after, comm
     assert undo_in(plan_after(start(3) + typed + stop(101) + failed("extra"), shell=package), shell) == undo
 
 
+@pytest.mark.parametrize(
+    ("command", "shell", "undo"),
+    [
+        ("pcs constraint order start vip then web", "pcs", "pcs constraint remove order-vip-web-mandatory"),
+        ("pcs constraint colocation add web with vip", "pcs", "pcs constraint remove colocation-web-vip-INFINITY"),
+        ("crm configure colocation apart -inf: web vip", "crm", "crm configure delete apart"),
+        ("pcs constraint location web avoids red", "pcs", None),
+        ("pcs constraint colocation add web with vip id=own", "pcs", None),
+        ("pcs constraint order start vip then logs", "pcs", None),
+    ],
+    ids=[
+        "order",
+        "colocation",
+        "crm",
+        "it may have replaced another",
+        "its options are not read",
+        "on other resources",
+    ],
+)
+def test_sudo_alone_gives_the_undo_of_a_new_constraint_whose_id_it_determines(plan_after, command, shell, undo):
+    log = start(3) + sudo(100, command) + stop(101)
+    plan = plan_after(log, shell="crmsh" if shell == "crm" else shell, status=WEB_IS_STOPPED)
+    assert undo_in(plan, shell) == ([undo] if undo else [])
+
+
+def apart(resource, other):
+    return f'<rsc_colocation id="{resource}-not-{other}" rsc="{resource}" with-rsc="{other}" score="-INFINITY"/>'
+
+
+def pinned(resource, node):
+    return f'<rsc_location id="{resource}-on-{node}" rsc="{resource}" node="{node}" score="INFINITY"/>'
+
+
+@pytest.mark.parametrize(("said", "is_offered"), [("it sulks", True), (FULL_DISK, False)])
+def test_a_deleted_constraint_is_not_restored_if_the_failure_has_another_cause(plan_after, said, is_offered):
+    resources = primitive("vip") + primitive("web")
+    plan = plan_after(
+        RAN + failed("web", said), cib(1, resources, constraints=apart("vip", "web")), cib(100, resources)
+    )
+    assert bool(undo_in(plan)) is is_offered
+
+
+@pytest.mark.parametrize(("address", "is_offered"), [("10.0.0.5", True), ("10.0.0.55", False)])
+def test_a_deleted_member_returns_if_it_provided_what_the_service_lacks(plan_after, address, is_offered):
+    vip = primitive("vip", address).replace("password", "ip")
+    said = "nginx: [emerg] bind() to 10.0.0.5:80 failed (99: Cannot assign requested address)"
+    plan = plan_after(RAN + stop(102, "vip") + failed("web", said), cib(1, group(vip, "web")), cib(100, group("web")))
+    assert bool(undo_in(plan)) is is_offered
+
+
+@pytest.mark.parametrize("is_relied_on", [False, True])
+def test_an_undo_does_not_take_down_a_service_that_has_come_to_rely_on_the_change(plan_after, is_relied_on):
+    closed = {"properties": FENCING_OFF + CLOSED}
+    resources = primitive("web") + primitive("logs")
+    logs = pinned("logs", "red") + (apart("logs", "web") if is_relied_on else "")
+    versions = (
+        cib(1, resources, constraints=ON_RED, **closed),
+        cib(100, resources, **closed),
+        cib(5000, resources, constraints=logs, **closed),
+    )
+    plan = plan_after(start(3) + stop(101) + start(5001, "logs"), *versions)
+    assert bool(undo_in(plan)) is not is_relied_on
+
+
+def test_a_new_constraint_is_not_removed_after_the_older_one_that_it_conflicts_with():
+    def removal(name):
+        return Step.run("Remove it:", cluster_command(f"remove {name}", Action(Verb.REMOVE_CONSTRAINT, name=name)))
+
+    new, newer, older, ban = map(removal, ("new", "newer", "older", "cli-ban-web-on-red"))
+    assert still_needed((new, ban), [older]) == (ban,)
+    assert still_needed((new, newer), [new]) == (new, newer)
+
+
 def test_an_undo_of_several_peoples_changes_names_nobody(plan_after):
     created = cib(90, group("vip", "web") + primitive("extra"))
     versions = cib(1, group("vip", "web")), created, cib(100, group("vip", "extra", "web"))
@@ -129,7 +223,7 @@ def test_an_undo_of_several_peoples_changes_names_nobody(plan_after):
 
 def test_several_repairs_are_needed_only_if_the_change_stays():
     repairs = tuple(Step(text, purpose=Purpose.RESTORE, restores=("web",)) for text in ("Add a VLAN.", "Add a route."))
-    plan = _placed(None, repairs, Step("Undo it."), ["web"], is_first_choice=True)
+    plan = _placed(None, repairs, Step("Undo it."), ["web"])
     assert [step.sentence for step in plan] == [
         "Undo it.",
         "Only if you keep the change: Add a VLAN.",

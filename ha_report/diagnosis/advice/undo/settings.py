@@ -74,7 +74,7 @@ def _for_one_pair(change: Change, pairs: Sequence[Element], action: Action) -> C
 def _weakens_safety(name: str, value: str | None) -> bool:
     if name in _FENCING_SWITCHES:
         return value is not None and value.lower() not in TRUE
-    return (name, value) == ("no-quorum-policy", "ignore")
+    return name == "no-quorum-policy" and (value or "").lower() == "ignore"
 
 
 def commands_to_set(data: ClusterData, section: str, owner: str, name: str, value: str | None) -> tuple[Command, ...]:
