@@ -1,7 +1,8 @@
 """Leaves the scheduler inputs unopened that add nothing to the logs.  A node keeps 4,000, and each takes 8 ms to read.
 
 An input is idle if the logs of all nodes cover its transition, show only routine around it, and the inputs on both
-sides have its configuration.  The first and the latest inputs of a node are never idle.
+sides have its configuration.  The first and the latest inputs of a node are never idle.  Nor is any input if the logs
+omit changes of node attributes: an attribute may be the only thing that labels a password, which must then be masked.
 """
 
 from bisect import bisect_left
@@ -36,8 +37,9 @@ def open_newest_inputs(files: Iterable[BundleFile]) -> None:
 def open_needed_inputs(files: Sequence[BundleFile], events: Sequence[Event]) -> None:
     """Open those of the unopened `files` that are not idle by the `events` of all logs."""
     notable_us = sorted(_notable_times(events))
+    logs_attributes = any(event.kind == "attribute-changed" for event in events)
     for inputs in _unopened_by_folder(files):
-        idle = _idle_inputs(inputs, events, notable_us)
+        idle = _idle_inputs(inputs, events, notable_us) if logs_attributes else set()
         for file in inputs:
             if file not in idle:
                 open_scheduler_input(file)

@@ -51,6 +51,12 @@ ESCAPED_ELEMENT = lazy_compile(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
 CIB_DIFF_VALUE = lazy_compile(
     rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE
 )  # Pacemaker's CIB diff
+# Pacemaker's attribute manager: Setting NAME[NODE] in SET: OLD -> NEW | from NODE
+ATTRIBUTE_UPDATE = lazy_compile(
+    rb"\[[^\]\s]{1,255}\](?: in \S{1,255})?: (?:\((?:unset|null)\)|(?P<old>[^\n]{1,400}?)) -> "
+    rb"(?:\((?:unset|null)\)|(?P<new>[^\n]{1,400}?))(?= \| | from \S|[ \r]*$)",
+    re.MULTILINE,
+)
 ELEMENT = lazy_compile(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")
 # <property name="password">x</property>, <entry key="password"><value>x</value>, <key>password</key><string>x</string>
 ELEMENT_TEXT = lazy_compile(
@@ -155,6 +161,8 @@ def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
         return []
     if text[begin:end].lower().endswith(b"password") and (strings := after_password(text, end)):
         return [ValueSpan(*span, is_certain=True) for span in strings]
+    if text.endswith(b"Setting ", 0, begin) and (update := ATTRIBUTE_UPDATE.match(text, end)):
+        return [_stripped(text, *update.span(group)) for group in ("old", "new") if update[group]]
     values = [_trim_to_quotes(text, value) for value in _candidate_values(text, begin, end)]
     spans = {value[:2] for value in values}
     values += [ValueSpan(*span, is_certain=True) for span in unescaped_values(text, begin, end) if span not in spans]

@@ -38,7 +38,12 @@ def text_of(number, attributes=()):
     return text.replace(b'epoch="3"', b'epoch="4"') if is_edited else text
 
 
-def red_log(name_of=lambda number: number, remark=""):
+def attribute(number, name, value):
+    return line(number, "red", "pacemaker-attrd[94]", f"notice: Setting {name}[red]: (unset) -> {value}")
+
+
+def red_log(name_of=lambda number: number, remark="", attributes=((0, "load", 0),)):
+    yield from (attribute(*each) for each in attributes)
     yield result(0, "red", "start", "ok")
     for number in range(1, COUNT + 1):
         if number == FAILED:
@@ -116,15 +121,18 @@ def test_a_stored_report_has_all_inputs(bundle, tmp_path):
     assert IDLE_INPUT not in printed("show", "--all", bundle)
 
 
-def test_what_is_passed_on_lacks_a_secret_that_only_an_idle_input_labels(bundle, tmp_path):
+@pytest.mark.parametrize("is_logged", [False, True])
+def test_a_secret_in_a_node_attribute_of_an_idle_time_is_masked(bundle, tmp_path, is_logged):
     word = "Zq7-hunter-xK2"
     replace_input(bundle, 60, text_of(60, [("db-password", word)]))
+    (bundle / "red/messages").write_text("".join(red_log(attributes=[(0, "db-password", word)] if is_logged else [])))
+    assert (60 in numbers_read(bundle)) is not is_logged
     with (bundle / "red/messages").open("a") as log:
         log.write(line(COUNT, "red", "Dummy(app)[7]", f"ERROR: {word} was refused"))
         log.write(result(COUNT, "red", "monitor", "error"))
     printed("analyze", bundle, "--output", tmp_path / "report")
     stored = (tmp_path / "report/report.json").read_text()
-    for text in (stored, printed("lines", bundle), printed("show", "--format", "markdown", bundle)):
+    for text in (stored, printed("lines", bundle), printed("show", bundle)):
         assert "was refused" in text
         assert word not in text
 
