@@ -3,8 +3,9 @@
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.config.lookups import agent_type, is_user_service, multi_node_resources
 from ha_report.cluster.event_lookups import failed_by_resource
+from ha_report.cluster.grouping import grouped
 from ha_report.cluster.ip_addresses import ADDRESS_AGENTS
-from ha_report.cluster.model.core import FailedOperation, OcfRc
+from ha_report.cluster.model.core import FailCount, FailedOperation, OcfRc
 from ha_report.cluster.model.service_state import InDoubt
 from ha_report.cluster.time_tolerances import DEFAULT_TIMEOUT, QUICK_RECOVERY, ROUNDING
 from ha_report.common.command_effects import Effect
@@ -49,22 +50,23 @@ def age_of_unanswered_failure_us(data: ClusterData) -> int | None:
         return None
     if is_later(data.window_us[1], status.order_us):
         return None
+    bans = (count for count in status.snapshot.fail_counts if count.reaches_threshold)
+    at_threshold = grouped(bans, lambda count: count.resource)
     ages_us = []
     for name in final_resources(data).impaired:
         failures = failed_by_resource(data).get(name, [])
         times_us = [microseconds(failure.time) for failure in failures if failure.time]
-        if times_us and _can_recover(status, name, failures):
+        if times_us and _can_recover(status, failures, at_threshold.get(name, [])):
             ages_us.append(status.time_us - max(times_us))
     return min((age_us for age_us in ages_us if -ROUNDING <= age_us <= QUICK_RECOVERY), default=None)
 
 
-def _can_recover(status: ClusterStatus, name: str, failures: list[FailedOperation]) -> bool:
-    """Say whether `failures` leave `name` a node in `status`; a failed stop or fatal error leaves none."""
+def _can_recover(status: ClusterStatus, failures: list[FailedOperation], at_threshold: list[FailCount]) -> bool:
+    """Say whether `failures` leave their resource a node in `status`; a failed stop or fatal error leaves none."""
     if any(failure.operation == "stop" or failure.rc == OcfRc.NOT_CONFIGURED for failure in failures):
         return False
     closed = {failure.node for failure in failures if failure.operation == "start"}
-    counts = (count for count in status.snapshot.fail_counts if count.resource == name)
-    closed.update(count.node for count in counts if count.reaches_threshold)
+    closed.update(count.node for count in at_threshold)
     return any(state == "online" and node not in closed for node, state in status.node_states.items())
 
 

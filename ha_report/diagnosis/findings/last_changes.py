@@ -88,10 +88,10 @@ def _new_parts(
 ) -> Iterator[Part]:
     is_of_node = trouble.kind in (TroubleKind.LOST_NODE, TroubleKind.DAEMON)
     is_of_stack = is_of_node or finding.claim.topic in (Topic.NETWORK, Topic.SPLIT)
-    in_headline = {part.proof for part in finding.wording.parts if part.addition}
+    told = {part.proof for part in finding.wording.parts if part.addition or part.change}
     for group in groups:
         part = _change_part(data, group, end_us)
-        if part.proof not in in_headline:
+        if part.proof not in told:
             is_idle = is_of_stack and _has_done_no_harm(data, group[-1], end_us)
             yield part._replace(addition="") if is_idle else part
 

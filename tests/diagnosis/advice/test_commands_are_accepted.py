@@ -29,6 +29,7 @@ NO_COMMANDS = {
     "has_pacemaker",
     "is_pacemaker_1_0",
     "clean_up_step",
+    "same_for_others_step",
     "lines_of",
     "pacemaker_version",
     "shells",

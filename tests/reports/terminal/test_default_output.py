@@ -15,7 +15,7 @@ from reports.findings.remedy_steps import StepCommand, numbered
 from reports.findings.step_layout import without_repeated_sentences
 from reports.terminal import default_view
 from reports.terminal.style import Terminal
-from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none
+from tests.reports.sample_data import NO_ROUTE, VERSION, cluster_data, nic_none, quiet
 from tests.support.all_cases import each_case
 from tests.support.finding_numbers import with_numbers
 from tests.support.outputs import printed, screen, unwrapped
@@ -54,7 +54,7 @@ def test_a_long_remedy_keeps_all_its_steps():
 def test_the_last_check_is_left_to_all_unless_no_step_changes_anything():
     check = Step.run("Ping it:", Command("ping vip", "system"))
     assert "ping vip" not in shown(FINDING._replace(checks=(check,)))
-    assert "ping vip" in shown(FINDING._replace(steps=(Step("Repair the cable."),), checks=(check,)))
+    assert "ping vip" in shown(FINDING._replace(steps=(Step("Repair the cable."),), checks=(check,)), made=quiet())
 
 
 @pytest.mark.parametrize("warns_of_data", [False, True])

@@ -117,7 +117,7 @@ def test_a_command_is_never_shown_without_the_warning_before_it():
     discard = Command("drbdadm invalidate r0", "system", effect="destroys")
     text = brief(steps=(Step(LONG), Step.run("Then:", discard)), checks=())
     assert "drbdadm" not in text
-    assert text.endswith("For 2 more steps and the full report, use --all.")
+    assert text.endswith("For 3 more steps and the full report, use --all.")  # the third clears the failure
 
 
 def test_the_brief_answer_marks_the_verification_and_names_another_error():
