@@ -5,14 +5,9 @@ For example, the same `chown` on node01 and on node02 becomes one step that name
 
 from dataclasses import replace
 
-from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
-from ha_report.diagnosis.causes.shared_fixes import for_nodes
-from ha_report.knowledge.actions import MILD_EFFECTS
+from ha_report.diagnosis.causes.shared_fixes import can_be_joined, for_nodes
 from ha_report.results.step import Step, Steps
-
-# Finds {node} in a sentence's template where a list of nodes may be ungrammatical: anywhere but after "on" or "bring".
-_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")
 
 
 def once_for_all_nodes(steps: Steps) -> Steps:
@@ -33,7 +28,7 @@ def _earlier_twin(plan: list[Step], step: Step) -> int | None:
     A step may move up only past the clean-ups of other nodes.
     """
     nodes = _nodes_of(step)
-    if not (nodes and _can_be_joined(step)):
+    if not (nodes and can_be_joined(step)):
         return None
     for index in reversed(range(len(plan))):
         earlier = plan[index]
@@ -46,15 +41,6 @@ def _earlier_twin(plan: list[Step], step: Step) -> int | None:
         if not earlier.is_clean_up or any(action.node in (None, *nodes) for action in earlier.actions):
             return None
     return None
-
-
-def _can_be_joined(step: Step) -> bool:
-    """Say whether `step` may be done on several nodes at once, unlike a restart or a part of a recipe."""
-    for choice in (step, *step.alternatives):
-        template = choice.sentence.template if isinstance(choice.sentence, Phrase) else None
-        if choice.rejoin or choice.has_site_command or _NODE_AS_SUBJECT.search(template or ""):
-            return False
-    return all(command.effect in MILD_EFFECTS for command in step.all_commands)
 
 
 def _has_same_goal(step: Step, other: Step) -> bool:

@@ -5,8 +5,13 @@ from dataclasses import replace
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.phrases import listed
+from ha_report.common.safe_regex import lazy_compile
 from ha_report.common.translation import Phrase
+from ha_report.knowledge.actions import MILD_EFFECTS
 from ha_report.results.step import Step, Steps
+
+# Finds {node} in a sentence's template where a list of nodes may be ungrammatical: anywhere but after "on" or "bring".
+_NODE_AS_SUBJECT = lazy_compile(r"(?<![Oo]n )(?<!bring )\{node[|}]")
 
 
 def merged_steps(by_node: Mapping[str, Steps]) -> Steps:
@@ -18,6 +23,26 @@ def merged_steps(by_node: Mapping[str, Steps]) -> Steps:
     if len(groups) > 1 and len(outlines) == 1:
         return (replace(outlines.pop(), commands=tuple(command for step in merged for command in step.commands)),)
     return merged
+
+
+def can_be_joined(step: Step) -> bool:
+    """Say whether `step` may be done on several nodes at once, unlike a restart or a part of a recipe."""
+    for choice in (step, *step.alternatives):
+        template = choice.sentence.template if isinstance(choice.sentence, Phrase) else None
+        if choice.rejoin or choice.has_site_command or _NODE_AS_SUBJECT.search(template or ""):
+            return False
+    return all(command.effect in MILD_EFFECTS for command in step.all_commands)
+
+
+def with_twins(step: Step, node: str, by_node: Mapping[str, Steps]) -> Step:
+    """Return `step`, which was made for `node`, for each other node too whose own steps have the same one."""
+
+    def has_twin(other: str) -> bool:
+        both = [node, other]
+        return any(for_nodes(own, [other], both) == for_nodes(step, [node], both) for own in by_node[other])
+
+    others = [other for other in by_node if other != node and has_twin(other)] if can_be_joined(step) else []
+    return for_nodes(step, [node], [node, *others])
 
 
 def for_nodes(step: Step, first: list[str], nodes: list[str]) -> Step:

@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice import diagnostic_steps
 from ha_report.diagnosis.advice.agent_tracing import trace_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log, own_log_step
 from ha_report.diagnosis.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.causes.shared_fixes import for_nodes, merged_steps
+from ha_report.diagnosis.causes.shared_fixes import for_nodes, merged_steps, with_twins
 from ha_report.diagnosis.findings.first_checks import first_checks
 from ha_report.diagnosis.findings.output_files import output_file_step
 from ha_report.diagnosis.probes.identical_files import nodes_with_same_file
@@ -119,7 +119,7 @@ def _usual_steps(
     steps = draft.steps
     if row:
         last_steps = draft.steps if row.longer_timeout_may_help else frame.after
-        steps = *frame.before, *_justified(row.fix, cause.basis), *last_steps
+        steps = *frame.before, *_justified(_fix_for_peers(trouble, row, peers), cause.basis), *last_steps
     if not trouble.resource:
         return steps
     message = cause.quotation if cause.restates else cause.message
@@ -145,6 +145,21 @@ def _usual_steps(
     if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
         return *frame.before, *frame.after
     return steps
+
+
+def _fix_for_peers(trouble: Trouble, row: Cause, peers: Sequence[Decision]) -> Steps:
+    """Return the steps of `row`, with each repair also for the nodes that still fail with the same message."""
+    if trouble.node is None:
+        return row.fix
+    by_node = {
+        peer.trouble.node: peer.row.fix
+        for peer in peers
+        if peer.trouble.node and peer.trouble.lasts and peer.row and peer.row.key == row.key
+    }
+    return tuple(
+        with_twins(step, trouble.node, by_node) if step.changes_by_hand or _changes_machine(step) else step
+        for step in row.fix
+    )
 
 
 def _with_output_file(data: ClusterData, trouble: Trouble, output: Step, steps: Steps) -> Steps:
