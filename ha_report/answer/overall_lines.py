@@ -5,7 +5,7 @@ The `hidden` of a `ServiceState` is the number of resources that a status counts
 
 from collections.abc import Iterator, Sequence
 
-from ha_report.answer.service_checks import all_clear_basis, unasked_lines, unmanaged_service_names
+from ha_report.answer.service_checks import all_clear_basis, unasked_lines, unchecked_names
 from ha_report.answer.trouble_lines import LABELS
 from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.service_state import ServiceState
@@ -80,7 +80,7 @@ def _lines_without_trouble(data: ClusterData, state: ServiceState, *, is_sure: b
             None,
             _running_fact_ids(data),
             basis=all_clear_basis(data),
-            brief_basis=None if unmanaged_service_names(data) else Phrase("Client access was not tested"),
+            brief_basis=None if unchecked_names(data) else Phrase("Client access was not tested"),
         )
         yield from address_lines(data, _running_fact_ids(data))
         yield from unasked_lines(data)

@@ -17,6 +17,7 @@ from ha_report.facts.all_facts import facts_of
 from ha_report.facts.model import FactKind, ids_of
 from ha_report.incidents.check_records import database_checks
 from ha_report.incidents.client_services import service_name
+from ha_report.incidents.monitor_records import running_without_monitor
 from reports.summary.answer_data import StateLine
 from reports.text.formatting import list_text
 
@@ -44,11 +45,17 @@ def ailing_lines(data: ClusterData, state: ServiceState) -> Iterator[StateLine]:
 def all_clear_basis(data: ClusterData) -> str:
     """Return what "Nothing is down" rests on."""
     sources = Phrase("Pacemaker's monitors")
-    if names := unmanaged_service_names(data):
+    if names := unchecked_names(data):
         sources = Phrase("Pacemaker's monitors (which may not cover {names})", names=list_text(names))
     if answered := database_checks(data).answered:
         sources = Phrase("{monitors} and a status query to {names}", monitors=sources, names=list_text(answered))
     return Phrase("according to {sources}; client access was not tested", sources=sources)
+
+
+def unchecked_names(data: ClusterData) -> list[str]:
+    """Return what is shown as running, although no monitor may have looked at it."""
+    unmanaged = unmanaged_service_names(data)
+    return [*unmanaged, *(name for name in running_without_monitor(data) if service_name(data, name) not in unmanaged)]
 
 
 def unmanaged_service_names(data: ClusterData) -> list[str]:

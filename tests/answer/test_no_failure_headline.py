@@ -174,3 +174,22 @@ def test_a_status_that_lists_only_nodes_is_cluster_data(tmp_path):
 def test_a_log_without_cluster_messages_is_not_called_unread(tmp_path):
     found = headline(tmp_path, {"crm_mon.txt": status(), "messages": [line(END - 60, "cron[3]: tick", "blue")]})
     assert "no cluster log was read" not in found.sentence
+
+
+@pytest.mark.parametrize(
+    ("operation", "state", "is_named"),
+    [
+        ("op monitor interval=0", "Started blue", True),
+        ("op monitor interval=10s enabled=false", "Started blue", True),
+        ("op start timeout=60s", "Started blue", True),
+        ("op monitor interval=10s", "Started blue", False),
+        ("op monitor interval=0", "Stopped", False),
+    ],
+)
+def test_an_all_clear_does_not_rest_on_a_monitor_that_never_runs(tmp_path, operation, state, is_named):
+    files = {
+        "crm_mon.txt": status(more=[f"  * thing\t(ocf:heartbeat:Dummy):\t {state}"]),
+        "crm.txt": ["node 1: blue", f"primitive thing ocf:heartbeat:Dummy {operation}"],
+    }
+    with logs(tmp_path, files) as data:
+        assert ("may not cover thing" in all_clear_basis(data)) is is_named

@@ -15,7 +15,7 @@ from ha_report.cluster.config.lookups import (
     properties_of,
     resource_of,
 )
-from ha_report.cluster.model.configuration import TYPED_COMMANDS, ConfiguredOperation, ConfiguredResource, Constraint
+from ha_report.cluster.model.configuration import TYPED_COMMANDS, ConfiguredResource, Constraint
 from ha_report.cluster.model.core import PROMOTED
 from ha_report.common.phrases import alternatives, listed
 from ha_report.common.translation import Phrase
@@ -46,23 +46,17 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
+from ha_report.incidents.monitor_records import needs_monitor, recurring_monitors
 from ha_report.knowledge.checks import check_texts
-from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total_score
+from ha_report.placement.cib.values import INFINITY, milliseconds, score_of, total_score
 from ha_report.results.check_result import CheckLevel
 
-# ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
-_NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
 _NEVER_REACHED = 1000  # a migration-threshold this high means that the resource should never move
 _STORAGE_AGENTS = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
 _ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 # ocf-shellfuncs reads these for every agent.
 _READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")
 _MAX_NAMED = 4
-
-
-def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
-    monitors = (row for row in resource.operations if row.name == "monitor" and row.interval_ms)
-    return [row for row in monitors if boolean(row.more.get("enabled")) is not False]
 
 
 def _complete_primitives(data: ClusterData) -> list[ConfiguredResource]:
@@ -76,12 +70,10 @@ def _complete_primitives(data: ClusterData) -> list[ConfiguredResource]:
 
 @check("monitors", needs_configuration)
 def _check_monitors(data: ClusterData) -> Verdicts:
-    needing_monitor = [
-        resource for resource in _complete_primitives(data) if agent_type(resource.agent) not in _NEVER_MONITORED
-    ]
+    needing_monitor = [resource for resource in _complete_primitives(data) if needs_monitor(resource)]
     if needing_monitor:
         yield PASSED
-    unmonitored = [resource for resource in needing_monitor if not _monitors_of(resource)]
+    unmonitored = [resource for resource in needing_monitor if not recurring_monitors(resource)]
     for ping in (resource for resource in unmonitored if agent_type(resource.agent) == "ping"):
         yield Violation("ping", [ping.source], add_monitor(data, ping.id), resource=ping.id)
     if unmonitored := [resource for resource in unmonitored if agent_type(resource.agent) != "ping"]:
@@ -96,7 +88,7 @@ def _check_monitors(data: ClusterData) -> Verdicts:
 @check("monitor-intervals", needs_configuration)
 def _check_monitor_intervals(data: ClusterData) -> Verdicts:
     for resource in primitives(data):
-        monitors = _monitors_of(resource)
+        monitors = recurring_monitors(resource)
         first = {row.interval_ms: row for row in reversed(monitors)}
         duplicate = next((row for row in monitors if first[row.interval_ms] is not row), None)
         if duplicate and (interval_ms := duplicate.interval_ms):
@@ -110,7 +102,7 @@ def _check_monitor_intervals(data: ClusterData) -> Verdicts:
 @check("monitors-of-roles", needs_configuration)
 def _check_monitors_of_roles(data: ClusterData) -> Verdicts:
     for resource in _complete_primitives(data):
-        promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
+        promoted = {row.role in PROMOTED for row in recurring_monitors(resource)}
         if promoted and is_promotable(data, resource.id):
             if True not in promoted:
                 kind = "promoted"
@@ -118,7 +110,7 @@ def _check_monitors_of_roles(data: ClusterData) -> Verdicts:
                 kind = "unpromoted"
             else:
                 kind = None
-            sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(data, resource.id)]
+            sources, steps = [row.source for row in recurring_monitors(resource)], [show_resource(data, resource.id)]
             if kind:
                 yield Violation(kind, sources, steps, resource=resource.id)
             else:
@@ -162,7 +154,7 @@ def _check_advised_timeouts(data: ClusterData) -> Verdicts:
         metadata = agent_metadata(data, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
         used = ["start", "stop"]
-        if _monitors_of(resource):
+        if recurring_monitors(resource):
             used.append("monitor")
         if is_promotable(data, resource.id):
             used += ["promote", "demote"]
@@ -359,7 +351,7 @@ def _check_on_fail_block(data: ClusterData) -> Verdicts:
 @check("on-fail-ignore", needs_configuration)
 def _check_on_fail_ignore(data: ClusterData) -> Verdicts:
     for resource in primitives(data):
-        monitors = _monitors_of(resource)
+        monitors = recurring_monitors(resource)
         if monitors and all(monitor.on_fail == "ignore" for monitor in monitors):
             steps = [show_resource(data, resource.id)]
             yield Violation("ignore", [monitor.source for monitor in monitors], steps, resource=resource.id)
