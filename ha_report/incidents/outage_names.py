@@ -27,13 +27,14 @@ def outage_name(data: ClusterData, service: str, primitives: Iterable[str]) -> s
     down = sorted(set(primitives))
     if all(is_supporting(data, name) for name in down) or any(_is_member(data, name, service) for name in down):
         return service
-    return _with_parts(data, service, sorted(collapse_groups(data, down)))
+    parts = listed(sorted(collapse_groups(data, down)), _MAX_SHOWN)  # only a constraint ties them to the others
+    return Phrase("{parts} (service {service})", parts=parts, service=service)
 
 
 def named_outages(data: ClusterData, outages: Sequence[Outage], trouble: str) -> dict[str, list[Outage]]:
     """Group the `outages` of the kind `trouble` by service name.
 
-    If only a part of a service is affected, the name lists that part.
+    If only a part of a service is affected, that part follows the name.
     """
     alike = [outage for outage in outages if outage.trouble == trouble]
     if trouble in _OF_ONE_RESOURCE:
@@ -73,10 +74,11 @@ def _with_parts(data: ClusterData, name: str, parts: list[str]) -> str:
     is_whole = service is None or name in parts or affected.issuperset(service.resources)
     if is_whole:
         return name
-    words = {"service": name, "parts": listed(parts, _MAX_SHOWN)}
-    if not all(_is_member(data, part, name) for part in parts):  # only a constraint ties it to the others
-        return Phrase("{parts} (service {service})", **words)
-    return Phrase("part of {service} ({parts})", **words)
+    primitives = [*(primitives_in(data, part) or [part]) for part in parts]
+    own_name = outage_name(data, name, primitives)
+    if own_name != name:  # it has the parts already
+        return own_name
+    return Phrase("{service} (only {parts})", service=name, parts=listed(parts, _MAX_SHOWN))
 
 
 def _is_member(data: ClusterData, part: str, name: str) -> bool:

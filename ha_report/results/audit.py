@@ -145,7 +145,7 @@ class OutageState(Enum):
 class PresentOutage(NamedTuple):
     """A service, or a part of one, that does not serve when the files end."""
 
-    name: str  # as the report has it: "part of g_web (web)"
+    name: str  # as the report has it: "g_web (only web)"
     state: OutageState
     resources: tuple[str, ...]  # the primitives
     holds: tuple[str, ...]  # sentences on what keeps it off the nodes

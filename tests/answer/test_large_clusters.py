@@ -74,12 +74,12 @@ MAIL_CHANGED = [*MAIL_STOPPED, *target_role(560, "mail", "Started")]
 @pytest.mark.parametrize(
     ("lines", "settings", "name"),
     [
-        (outage(600, "shop"), [], "part of store (shop)"),
+        (outage(600, "shop"), [], "store (only shop)"),
         ([*outage(595, "shop"), *outage(600, "disk")], [], "store"),
         (
             [*outage(595, "mail"), *outage(600, "shop")],
             ["colocation together inf: mail store"],
-            "mail and shop (service store)",
+            "store (only mail and shop)",
         ),
     ],
     ids=["one member", "all members", "a member and a colocated resource"],
@@ -91,7 +91,7 @@ def test_the_state_and_the_list_call_a_service_by_the_same_name(tmp_path, lines,
 
 def test_a_service_that_is_down_is_not_also_in_doubt(tmp_path):
     down, doubt, *_ = screen_lines(diagnosed(tmp_path, result(599, "stop"), *outage(600, "disk"))).splitlines()
-    assert down.startswith("Down now: part of store (disk)")
+    assert down.startswith("Down now: store (only disk)")
     assert doubt == "May be down: shop"
 
 

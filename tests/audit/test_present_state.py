@@ -45,7 +45,7 @@ def signs(audit):
 
 def test_a_group_is_rehearsed_with_its_stopped_member(tmp_path):
     audit = audited(tmp_path, cib(group(APP, service("web")), states=BANNED_FROM_BOTH))
-    assert sentences.headline(audit).startswith("Down now: part of g (web). A failover will fail")
+    assert sentences.headline(audit).startswith("Down now: g (only web). A failover will fail")
     assert "web is banned from node01 and node02" in sentences.outage_sentences(audit)[0]
     assert sentences.location_text(audit.services[0]) == "Down now: web; the rest is on node01"
     assert problem_texts(audit)[0].startswith("will fail: If node01 is lost, web runs nowhere. web failed on node02")

@@ -109,8 +109,8 @@ def test_a_member_of_a_group_that_only_a_status_shows_is_named_by_the_group(read
     files = {"crm_mon.txt": status(group, second=200, nodes="Online: [ red ]")}
     case = Diagnosed(tmp_path, read(start(0, "vip"), start(1), *failure, files=files))
     assert services_text(case.report.main_incident) == "shop"
-    assert case.report.answer.state_lines[0].names == ("part of shop (web)",)
-    assert "part of shop (web)" in case.report.postmortem.form[-1].contents
+    assert case.report.answer.state_lines[0].names == ("shop (only web)",)
+    assert "shop (only web)" in case.report.postmortem.form[-1].contents
 
 
 @pytest.mark.field

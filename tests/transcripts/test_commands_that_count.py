@@ -152,4 +152,4 @@ def test_a_disable_holds_until_a_command_may_have_undone_it(tmp_path, command, i
     without_flags = look(2, web="Stopped").replace("2.1.5", "1.1.10")
     screen = screen_of(tmp_path, look(0), typed("pcs resource disable web"), typed(command), without_flags)
     assert ("Disabled: web" in screen) is is_disabled
-    assert screen.startswith("Down now: part of g_web (web)") is not is_disabled
+    assert screen.startswith("Down now: g_web (only web)") is not is_disabled

@@ -176,7 +176,7 @@ def test_a_service_that_is_back_after_a_kill_is_not_in_doubt(tmp_path):
 
 def test_work_on_a_node_is_part_of_the_story(tmp_path):
     screen = screen_of(tmp_path, *STANDBY, typed("ssh beta mv /etc/httpd/httpd.conf /root/"), WEB_IS_DOWN)
-    assert screen.startswith("Down now: part of g_web (web)")
+    assert screen.startswith("Down now: g_web (only web)")
     assert 'root ran "mv /etc/httpd/httpd.conf /root/" on beta 10:01:30 web failed to start on beta' in screen
     screen = screen_of(tmp_path, *STANDBY, "$ chmod -x /usr/sbin/httpd\n", WEB_IS_DOWN)
     assert 'Someone ran "chmod -x /usr/sbin/httpd" 10:01:30' in screen
@@ -288,7 +288,7 @@ def test_a_removed_address_is_named_as_the_cause(tmp_path):
 
 def test_what_crm_mon_no_longer_lists_is_named(tmp_path):
     active = only_active(status(1, ALPHA_IN_STANDBY, ON_BETA, "Stopped"))
-    assert screen_of(tmp_path, *STANDBY, typed("crm_mon -1", active)).startswith("Down now: part of g_web (web)")
+    assert screen_of(tmp_path, *STANDBY, typed("crm_mon -1", active)).startswith("Down now: g_web (only web)")
     assert "web was stopped" not in screen_of(tmp_path, *STANDBY, typed("crm_mon -1 | grep -v apache", active))
     disabled = active.replace("instances configured", "instances configured (1 DISABLED)")
     assert "Disabled: web" in screen_of(tmp_path, *STANDBY, typed("crm_mon -1", disabled))

@@ -389,7 +389,7 @@ def test_an_address_that_left_with_its_service_may_have_moved_after_the_status(t
 
 def test_a_service_stays_up_while_one_of_its_addresses_works(tmp_path):
     _, screen = shown(tmp_path, *SERVED, *second_address(), FLUSHED)
-    assert screen.startswith("Down now: vip (service web) ")
+    assert screen.startswith("Down now: web (only vip) ")
 
 
 @pytest.mark.parametrize("obstacle", [no_carrier("node02"), firewall(node="node02"), no_route("node02"), STANDBY])

@@ -81,7 +81,7 @@ FAULTS = (
     Fault(
         Scenario("stopped-in-maintenance", SHOP, stop_in_maintenance, SHOP_ANSWERS),
         (
-            r"Down now: part of g_shop",
+            r"Down now: g_shop \(only ",
             r"shop on node01 is not running.*: g_shop is in maintenance",
             r"systemctl stop shop",
         ),

@@ -30,9 +30,22 @@ def differences_from_list(report):
         if entry:
             yield from differences_from_headline(answer.from_first_fault.headline, entry.chain.fault)
             yield from differences_from_notes(answer, entry)
+    yield from differences_in_names(report)
     yield from unproved_certainties(report)
     if not report.main_incident:
         yield from differences_from_unnoticed(report)
+
+
+def differences_in_names(report):
+    """The screen calls a service that is down by the name in its row.  The stopped parts may follow that name."""
+    entry = report.main_incident
+    if not (entry and entry.so_far):
+        return
+    service, name = entry.downtimes[0].service, entry.names[0]
+    for shown in (shown for line in report.answer.state_lines if line.trouble == "down" for shown in line.names):
+        shown_service = shown.words.get("service") if isinstance(shown, Phrase) else shown
+        if shown_service == service and shown.partition(" (only ")[0] != name:
+            yield f"the screen has {shown!r}, the list {name!r}"
 
 
 def unproved_certainties(report):
