@@ -99,10 +99,3 @@ class Circumstances(NamedTuple):
     change: FaultyChange | None = None
     hindrances: tuple[Hindrance, ...] = ()
     planned_stop: str | None = None  # "node01 was put in standby", if nothing failed and a hindrance is to blame
-
-    @property
-    def origins(self) -> list[DatedStatement]:
-        """The change, and how each hindrance came about, in order of time."""
-        origins = [each.origin for each in self.hindrances] + [self.change.made if self.change else None]
-        known = (each for each in origins if each and each.time.time_us)
-        return sorted(known, key=lambda each: each.time.time_us or 0)

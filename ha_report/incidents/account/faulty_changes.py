@@ -31,6 +31,7 @@ from ha_report.facts.of_changes_and_jobs import change_of
 from ha_report.incidents.account.circumstances import FaultyChange, Hindrance, HindranceKind, dated
 from ha_report.incidents.account.commands import is_cluster_command, starts_cluster
 from ha_report.incidents.account.model import IncidentAccount, LinkRole, Tie
+from ha_report.incidents.account.repairing_changes import deletion_behind
 from ha_report.incidents.action_targets import targets_of
 from ha_report.incidents.model import Incident
 from ha_report.incidents.typed_requests import actions_of
@@ -164,7 +165,8 @@ def _corrected_change(data: ClusterData, incident: Incident, account: IncidentAc
             is_only_repair = not has_other_repair and all(each.resource == changed.resource for each in touched)
             is_confirmed = changed.kind == SETTING and is_only_repair
             described = _described(data, cause, changed)
-            return described._replace(correction=dated(correction), is_confirmed=is_confirmed)
+            done = dated(deletion_behind(data, correction) or correction)
+            return described._replace(correction=done, is_confirmed=is_confirmed)
     return None
 
 

@@ -7,8 +7,19 @@ the service's configuration, and TIME if it only may have helped.
 from collections.abc import Sequence
 
 from ha_report.cluster.cluster_data import ClusterData
-from ha_report.cluster.model.changes import BOOT, COMMAND, CONFIGURATION_KINDS, FILE, KERNEL, NODE_KINDS, TICKET, Change
-from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, SLOW_COMMAND
+from ha_report.cluster.model.changes import (
+    BOOT,
+    COMMAND,
+    CONFIGURATION_KINDS,
+    DELETED,
+    FILE,
+    KERNEL,
+    NODE_KINDS,
+    RESOURCE,
+    TICKET,
+    Change,
+)
+from ha_report.cluster.time_tolerances import CAUSE_TO_EFFECT, ROUNDING, SLOW_COMMAND
 from ha_report.common.safe_regex import lazy_compile
 from ha_report.evidence.edited_paths import edited_paths
 from ha_report.evidence.used_things import concerns_network
@@ -51,6 +62,8 @@ def repairing_changes(
     latest = {(fact.resource, fact.node): fact for fact in troubles}.values()
     repairs = []
     for fact in facts_during(data, (order_of(troubles[-1]), recovered_us), FactKind.CHANGED):
+        if deletion_behind(data, fact):
+            continue
         change = change_of(data, fact)
         near = [trouble for trouble in latest if _is_to_troubled_node_or_service(data, fact, incident, trouble)]
         if near and any(touches(change, culprit) for culprit in culprits):
@@ -60,6 +73,20 @@ def repairing_changes(
     if any(tie is Tie.OBJECT for _, tie in repairs):  # a service touches its own files as it starts
         return [(fact, tie) for fact, tie in repairs if tie is Tie.OBJECT or not _is_anonymous_write(data, fact)]
     return repairs
+
+
+def deletion_behind(data: ClusterData, fact: Fact) -> Fact | None:
+    """Return the deletion of a resource, if the change `fact` only took that out of its group.  Both are one command."""
+    change = change_of(data, fact)
+    if change.name != "members" or change.before is None or change.after is None:
+        return None
+    deletions = {}
+    for other in facts_during(data, (change.time_us - ROUNDING, change.time_us + ROUNDING), FactKind.CHANGED):
+        edit = change_of(data, other)
+        if (edit.kind, edit.effect) == (RESOURCE, DELETED) and edit.subject in change.before.split():
+            deletions[edit.subject] = other
+    remaining = [name for name in change.before.split() if name not in deletions]
+    return next(iter(deletions.values()), None) if change.after.split() == remaining else None
 
 
 def _is_anonymous_write(data: ClusterData, change: Fact) -> bool:

@@ -27,8 +27,13 @@ _MAX_OLD_FAILURES = 2
 def later_links(data: ClusterData, incident: Incident, account: IncidentAccount) -> list[ChainLink]:
     """Return the links after the fault of `incident`.  Several may tell the same finding."""
     delays = [stated_link(ChainRole.OBSTACLE, delay) for delay in account.course.delays]
-    obstacles = [*_state_links(account), *_old_failures(data, incident, account), *_failed_fencing_links(data, account)]
-    setbacks = list(_setback_links(incident, account))
+    endings, setbacks = list(_endings_of_run(incident, account)), list(_setback_links(incident, account))
+    states = list(_state_links(account))
+    if _tells_why_held_back(incident, account, [*endings, *setbacks]):
+        # A link on the outage itself only has the scheduler's word that no node was left.
+        outage_facts = {*outage.fact_ids for outage in incident.outages}
+        states = [link for link in states if outage_facts.isdisjoint(link.facts)]
+    obstacles = [*states, *_old_failures(data, incident, account), *_failed_fencing_links(data, account)]
     # Each of these says why no node was left.
     is_lack_of_nodes_told = obstacles or setbacks or account.circumstances.planned_stop
     if is_lack_of_nodes_told:
@@ -38,7 +43,17 @@ def later_links(data: ClusterData, incident: Incident, account: IncidentAccount)
             for delay in delays
             if not _is_wait_for_node(data, delay) or _adds_setting(data, incident, account, delay, told)
         ]
-    return [*_endings_of_run(incident, account), *obstacles, *delays, *setbacks]
+    return [*endings, *obstacles, *delays, *setbacks]
+
+
+def _tells_why_held_back(incident: Incident, account: IncidentAccount, links: Sequence[ChainLink]) -> bool:
+    """Say whether one of `links` is a finding with a known cause for which the main service stays down."""
+    if incident.main_outage is None:
+        return False
+    explained = {link.claim for link in links if link.is_explained}
+    findings = (finding for _, finding in account.explained_links if finding and finding.number in explained)
+    kept_down = {*finding.claim.outages for finding in findings}
+    return not kept_down.isdisjoint(incident.main_outage.parts)
 
 
 def _is_wait_for_node(data: ClusterData, delay: ChainLink) -> bool:

@@ -32,6 +32,7 @@ class ChainLink(NamedTuple):
     detail: str | None = None  # the cause, if `text` does not have it
     short_texts: tuple[str, ...] = ()  # for a title that has already said what is down, the fullest first
     lone_texts: tuple[str, ...] = ()  # for any other title
+    is_failure: bool = False  # of a trigger: it is a failed check, and nothing that somebody did
 
     @property
     def is_explained(self) -> bool:
@@ -67,6 +68,11 @@ class Chain(NamedTuple):
     def is_explained(self) -> bool:
         """Whether it says what somebody would have to do differently."""
         return self.fault.is_explained or self.blames_change
+
+    @property
+    def follows_change(self) -> bool:
+        """Whether a change or a request set the incident off."""
+        return any(not link.is_failure for link in self.of_role(ChainRole.TRIGGER))
 
     @property
     def question(self) -> str:

@@ -60,7 +60,7 @@ def _detail(finding: Finding) -> str | None:
     if not finding.is_explained:
         return None
     if gist.failure and _is_about_change(gist):
-        return capitalised(gist.failure)
+        return _with_doubt(finding, capitalised(gist.failure))
     if finding.claim.topic is not Topic.NETWORK:
         return None
     causes = (part for part in finding.wording.parts if part.aspect is Aspect.CAUSE and not part.needs_context)

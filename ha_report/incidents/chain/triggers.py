@@ -88,7 +88,7 @@ def _failure_before_restart(incident: Incident, account: IncidentAccount) -> Ite
     is_about_later_failure = bool(finding.claim.failures) and set(facts).isdisjoint(finding.claim.facts[:1])
     ended_run = event.kind is FactKind.FAILED and incident.main_outage.facts[0].follows in facts
     if is_about_later_failure and ended_run:
-        yield stated_link(ChainRole.TRIGGER, event.statement)
+        yield stated_link(ChainRole.TRIGGER, event.statement)._replace(is_failure=True)
 
 
 def _change_link(change: FaultyChange) -> ChainLink:

@@ -8,7 +8,6 @@ from ha_report.cluster.cluster_data import ClusterData
 from ha_report.cluster.model.core import Evidence
 from ha_report.common.times import TimeWord, instant
 from ha_report.common.translation import Phrase
-from ha_report.incidents.chain.model import ChainRole
 from ha_report.incidents.chronicle.main_events import MAX_EVENTS
 from ha_report.plan.prevention import proposals_for, safeguards_against
 from ha_report.results.claim import Basis
@@ -105,7 +104,7 @@ def _questions(review: Review) -> Iterator[str]:
         yield Phrase("What was the change meant to do?")
         return
     yield Phrase("What did users notice, and how many were affected?")
-    if review.entry and review.chain.of_role(ChainRole.TRIGGER):
+    if review.entry and review.chain.follows_change:
         yield Phrase("What was the change meant to do?")
     yield Phrase("Why was this possible, and who will do what by when to prevent it?")
 

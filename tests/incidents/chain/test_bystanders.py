@@ -5,6 +5,7 @@ import pytest
 from tests.incidents.pacemaker_lines import said
 from tests.reports.postmortem.shop_cluster import (
     bundle,
+    failed_restart,
     operation,
     postmortem,
     power_loss,
@@ -30,3 +31,11 @@ def test_a_cleanup_after_the_cluster_has_restarted_the_service_is_no_repair(tmp_
     text = postmortem(bundle(tmp_path, *failure, CLEANED_UP, *operation(back, "start", "node01")))
     assert "cleaned up" in text
     assert ("cleaned up" in form_row(text, "Repair")) == is_repair
+
+
+@pytest.mark.parametrize("is_back", [False, True])
+def test_a_cleanup_after_which_the_service_stays_down_is_no_repair(tmp_path, is_back):
+    start = operation(1061, "start", "node01") if is_back else ()
+    text = postmortem(bundle(tmp_path, *failed_restart(1000), CLEANED_UP, *start))
+    assert "cleaned up" in text
+    assert ("cleaned up" in form_row(text, "Repair")) == is_back

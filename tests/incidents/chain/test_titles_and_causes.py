@@ -7,10 +7,14 @@ from typing import NamedTuple
 
 import pytest
 
+from ha_report import demo
 from ha_report.cluster.model.client_path import Question
+from ha_report.common.translation import Phrase
 from ha_report.history.client_path.unreachable import onset_of, start_of
 from ha_report.incidents.chain.model import ChainRole
+from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.lapses import lapses_of
+from ha_report.results.finding_wording import Gist
 from tests.evidence.unnoticed import database_bundles
 from tests.incidents.chain.test_chain import chain_in
 from tests.reports.postmortem.shop_cluster import (
@@ -20,10 +24,12 @@ from tests.reports.postmortem.shop_cluster import (
     failed_restart,
     logged,
     operation,
+    postmortem,
     power_loss,
     sudo,
     title,
 )
+from tests.reports.postmortem.test_postmortem import NO_ROUTE
 from tests.reports.postmortem.test_repaired_causes import agent
 from tests.support.all_cases import FIELD, each_case
 from tests.support.cluster_data import data_of
@@ -150,3 +156,30 @@ def test_a_timeout_that_was_cut_and_then_ran_out_leaves_no_question(tmp_path):
     row = cause(bundle(tmp_path, *log))
     assert "timeout" in row
     assert "To be completed" not in row
+
+
+@each_case(["field/desk/hana-sfail-no-takeover"])
+def test_the_reason_why_no_node_may_take_over_is_told_once(case):
+    loss, refusal = case.report.main_incident.chain.links
+    assert "node02 was lost" in loss.text
+    assert "out of sync" in refusal.text
+
+
+def test_a_failed_check_before_a_failed_start_is_no_change_to_ask_about(tmp_path):
+    failure = operation(999, "monitor", "node01", "not running")[1]
+    reason = agent(1002.5, "Setup problem: couldn't find command: wget")
+    folder = bundle(tmp_path, failure, reason, *failed_restart(1000))
+    [trigger] = chain_in(folder).of_role(ChainRole.TRIGGER)
+    assert "health check" in trigger.text
+    assert "meant to do" not in postmortem(folder)
+
+
+def test_the_team_is_asked_about_a_change_that_set_the_incident_off():
+    assert "What was the change meant to do?" in postmortem(demo.path("outage"))
+
+
+@pytest.mark.parametrize(("confidence", "doubt"), [("certain", ""), ("likely", " (likely)")])
+def test_the_cause_below_a_headline_on_a_change_is_no_surer_than_its_finding(confidence, doubt):
+    gist = Gist("shop failed after its state was changed", failure=Phrase("the path is missing"), has_effects=True)
+    finding = NO_ROUTE._replace(confidence=confidence, wording=NO_ROUTE.wording._replace(gist=gist))
+    assert finding_link(ChainRole.FAULT, finding).detail == f"The path is missing{doubt}"

@@ -337,7 +337,9 @@ CIB_WITH_RULE = """\
 
 def test_a_rule_that_excludes_the_spare_is_in_the_cause(tmp_path):
     folder = bundle(tmp_path, *power_loss(1000), configuration=[], **{"cib.xml": [CIB_WITH_RULE]})
-    assert "No other node could take shop" in cause(folder)
+    row = cause(folder)
+    assert "ready is not set on node02" in row
+    assert "No other node could take" not in row
 
 
 def test_a_setting_that_was_put_right_after_a_failover_is_gone(tmp_path):
