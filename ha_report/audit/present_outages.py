@@ -7,7 +7,7 @@ from ha_report.cluster.config.lookups import primitives_in
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.incidents.client_services import service_of
 from ha_report.incidents.holds.model import Hold, HoldKind
-from ha_report.incidents.outage_names import named_outages
+from ha_report.incidents.present_outage_names import named_outages
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_records import ServiceRecord, service_record
 from ha_report.results.audit import OutageState, PresentOutage, Rehearsal, Scenario, ServiceImpact, ServiceOutcome

@@ -11,7 +11,7 @@ from ha_report.commands.status_queries import LiveState
 from ha_report.common.translation import Phrase
 from ha_report.evidence.unnoticed.all_faults import ailing_instances
 from ha_report.history.recent_failures import services_in_doubt
-from ha_report.incidents.outage_names import named_outages
+from ha_report.incidents.present_outage_names import named_outages
 from ha_report.incidents.service_state import undated_service_state
 from ha_report.masking.mask import Mask
 from reports.summary.answer_data import StateLine

@@ -10,8 +10,8 @@ from ha_report.facts.all_facts import facts_of_services
 from ha_report.facts.model import Fact, FactKind
 from ha_report.facts.planned_stops import planned_stop_before
 from ha_report.incidents.model import ServiceOutage
-from ha_report.incidents.outage_names import named_outages
 from ha_report.incidents.outage_onset import since_of, with_forerunners
+from ha_report.incidents.present_outage_names import named_outages
 from ha_report.incidents.present_state import present_state
 from ha_report.incidents.service_downtime import service_outages
 

@@ -7,6 +7,7 @@ from ha_report.cluster.model.core import Evidence
 from ha_report.common.translation import Phrase
 
 WHAT_LED_TO_IT = Phrase("root cause unknown")  # the most general open question
+WHETHER_FAULT_CAUSED_IT = Phrase("whether that fault caused it is not known")
 
 
 class Aspect(Enum):

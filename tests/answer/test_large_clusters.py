@@ -91,7 +91,7 @@ def test_the_state_and_the_list_call_a_service_by_the_same_name(tmp_path, lines,
 
 def test_a_service_that_is_down_is_not_also_in_doubt(tmp_path):
     down, doubt, *_ = screen_lines(diagnosed(tmp_path, result(599, "stop"), *outage(600, "disk"))).splitlines()
-    assert down.startswith("Down now: store (only disk)")
+    assert down.startswith("Down now: store (at least disk)")
     assert doubt == "May be down: shop"
 
 

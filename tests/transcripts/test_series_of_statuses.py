@@ -51,7 +51,7 @@ def test_the_rows_of_excerpts_grow_no_faster_than_the_session():
 def test_the_last_excerpt_has_all_resources_however_many_they_are(tmp_path, count):
     session = look(0, BOTH, "Started alpha", "Stopped") + enabled(count)
     assert len(statuses_in(session)[-1].resources) == count + 2
-    assert "Down now: g_web (only web)" in screen_of(tmp_path, session)
+    assert "Down now: g_web (at least web)" in screen_of(tmp_path, session)
 
 
 def test_earlier_resources_are_dropped_after_a_command_that_may_have_stopped_them():

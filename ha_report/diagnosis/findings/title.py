@@ -19,7 +19,7 @@ from ha_report.history.operations.failure_wording import failure_title
 from ha_report.history.operations.fenced_for_failure import decision_to_fence
 from ha_report.history.operations.model import Failure
 from ha_report.results.claim import Basis
-from ha_report.results.finding_wording import WHAT_LED_TO_IT
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, WHETHER_FAULT_CAUSED_IT
 
 LONGEST_HEADLINE = 140  # characters; a title is longer only if its cause or its quotation needs that
 
@@ -48,7 +48,7 @@ def open_question_of(decision: Decision, *, names_change: bool) -> str | None:
     if names_change or cause.kind is CauseKind.JOB:
         return Phrase("only the order of events is known")
     if decision.trouble.failure and decision.fact and decision.fact.clause:
-        return Phrase("whether that fault caused it is not known")
+        return WHETHER_FAULT_CAUSED_IT
     if cause.open_question:
         return cause.open_question
     if cause.rests_on_rule or cause.restates or not cause.clause:

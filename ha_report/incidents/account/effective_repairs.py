@@ -14,7 +14,9 @@ def effective_repairs(data: ClusterData, incident: Incident, account: IncidentAc
     """Return what people did to some effect, in order of time.  More than its time connects each with `incident`."""
     repairs = {}
     for link in account.links:
-        if link.role is not LinkRole.REPAIR or link.was_in_vain or _left_it_down(data, link):
+        if link.role is not LinkRole.REPAIR:
+            continue
+        if link.was_in_vain or _left_it_down(data, link):
             continue
         is_tied = link.is_decisive or link.tie is not Tie.TIME
         if is_tied and not _only_tidied_up(data, incident, account, link):

@@ -78,15 +78,16 @@ def repairing_changes(
 def deletion_behind(data: ClusterData, fact: Fact) -> Fact | None:
     """Return the deletion of a resource, if the change `fact` only took that out of its group.  Both are one command."""
     change = change_of(data, fact)
-    if change.name != "members" or change.before is None or change.after is None:
+    if change.name != "members":
         return None
+    before, after = (change.before or "").split(), (change.after or "").split()
     deletions = {}
     for other in facts_during(data, (change.time_us - ROUNDING, change.time_us + ROUNDING), FactKind.CHANGED):
         edit = change_of(data, other)
-        if (edit.kind, edit.effect) == (RESOURCE, DELETED) and edit.subject in change.before.split():
+        if (edit.kind, edit.effect) == (RESOURCE, DELETED) and edit.subject in before:
             deletions[edit.subject] = other
-    remaining = [name for name in change.before.split() if name not in deletions]
-    return next(iter(deletions.values()), None) if change.after.split() == remaining else None
+    remaining = [name for name in before if name not in deletions]
+    return next(iter(deletions.values()), None) if after == remaining else None
 
 
 def _is_anonymous_write(data: ClusterData, change: Fact) -> bool:

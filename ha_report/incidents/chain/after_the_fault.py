@@ -96,7 +96,21 @@ def _endings_of_run(incident: Incident, account: IncidentAccount) -> Iterator[Ch
             if took_service_away:
                 yield stated_link(ChainRole.SEQUEL, link.statement)
         elif link.role in (LinkRole.FAULT, LinkRole.OBSTACLE) and stop.follows in link.statement.facts:
+            yield from _reason_for_loss(account, explained)
             yield _link_of(ChainRole.SEQUEL, explained)
+
+
+def _reason_for_loss(account: IncidentAccount, ending: ExplainedLink) -> Iterator[ChainLink]:
+    """Yield the setback that took away the node in `ending`, such as the fencing of another node that hit this one."""
+    link, finding = ending
+    setback = account.setback
+    is_unexplained_loss = link.kind is FactKind.ABSENT and finding is None
+    if setback is None or not is_unexplained_loss:
+        return
+    # The finding on a fencing that failed has that failure as its fact.
+    was_hit = setback.claim.topic is Topic.FENCING and setback.node == link.node and not setback.claim.facts
+    if was_hit and setback.is_explained:
+        yield finding_link(ChainRole.SEQUEL, setback)._replace(explains_outage=True)
 
 
 def _state_links(account: IncidentAccount) -> Iterator[ChainLink]:

@@ -9,7 +9,7 @@ from ha_report.common.translation import Phrase
 from ha_report.facts.all_facts import fact_with_id
 from ha_report.facts.model import FactKind
 from ha_report.facts.of_changes_and_jobs import change_of
-from ha_report.incidents.account.circumstances import Circumstances, FaultyChange
+from ha_report.incidents.account.circumstances import Circumstances, FaultyChange, HindranceKind
 from ha_report.incidents.account.model import AccountLink, IncidentAccount, LinkRole
 from ha_report.incidents.chain.after_the_fault import later_links
 from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole, stated_link
@@ -69,7 +69,10 @@ def _change_texts(change: FaultyChange) -> Iterator[str]:
 
 def chain_of_finding(finding: Finding, unnoticed: Sequence[ServiceOutage] = ()) -> Chain:
     """Return the chain of a trouble that belongs to no incident.  The cluster missed its `unnoticed` outages."""
-    links = [*links_on_changes(finding), finding_link(ChainRole.FAULT, finding)]
+    fault = finding_link(ChainRole.FAULT, finding)
+    # The list's words on the outage serve a title that has no room for the cause.
+    fault = fault._replace(short_texts=(*fault.short_texts, *(outage.cause for outage in unnoticed[:1])))
+    links = [*links_on_changes(finding), fault]
     for outage in unnoticed[:1]:
         triggers = (link for link in outage.account if link.role is LinkRole.TRIGGER)
         links[:0] = (stated_link(ChainRole.TRIGGER, link.statement) for link in triggers)
@@ -89,7 +92,10 @@ def _fault_link(data: ClusterData, incident: Incident, account: IncidentAccount)
     else:
         link = stated_link(ChainRole.FAULT, opening_statement(account, orderly_stop_text(data, account)))
         link = link._replace(short_texts=(link.text,), lone_texts=(link.text,))
-    if event.statement.facts and not event.is_outage:
+    unwatched = [each.clause for each in account.circumstances.hindrances if each.kind is HindranceKind.MAINTENANCE]
+    if unwatched and link.is_explained:  # the failed check came only after the maintenance, and ended the outage
+        link = link._replace(short_texts=(*link.short_texts[:1], *unwatched))
+    elif event.statement.facts and not event.is_outage:
         texts = _event_texts(data, event)
         link = link._replace(short_texts=(*link.short_texts, *texts), lone_texts=(*link.lone_texts, *texts))
     if incident.may_be_requested:

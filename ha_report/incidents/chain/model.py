@@ -32,6 +32,7 @@ class ChainLink(NamedTuple):
     detail: str | None = None  # the cause, if `text` does not have it
     short_texts: tuple[str, ...] = ()  # for a title that has already said what is down, the fullest first
     lone_texts: tuple[str, ...] = ()  # for any other title
+    explains_outage: bool = False  # of a sequel: the service ran on after the first fault, and this is why it stopped
     is_failure: bool = False  # of a trigger: it is a failed check, and nothing that somebody did
 
     @property
@@ -63,6 +64,11 @@ class Chain(NamedTuple):
     def fault(self) -> ChainLink:
         """The first fault, with which the screen and the list begin."""
         return self.of_role(ChainRole.FAULT)[0]
+
+    @property
+    def title_link(self) -> ChainLink:
+        """The link that says why the service went down."""
+        return next((link for link in self.links if link.explains_outage), self.fault)
 
     @property
     def is_explained(self) -> bool:

@@ -9,7 +9,7 @@ from ha_report.common.translation import Phrase, values_in
 from ha_report.incidents.chain.model import DOUBTS, ChainLink, ChainRole
 from ha_report.results.claim import Basis, Topic
 from ha_report.results.finding import Finding
-from ha_report.results.finding_wording import Aspect, Gist
+from ha_report.results.finding_wording import WHETHER_FAULT_CAUSED_IT, Aspect, Gist
 
 _LONGEST_QUOTING_TEXT = 220  # characters; a longer one is no short sentence
 
@@ -42,7 +42,10 @@ def links_on_changes(finding: Finding) -> list[ChainLink]:
 def _text(finding: Finding) -> str:
     if finding.basis is Basis.QUOTED and len(finding.title) <= _LONGEST_QUOTING_TEXT:
         return _with_speaker(finding)
-    return finding.wording.gist.with_failure or finding.headline
+    text = finding.wording.gist.with_failure or finding.headline
+    if finding.wording.open_question == WHETHER_FAULT_CAUSED_IT:  # or the fault that was found would read as the reason
+        return Phrase("{title} ({outcome})", title=text, outcome=WHETHER_FAULT_CAUSED_IT)
+    return text
 
 
 def _with_speaker(finding: Finding) -> str:

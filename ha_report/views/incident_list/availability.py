@@ -16,6 +16,7 @@ from ha_report.incidents.model import ServiceOutage
 from ha_report.incidents.segments.model import Segment, Served, Why, clipped, downtime_of
 from ha_report.incidents.segments.of_services import service_segments
 from ha_report.incidents.service_downtime import services_without_downtime
+from ha_report.incidents.unnoticed_outages import unnoticed_downtime
 from ha_report.views.incident_list.failed_services import failed_services
 from ha_report.views.incident_list.segment_kinds import SegmentKind, kind_of
 from reports.incident_list.model import FULL_SHARE, ListedTotals, ServiceAvailability, ServiceSpan, Share, SpanKind
@@ -48,6 +49,9 @@ def availability_of(data: ClusterData, period: SpanUs) -> list[ServiceAvailabili
         for name in services_without_downtime(data, incident):
             unmeasured.setdefault(name, []).append(incident.span)
         for outage in incident.outages:
+            outages.setdefault(outage.service, []).append(outage)
+    for outage in unnoticed_downtime(data, period):
+        if outage.end is None:
             outages.setdefault(outage.service, []).append(outage)
     has_work = bool(planned_work_of(data)) or any(incident.may_be_planned for incident in incidents)
     rows = []

@@ -97,7 +97,14 @@ def _own_downtime_texts(review: Review) -> Iterator[str]:
 
 def _other_outage_texts(review: Review) -> Iterator[str]:
     """Yield the other services that were down at the same time, each with the incident that tells why."""
-    for number, downtime in review.other_downtimes if review.downtimes else ():
+    others = review.other_downtimes if review.downtimes else []
+    if count := len({number for number, _ in others}):
+        yield Phrase.counted(
+            "Another incident, which this report does not explain, overlapped with this one",
+            "{count} other incidents, which this report does not explain, overlapped with this one",
+            count,
+        )
+    for number, downtime in others:
         yield Phrase("{what} (incident {number})", what=outage_clause(downtime), number=str(number))
 
 

@@ -42,7 +42,7 @@ def _titles(review: Review) -> Iterator[str]:
     outages.append(_outage_text(names[-1], ""))  # the first row has the length
     for change in chain.change_texts:
         yield from (Phrase("{what} after {change}", what=outage, change=change) for outage in outages)
-    for text in _with_short_paths(chain.fault.short_texts):
+    for text in _with_short_paths(chain.title_link.short_texts):
         yield from (labelled(outage, as_clause(text)) for outage in outages)
     for trigger in chain.of_role(ChainRole.TRIGGER)[-1:]:
         yield from (Phrase("{what} after {change}", what=outage, change=as_clause(trigger.text)) for outage in outages)

@@ -14,7 +14,7 @@ from ha_report.history.client_path.unreachable import onset_of, start_of
 from ha_report.incidents.chain.model import ChainRole
 from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.lapses import lapses_of
-from ha_report.results.finding_wording import Gist
+from ha_report.results.finding_wording import WHAT_LED_TO_IT, WHETHER_FAULT_CAUSED_IT, Gist
 from tests.evidence.unnoticed import database_bundles
 from tests.incidents.chain.test_chain import chain_in
 from tests.reports.postmortem.shop_cluster import (
@@ -183,3 +183,33 @@ def test_the_cause_below_a_headline_on_a_change_is_no_surer_than_its_finding(con
     gist = Gist("shop failed after its state was changed", failure=Phrase("the path is missing"), has_effects=True)
     finding = NO_ROUTE._replace(confidence=confidence, wording=NO_ROUTE.wording._replace(gist=gist))
     assert finding_link(ChainRole.FAULT, finding).detail == f"The path is missing{doubt}"
+
+
+@each_case(["field/live/fence-map-swapped"])
+def test_the_fencing_that_hit_the_wrong_node_is_the_title_and_precedes_its_effect(case):
+    assert "wrong plug" in case.report.postmortem.title
+    _, wrong_plug, silence, *_ = case.report.main_incident.chain.links
+    assert "wrong plug" in wrong_plug.text
+    assert "node02 went silent" in silence.text
+
+
+@each_case(["field/week/20-whole-period"])
+def test_the_check_that_ended_an_outage_in_maintenance_is_not_its_title(case):
+    assert "told not to manage pgsql" in case.report.postmortem.title
+
+
+@each_case(["field/first-day/carrier-lost"])
+def test_an_unnoticed_outage_that_may_be_older_than_the_period_leaves_its_total_open(case):
+    [total] = case.report.overview.services
+    assert total.listed.downtime.latest_us is None
+
+
+@each_case(["field/standbys/02-pg-sync-walsender-hung"])
+def test_a_title_without_room_for_the_cause_of_an_unnoticed_outage_has_the_words_of_the_list(case):
+    assert "commits waited for a synchronous standby" in case.report.postmortem.title
+
+
+@pytest.mark.parametrize(("question", "is_told"), [(WHETHER_FAULT_CAUSED_IT, True), (WHAT_LED_TO_IT, False)])
+def test_a_fault_that_was_only_found_beside_a_failure_does_not_read_as_its_reason(question, is_told):
+    finding = NO_ROUTE._replace(wording=NO_ROUTE.wording._replace(open_question=question))
+    assert finding_link(ChainRole.FAULT, finding).text.endswith(f"({question})") is is_told

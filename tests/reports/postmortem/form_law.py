@@ -44,7 +44,7 @@ def differences_in_names(report):
     service, name = entry.downtimes[0].service, entry.names[0]
     for shown in (shown for line in report.answer.state_lines if line.trouble == "down" for shown in line.names):
         shown_service = shown.words.get("service") if isinstance(shown, Phrase) else shown
-        if shown_service == service and shown.partition(" (only ")[0] != name:
+        if shown_service == service and re.split(r" \((?:only|at least) ", shown)[0] != name:
             yield f"the screen has {shown!r}, the list {name!r}"
 
 

@@ -28,7 +28,7 @@ def impact_of(folder, *log):
 
 def test_a_service_that_was_down_meanwhile_is_named_with_its_incident(tmp_path):
     impact = impact_of(tmp_path, *outage("web", 0, "not configured"), *outage("mail", 1500, "ok"))
-    assert re.search(r"web has been down .* mail was down [^.]*\(incident 2\)", impact)
+    assert re.search(r"web has been down .* Another incident, [^.]*\. mail was down [^.]*\(incident 2\)", impact)
 
 
 def test_a_service_that_was_back_before_is_not_named(tmp_path):
