@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from ha_report.cluster.grouping import grouped
 from ha_report.common.translation import Phrase
-from ha_report.incidents.chain.model import DOUBTS, Chain, ChainLink, ChainRole
+from ha_report.incidents.chain.model import Chain, ChainLink, ChainRole
 from ha_report.incidents.course_model import RecoveryCourse
 from reports.findings.labelled_parts import short_title
 
@@ -14,13 +14,6 @@ WHY_IT_LASTED = Phrase("Why it lasted")
 def link_text(link: ChainLink) -> str:
     """Return the sentence of a masked `link`, with a long quotation shortened."""
     return short_title(link.text) if link.proof else link.text
-
-
-def doubt_about(link: ChainLink) -> str | None:
-    """Return the screen's word for the cause in `link`, unless that is certain or the link only says what happened."""
-    if link.claim is None and link.role is not ChainRole.FAULT:
-        return None
-    return DOUBTS.get(link.confidence or "")
 
 
 def labelled_texts(links: Iterable[ChainLink], *, lasts: bool) -> list[tuple[str, str]]:

@@ -40,6 +40,13 @@ class ChainLink(NamedTuple):
         """Whether it names a cause that is certain or likely."""
         return self.confidence in ("certain", "likely")
 
+    @property
+    def doubt(self) -> str | None:
+        """The screen's word for its cause, unless that is certain or the link only says what happened."""
+        if self.claim is None and self.role is not ChainRole.FAULT:
+            return None
+        return DOUBTS.get(self.confidence or "")
+
 
 def stated_link(role: ChainRole, statement: Statement) -> ChainLink:
     """Return a link that only repeats `statement`."""

@@ -21,7 +21,6 @@ from ha_report.views.postmortem.review import Review
 from ha_report.wording.times import enclosing_bounds, when_phrase
 from reports.content.report_data import FormRow
 from reports.findings.block_parts import text_with_certainty
-from reports.findings.chain_texts import doubt_about
 from reports.summary.answer_data import NodeLine, StateLine
 
 _HOLDS = (FactKind.BANNED, FactKind.HELD, FactKind.MAINTENANCE, FactKind.NO_QUORUM)
@@ -119,8 +118,8 @@ def _link_texts(link: ChainLink) -> list[str]:
     """Return the sentence of `link`, with any doubt about its cause."""
     if link.detail:
         return [link.text, link.detail]
-    if doubt := doubt_about(link):
-        return [Phrase("{title} ({outcome})", title=link.text, outcome=doubt)]
+    if link.doubt:
+        return [Phrase("{title} ({outcome})", title=link.text, outcome=link.doubt)]
     return [link.text]
 
 

@@ -87,3 +87,8 @@ def with_system(data, node="red", **rows):
     data.facts.append(FileFacts("messages", node, None, SystemFacts(**rows)))
     data.cache.clear()
     return data
+
+
+def with_group(second, epoch, *members):
+    primitives = "".join(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"/>' for name in members)
+    return saved(second, epoch).replace("<resources>", f'<resources><group id="shop">{primitives}</group>')

@@ -22,6 +22,7 @@ from tests.history.changes.logged_changes import (
     saved,
     setting,
     sudo,
+    with_group,
     with_system,
 )
 from tests.support.cluster_data import data_of
@@ -365,11 +366,6 @@ def test_a_command_shows_what_was_done_to_a_file(command, changed):
 
 GROUP = "/cib/configuration/resources/group[@id='shop']"
 NEW_MEMBER = f'++ {GROUP}:  <primitive id="vip" class="ocf" provider="heartbeat" type="Dummy"/>'
-
-
-def with_group(second, epoch, *members):
-    primitives = "".join(f'<primitive id="{name}" class="ocf" provider="heartbeat" type="Dummy"/>' for name in members)
-    return saved(second, epoch).replace("<resources>", f'<resources><group id="shop">{primitives}</group>')
 
 
 @pytest.mark.parametrize(

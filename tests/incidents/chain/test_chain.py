@@ -3,12 +3,11 @@
 import pytest
 
 from ha_report import demo
-from ha_report.diagnosis.engine import findings_of
 from ha_report.incidents.chain.model import ChainRole
-from ha_report.views.incident_list.entries import incident_entries
 from tests.reports.postmortem.shop_cluster import (
     CONFIGURATION,
     bundle,
+    chain_in,
     failed_restart,
     logged,
     operation,
@@ -16,7 +15,6 @@ from tests.reports.postmortem.shop_cluster import (
     sudo,
     title,
 )
-from tests.support.cluster_data import data_of
 from tests.support.outputs import printed, unwrapped, wide_list
 from tests.support.timed_logs import line
 
@@ -24,11 +22,6 @@ WITH_DEVICE = [*CONFIGURATION, "primitive switch stonith:fence_apc"]
 DEVICE_FAILED = operation(990, "monitor", "node02", "error", resource="switch")[1]
 NOT_FENCED = logged(1004, "Peer node01 was not terminated (reboot) by node02 on behalf of pacemaker-controld.9: Error")
 FENCED = logged(1195, "Peer node01 was terminated (reboot) by node02 on behalf of pacemaker-controld.9: OK")
-
-
-def chain_in(folder):
-    with data_of(folder) as data:
-        return incident_entries(data, findings_of(data))[-1].chain
 
 
 def test_the_sample_has_the_change_the_standby_and_the_failed_start():

@@ -16,10 +16,11 @@ from ha_report.incidents.chain.of_findings import finding_link
 from ha_report.incidents.lapses import lapses_of
 from ha_report.results.finding_wording import WHAT_LED_TO_IT, WHETHER_FAULT_CAUSED_IT, Gist
 from tests.evidence.unnoticed import database_bundles
-from tests.incidents.chain.test_chain import chain_in
 from tests.reports.postmortem.shop_cluster import (
+    agent,
     bundle,
     cause,
+    chain_in,
     edit,
     failed_restart,
     logged,
@@ -29,8 +30,7 @@ from tests.reports.postmortem.shop_cluster import (
     sudo,
     title,
 )
-from tests.reports.postmortem.test_postmortem import NO_ROUTE
-from tests.reports.postmortem.test_repaired_causes import agent
+from tests.reports.sample_data import NO_ROUTE
 from tests.support.all_cases import FIELD, each_case
 from tests.support.cluster_data import data_of
 from tests.support.timed_logs import write

@@ -1,8 +1,11 @@
 """The system log of node01 and node02 with the resource shop, and the outputs on it.  Times are seconds from midnight."""
 
+from ha_report.diagnosis.engine import findings_of
+from ha_report.views.incident_list.entries import incident_entries
 from reports.postmortem.as_markdown import render
 from tests.incidents.pacemaker_lines import plan, result, said
 from tests.reports.postmortem.web_cluster import report_of
+from tests.support.cluster_data import data_of
 from tests.support.outputs import form_row, printed
 from tests.support.timed_logs import line, write
 
@@ -103,3 +106,12 @@ BACK = sudo(1198, "pcs resource cleanup shop"), *operation(1200, "start", "node0
 def parameter_edit(second, epoch, value):
     path = "/cib/configuration/resources/primitive[@id='shop']/instance_attributes[@id='shop-params']"
     return edit(second, epoch, f'++ {path}:  <nvpair id="shop-state" name="state" value="{value}"/>')
+
+
+def agent(second, words, node="node01"):
+    return line(second, f"Dummy(shop)[70]: ERROR: {words}", node)
+
+
+def chain_in(folder):
+    with data_of(folder) as data:
+        return incident_entries(data, findings_of(data))[-1].chain

@@ -2,15 +2,18 @@
 
 import pytest
 
-from tests.reports.postmortem.shop_cluster import FAILED_ON_SPARE, bundle, failed_restart, operation, postmortem, sudo
+from tests.reports.postmortem.shop_cluster import (
+    FAILED_ON_SPARE,
+    agent,
+    bundle,
+    failed_restart,
+    operation,
+    postmortem,
+    sudo,
+)
 from tests.support.outputs import form_row, printed, unwrapped
-from tests.support.timed_logs import line
 
 PROGRAM, SETTINGS = "/opt/shop/shopd", "/etc/shop/shop.conf"
-
-
-def agent(second, words, node="node01"):
-    return line(second, f"Dummy(shop)[70]: ERROR: {words}", node)
 
 
 def crash_after_deployment(folder, repair, monitor_says="/usr/lib/ocf/shop: 76: kill: No such process", more=()):
